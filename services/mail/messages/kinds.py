@@ -2,8 +2,11 @@
 
 from typing import NamedTuple
 
-CODE, OTHER_SECRET, URGENT, TIMELY, BULK = range(5)
+CODE, OTHER_SECRET, URGENT, JOINING, OTHER_FORM, TIMELY, BULK = range(7)
 """The sending priorities, highest first. CODE is for sign-in codes, which no statistics include."""
+
+VISITOR_PRIORITIES = (JOINING, OTHER_FORM)
+"""The priorities of mail that anybody can cause, by typing an e-mail address into a public form."""
 
 
 class Kind(NamedTuple):
@@ -12,21 +15,27 @@ class Kind(NamedTuple):
     `choice` names the setting with which a recipient opts out. `flags_address` says whether bounces
     can get an e-mail address flagged as not working. An `is_security` message has a fixed text and
     no unsubscribe link, and is sent even to a flagged e-mail address.
+
+    With `is_once_per_household`, members who share an e-mail address get one copy. With
+    `has_reminder_limit`, a member gets at most one such mail in 30 days. `is_screened_together` is
+    for messages that differ only in their recipient, so that one lookup can serve many of them.
     """
 
     priority: int
     choice: str | None = None
     is_security: bool = False
     flags_address: bool = True
+    is_once_per_household: bool = False
+    has_reminder_limit: bool = False
+    is_screened_together: bool = False
 
 
 KINDS = {
     # Anyone can request a code, and a bounce flag would reveal that the address is a member's.
     "sign_in_code": Kind(CODE, is_security=True, flags_address=False),
-    # A bot can request these, so they must not delay sign-in codes.
-    "joining": Kind(OTHER_SECRET, is_security=True, flags_address=False),
-    "signature_code": Kind(OTHER_SECRET, is_security=True, flags_address=False),
-    "subscription": Kind(OTHER_SECRET, is_security=True, flags_address=False),
+    "joining": Kind(JOINING, is_security=True, flags_address=False),
+    "signature_code": Kind(OTHER_FORM, is_security=True, flags_address=False),
+    "subscription": Kind(OTHER_FORM, is_security=True, flags_address=False),
     "address_code": Kind(OTHER_SECRET, is_security=True, flags_address=False),
     "joining_declined": Kind(URGENT, is_security=True, flags_address=False),
     "role_invitation": Kind(OTHER_SECRET, is_security=True),
@@ -55,16 +64,16 @@ KINDS = {
     "host_accepted": Kind(URGENT),
     "host_declined": Kind(URGENT),
     "new_mentee": Kind(TIMELY),
-    "welcome": Kind(TIMELY),
+    "welcome": Kind(TIMELY, is_screened_together=True),
     "reminder": Kind(TIMELY, "reminders"),
-    "fee_reminder": Kind(BULK, "reminders"),
+    "fee_reminder": Kind(BULK, "reminders", has_reminder_limit=True),
     "week": Kind(BULK, "week"),
     "activity": Kind(BULK, "invitations"),
     "course": Kind(BULK, "invitations"),
     "consultation": Kind(BULK, "questions"),
     "board_answer": Kind(BULK, "questions"),
     "panel": Kind(BULK, "questions"),
-    "mailing": Kind(BULK, "mailings"),
+    "mailing": Kind(BULK, "mailings", is_once_per_household=True),
     # A signer has no choices to turn off, but gets a link that deletes their e-mail address.
     "petition_outcome": Kind(BULK, is_security=True, flags_address=False),
 }

@@ -14,7 +14,14 @@ from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import SENDING, Delivery, measure_queue
-from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY, URGENT
+from services.mail.messages.kinds import (
+    BULK,
+    CODE,
+    OTHER_SECRET,
+    TIMELY,
+    URGENT,
+    VISITOR_PRIORITIES,
+)
 from services.mail.sending import local_mailbox
 from services.mail.sending.bounces import record_notifications
 from services.mail.sending.imap import Mailbox
@@ -98,7 +105,7 @@ class SendingEntrypoints(MailBase):
     @timer(interval=1, eager=True)
     def send_secrets(self) -> bool:
         """Send sign-in codes and links on a separate SMTP connection, since a user is waiting."""
-        return self._send(CODE, OTHER_SECRET)
+        return self._send(CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
 
     @timer(interval=1, eager=True)
     def send_urgent_mail(self) -> bool:

@@ -9,9 +9,25 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.config.mail_settings import Quota
 from infra.database import Base, UtcDateTime
 from infra.localisation import clock
-from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY, URGENT
+from services.mail.messages.kinds import (
+    BULK,
+    CODE,
+    JOINING,
+    OTHER_FORM,
+    OTHER_SECRET,
+    TIMELY,
+    URGENT,
+)
 
-PERCENT = {CODE: 100, OTHER_SECRET: 90, URGENT: 90, TIMELY: 80, BULK: 80}
+PERCENT = {
+    CODE: 100,
+    OTHER_SECRET: 90,
+    URGENT: 90,
+    JOINING: 90,
+    OTHER_FORM: 90,
+    TIMELY: 80,
+    BULK: 80,
+}
 """How much of the sending quota, in percent, may be used before mail of each priority must wait."""
 
 

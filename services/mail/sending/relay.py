@@ -21,7 +21,7 @@ from infra.observability import outages
 from services.mail.messages import deliveries
 from services.mail.messages.bounces import reason_of, record_bounce
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import CODE, OTHER_SECRET
+from services.mail.messages.kinds import CODE, OTHER_SECRET, VISITOR_PRIORITIES
 from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
@@ -119,7 +119,9 @@ def _sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         newly_due_condition = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
-        return (Delivery.priority <= OTHER_SECRET) | newly_due_condition
+        return (
+            Delivery.priority.in_((CODE, OTHER_SECRET, *VISITOR_PRIORITIES)) | newly_due_condition
+        )
     return true()
 
 

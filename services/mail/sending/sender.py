@@ -204,7 +204,9 @@ class Sender:
         with self.database.read_only() as session:
             messages = rows_by_id(session, Message, claimed)
             restored = restored_at(session)
-        welcomes = [message for message in messages.values() if message.kind == "welcome"]
+        welcomes = [
+            message for message in messages.values() if KINDS[message.kind].is_screened_together
+        ]
         ids = [welcome.id for welcome in welcomes if outcome_for_all(welcome, restored) is None]
         for other in ids[1:]:
             if claimed[other][0].person_id not in {
@@ -286,9 +288,10 @@ class Sender:
         def begin() -> bool:
             nonlocal has_begun
             with self.database.transaction() as session:
-                if composer.kind == "mailing" and not claim_copy(session, delivery_id, recipient):
+                kind = KINDS[composer.kind]
+                if kind.is_once_per_household and not claim_copy(session, delivery_id, recipient):
                     return False
-                is_limited = composer.kind == "fee_reminder"
+                is_limited = kind.has_reminder_limit
                 if is_limited and not claim_reminder(session, delivery_id, recipient.person_id):
                     return False
                 has_begun = deliveries.begin(session, delivery_id, address_id, digest(token))

@@ -1,10 +1,10 @@
 """Dependencies that measure how up to date the counters are, and that rebuild the counters."""
 
+import time
 from contextlib import suppress
 from functools import partial
 from typing import Any
 
-import eventlet
 from nameko.extensions import DependencyProvider
 
 from infra.database import DATABASE_ERRORS
@@ -39,7 +39,7 @@ def _refresh(watch: LagMonitor) -> None:
         # anyway.
         with suppress(*DATABASE_ERRORS):
             watch.measure()
-        eventlet.sleep(REFRESH_SECONDS)
+        time.sleep(REFRESH_SECONDS)
 
 
 class WithLag(Service):

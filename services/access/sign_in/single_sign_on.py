@@ -6,14 +6,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from io import BytesIO
+from threading import Semaphore
 from typing import Annotated, Any
 
-import eventlet
 from authlib.common.errors import AuthlibBaseError
 from authlib.integrations.requests_client import OAuth2Session
 from authlib.oidc.core import CodeIDToken
 from authlib.oidc.discovery import get_well_known_url
-from eventlet.semaphore import Semaphore
 from joserfc import jwt
 from joserfc.errors import JoseError
 from joserfc.jwk import KeySet
@@ -25,6 +24,7 @@ from urllib3.exceptions import HTTPError
 
 from infra.config import OpenIdClient
 from infra.contracts.sign_in import MAX_CLAIM_LENGTH
+from infra.core.concurrency import time_limit
 from infra.database import Base, UtcDateTime
 from infra.localisation import clock
 from infra.security.link_tokens import digest, new_token
@@ -230,7 +230,7 @@ class IdentityProvider:
             raise SignInFailed("unavailable", "too_many_callers")
         try:
             with (
-                eventlet.Timeout(TIMEOUT_SECONDS, TimeoutError("too slow")),
+                time_limit(TIMEOUT_SECONDS, TimeoutError("too slow")),
                 self._new_session() as session,
             ):
                 url = get_well_known_url(self._client.issuer, external=True)

@@ -7,12 +7,12 @@ from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, NamedTuple
 
-import eventlet
 import orjson
 import structlog
 from cryptography.fernet import InvalidToken
 from sqlalchemy import ColumnElement, and_, or_, select, update
 
+from infra.core.concurrency import time_limit
 from infra.core.ids import new_id
 from infra.database import DATABASE_ERRORS, Database
 from infra.events.event import type_of
@@ -112,7 +112,7 @@ class Deliverer:
             "data": {"webhook": webhook.name},
         }
         entry = Entry(0, event_id, TEST_EVENT, orjson.dumps(event), "")
-        with eventlet.Timeout(TEST_SECONDS):
+        with time_limit(TEST_SECONDS):
             return send(webhook.url, self._secrets(webhook), entry, self.allowed)
 
     def read(self, source: str, after: int, epoch: str | None = None) -> Page:

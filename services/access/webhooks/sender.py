@@ -9,16 +9,17 @@ from datetime import datetime
 from functools import cache
 
 import certifi
-import eventlet
-from urllib3 import BaseHTTPResponse, HTTPConnectionPool, HTTPSConnectionPool, Retry, Timeout
+import urllib3
+from urllib3 import BaseHTTPResponse, HTTPConnectionPool, HTTPSConnectionPool, Retry
 from urllib3.exceptions import InvalidHeader
 
+from infra.core.concurrency import Timeout, time_limit
 from infra.events.feed_table import Entry
 from infra.localisation import clock
 from services.access.webhooks.signing_secrets import PREFIX, SigningSecrets, header_for, valid_at
 from services.access.webhooks.url_policy import Network, UrlRefused, parse, resolve
 
-TIMEOUT = Timeout(connect=5, read=15)
+TIMEOUT = urllib3.Timeout(connect=5, read=15)
 TOTAL_SECONDS = 25.0
 """The time limit for sending one event, including a response that arrives slowly."""
 
@@ -40,11 +41,11 @@ def send(url: str, secrets: SigningSecrets, event: Entry, allowed: Collection[Ne
     """
     try:
         headers = sign(valid_at(secrets, clock.now()), str(event.event_id), clock.now(), event.body)
-        with eventlet.Timeout(TOTAL_SECONDS):
+        with time_limit(TOTAL_SECONDS):
             response = _post(url, event.body, header_for(secrets, url) | headers, allowed)
     except UrlRefused as error:
         raise SendFailed(str(error)) from error
-    except (Exception, eventlet.Timeout) as error:
+    except (Exception, Timeout) as error:
         # Leave out the error message, because it may contain a URL with a secret.
         raise SendFailed(type(error).__name__) from error
     if not 200 <= response.status < 300:

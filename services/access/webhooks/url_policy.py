@@ -6,7 +6,7 @@ from contextlib import suppress
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address
 from urllib.parse import SplitResult, urlsplit
 
-import eventlet
+from infra.core.concurrency import Timeout, time_limit
 
 Network = IPv4Network | IPv6Network
 GLOBAL_UNICAST = IPv6Network("2000::/3")
@@ -51,7 +51,7 @@ def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
     """
     host = str(parts.hostname)
     addresses: list[str] = []
-    with suppress(OSError, UnicodeError), eventlet.Timeout(LOOKUP_TIMEOUT_SECONDS, False):
+    with suppress(OSError, UnicodeError, Timeout), time_limit(LOOKUP_TIMEOUT_SECONDS):
         results = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
         addresses = [str(address_info[4][0]) for address_info in results]
     if not addresses:

@@ -6,9 +6,8 @@ Only members are sent codes, so showing whether a real code was sent would revea
 import time
 from contextlib import suppress
 
-import eventlet
-
 from infra.config import Config
+from infra.core.concurrency import call_in_background, time_limit
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import Envelope, ServerDown, open_transport
 
@@ -27,9 +26,9 @@ class SmtpRelayProbe:
         """Whether the SMTP relay is down or refuses mail. False while it has not yet answered."""
         if time.monotonic() >= self._due_at:
             self._due_at = time.monotonic() + CACHE_SECONDS
-            self._attempt = eventlet.spawn(_is_refused, settings)
-        with suppress(TimeoutError), eventlet.Timeout(WAIT_SECONDS, TimeoutError):
-            return bool(self._attempt.wait())
+            self._wait_for_answer = call_in_background(lambda: _is_refused(settings))
+        with suppress(TimeoutError), time_limit(WAIT_SECONDS, TimeoutError):
+            return self._wait_for_answer()
         return False
 
 

@@ -12,10 +12,9 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
-import eventlet
-
 from infra.config import Config
 from infra.config.mail_settings import MailServer
+from infra.core.concurrency import time_limit
 from services.mail.sending.refusals import Refusal, redact
 
 TIMEOUT_SECONDS = 60.0
@@ -105,7 +104,7 @@ class _Client(smtplib.SMTP):
     last_code = 0
 
     def getreply(self) -> tuple[int, bytes]:
-        with eventlet.Timeout(self.timeout, TimeoutError("timed out")):
+        with time_limit(self.timeout, TimeoutError("timed out")):
             code, reply = super().getreply()
         if not 200 <= code < 600:
             self.close()

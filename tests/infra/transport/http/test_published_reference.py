@@ -1,6 +1,7 @@
 """The published reference has only stable operations, each described and with a true example.
 
-With RECORD_EXAMPLES=1, the last test writes the responses that an `examples.json` lacks.
+With RECORD_EXAMPLES=1, the last test writes the responses that an `examples.json` lacks, and
+replaces those whose fields have changed. It keeps the others, whose ids and times would differ.
 """
 
 import json
@@ -172,21 +173,31 @@ def excerpt(response: requests.Response) -> Any:
 
 
 def field_names(value: Any) -> set[str]:
-    """Return the names in a response, also nested ones. Its ids and times differ in each run."""
+    """Return the names in a JSON value, also nested ones."""
     if isinstance(value, dict):
         return set(value).union(*map(field_names, value.values()))
     return set().union(*map(field_names, value)) if isinstance(value, list) else set()
 
 
+def is_recorded(response: Any, example: Example) -> bool:
+    """Return whether the example's response has the same fields, or for a file the same columns."""
+    if "response" not in example:
+        return False
+    if isinstance(response, str):
+        return bool(response.splitlines()[0] == example["response"].splitlines()[0])
+    return field_names(response) == field_names(example["response"])
+
+
 def play(system: System, service: str, package: str) -> None:
+    is_recording = bool(os.getenv("RECORD_EXAMPLES"))
     examples = read_examples(package)
     for name, example in examples.items():
         response = send(system, service, name, example)
         assert response.ok, f"{name}: {response.text}"
-        if ".xlsx" not in response.url:
-            recorded = example.setdefault("response", excerpt(response))
-            assert field_names(recorded) == field_names(excerpt(response)), name
-    if examples and os.getenv("RECORD_EXAMPLES"):
+        if ".xlsx" not in response.url and not is_recorded(excerpt(response), example):
+            assert is_recording, f"The response of {name} has changed. Run with RECORD_EXAMPLES=1."
+            example["response"] = excerpt(response)
+    if examples and is_recording:
         text = json.dumps(examples, indent=2, ensure_ascii=False)
         PROJECT.joinpath(*package.split("."), "examples.json").write_text(f"{text}\n", "utf-8")
 

@@ -1,7 +1,6 @@
 """Generates the documents, and compares them with the committed ones."""
 
 import json
-import re
 from collections.abc import Callable, Iterable
 from importlib import metadata
 from pathlib import Path
@@ -10,13 +9,24 @@ from typing import Any
 from infra.contracts.public_events import PUBLIC_EVENTS
 from samtal.feeds.catalogue import all_event_classes, public_event_classes, summary
 from samtal.feeds.subscriptions import subscriptions
-from scripts.published import asyncapi, events_markdown, guides, log_events, metric_names, schema
+from scripts.published import (
+    asyncapi,
+    events_markdown,
+    goal_definitions,
+    guides,
+    log_events,
+    metric_names,
+    schema,
+    service_events,
+)
 from scripts.published.schema import Schema
 
 SCHEMAS = Path("docs/events")
 OPERATING = Path("docs/operating/monitor.md")
+GOALS = Path("docs/goals.md")
 DEMO_CATALOGUE = Path("web/demo/events/catalogue.json")
 """The list of events that the demo shows, since an installation does not contain `docs/`."""
+START_OF_PART = "<!-- made by scripts/generate-documents -->"
 
 
 def schemas() -> dict[str, Schema]:
@@ -42,9 +52,6 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         subscription for subscription in subscriptions() if subscription.event_type in PUBLIC_EVENTS
     ]
     document = asyncapi.document(events, by_type, subscribed, metadata.version("samtal"))
-    operating = (root / OPERATING).read_text(encoding="utf-8")
-    operating = _replace_table(operating, "log events", log_events.markdown_table())
-    operating = _replace_table(operating, "series", metric_names.markdown_table())
     catalogue = {
         cls.type(): {
             "summary": summary(cls),
@@ -59,7 +66,8 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         },
         Path("docs/events.md"): events_markdown.page(events, by_type),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
-        OPERATING: operating,
+        **_pages_with_tables(root),
+        **_service_readmes(root),
         **guides.generate(),
         DEMO_CATALOGUE: _to_json(catalogue),
     }
@@ -80,18 +88,40 @@ def obsolete_schemas(root: Path, files: dict[Path, str]) -> list[Path]:
     return [path for path in paths if path not in files]
 
 
-def _replace_table(document: str, name: str, rows: Iterable[str]) -> str:
-    """Return the document with the named Markdown table replaced.
+def _pages_with_tables(root: Path) -> dict[Path, str]:
+    operating = (root / OPERATING).read_text(encoding="utf-8")
+    operating = _replace_part(operating, "log events", log_events.markdown_table())
+    operating = _replace_part(operating, "series", metric_names.markdown_table())
+    goals = (root / GOALS).read_text(encoding="utf-8")
+    goals = _replace_part(goals, "goals", goal_definitions.goals_table())
+    goals = _replace_part(goals, "figures", goal_definitions.figures_table())
+    return {OPERATING: operating, GOALS: goals}
 
-    The table lies between a `<!-- made by ... -->` comment and an `<!-- end of NAME -->` comment.
+
+def _service_readmes(root: Path) -> dict[Path, str]:
+    event_classes = all_event_classes()
+    handlers = subscriptions()
+    readmes = {}
+    for path in sorted(root.glob("services/*/README.md")):
+        lines = service_events.markdown_lines(path.parent.name, event_classes, handlers)
+        readme = path.read_text(encoding="utf-8")
+        readmes[path.relative_to(root)] = _replace_part(readme, "events", lines)
+    return readmes
+
+
+def _replace_part(document: str, name: str, lines: Iterable[str]) -> str:
+    """Return the document with new lines in its generated part called `name`.
+
+    The part lies between `START_OF_PART` and an `<!-- end of NAME -->` comment. A document that
+    lacks the part, such as a new service's README, gets it as its last section.
     """
     end = f"<!-- end of {name} -->"
-    table = "\n".join(["<!-- made by scripts/generate-documents -->", *rows, end])
-    pattern = rf"<!-- made by [^\n]*\n(?:\|[^\n]*\n)*{re.escape(end)}"
-    document, count = re.subn(pattern, lambda _: table, document)
-    if not count:
-        raise ValueError(f"{OPERATING} has no table before {end}")
-    return document
+    part = "\n".join([START_OF_PART, *lines, end])
+    if end not in document:
+        return f"{document}\n## {name.capitalize()}\n\n{part}\n"
+    before_end, after_part = document.split(end)
+    before_part, _ = before_end.rsplit(START_OF_PART, maxsplit=1)
+    return before_part + part + after_part
 
 
 def _to_json(value: Any) -> str:

@@ -28,7 +28,7 @@ records, see [Keep a copy](keep-a-copy.md).
 EXPLANATION = """
 The services also exchange internal events, which cannot be granted and may change in any release.
 
-`scripts/generate-documents` makes this page from the services' `events.py`. For machines, there are
+`scripts/generate-documents` makes this page from the events' classes. For machines, there are
 [asyncapi.yaml](asyncapi.yaml), which also says which of Samtal's services read each event, and a
 JSON Schema of each event's data in [events/](events).
 [Subscribing](subscribing.md) shows how to read events, and the [glossary](glossary.md) explains

@@ -1,11 +1,4 @@
-"""The events that the access service publishes, by the module that declares them.
-
-- `connections/models.py`: ConnectionChanged, ConnectionTokensRevoked
-- `events.py`: AddressConfirmed
-- `invitations/models.py`: InvitationIssued
-- `links/revocations.py`: TokensRevoked
-- `sign_in/passkeys.py`: PasskeyRegistered
-"""
+"""The base class of the access service's events, and `AddressConfirmed`. The README lists all."""
 
 from dataclasses import dataclass
 from uuid import UUID

@@ -2,7 +2,7 @@
 
 Its main event is `TokensRevoked`, in `links/revocations.py`, which tells the other services to
 refuse a member's tokens and links. The use case `revoke_tokens`, in the same module, publishes it.
-The service's `events.py` lists all its events.
+The service's README lists all its events.
 """
 
 from infra.service.unit_handlers import UnitHandlers

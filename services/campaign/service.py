@@ -2,7 +2,7 @@
 
 Its core event is `ConversationLogged`, in `conversations/events.py`. The use case
 `log_conversations`, in `conversations/use_cases.py`, stores the conversation reports and publishes
-their events in one transaction. The service's `events.py` lists all its events.
+their events in one transaction. The service's README lists all its events.
 """
 
 from infra.service.unit_handlers import UnitHandlers

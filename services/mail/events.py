@@ -1,10 +1,4 @@
-"""The events that the mail service publishes, by the module that declares them.
-
-- `choices/preferences.py`: CallChoiceChanged, MailingChoiceChanged
-- `choices/unsubscribe_links.py`: ConsentWithdrawn
-- `messages/deliveries.py`: CourseOfferBounced, CourseOffered
-- `messages/bounces.py`: AddressBounced
-"""
+"""The base class of the mail service's events, which its README lists."""
 
 from infra.events.event import DomainEvent
 

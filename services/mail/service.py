@@ -2,7 +2,7 @@
 
 It mostly reacts to the other services' events, in `automatic/entrypoints.py`. Its own main event is
 `CourseOffered`, in `messages/deliveries.py`. The use case `record_offer`, in the same module,
-publishes it when an invitation to a course has been sent. The service's `events.py` lists all its
+publishes it when an invitation to a course has been sent. The service's README lists all its
 events.
 """
 

@@ -2,7 +2,7 @@
 
 Its core event is `MemberJoined`, in `member_details/events.py`. The use case `join`, in
 `register/new_memberships.py`, stores the member and publishes the event in one transaction. The
-service's `events.py` lists all its events.
+service's README lists all its events.
 """
 
 from services.membership.importing.entrypoints import ImportingEntrypoints

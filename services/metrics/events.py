@@ -1,8 +1,4 @@
-"""The events that the metrics service publishes, by the module that declares them.
-
-- `goals/statuses.py`: GoalStatusChanged
-- `goals/targets/breakdown.py`: TargetBrokenDown
-"""
+"""The base class and the field types of the metrics service's events, which its README lists."""
 
 from typing import Annotated
 

@@ -4,7 +4,7 @@ It counts the other services' events. The rules for the three core events (`memb
 `conversation_logged` and `course_completed`) come first in `counting/goal_rules.py`.
 
 Its own main event is `GoalStatusChanged`, in `goals/statuses.py`. A job publishes it with
-`publish_changes`, in the same module. The service's `events.py` lists all its events.
+`publish_changes`, in the same module. The service's README lists all its events.
 """
 
 from services.metrics.counting.entrypoints import CountingEntrypoints

@@ -1,11 +1,4 @@
-"""The events that the training service publishes, by the module that declares them.
-
-- `completions/events.py`: CompletionChanged, CourseCompleted, CourseCompletionVoided
-- `courses/sessions.py`: SessionCancelled, SessionChanged, SessionMoved
-- `enrolments/use_cases.py`: EnrolmentRecorded, SeatAssigned, SeatReleased
-- `obligations/events.py`: ObligationCancelled, ObligationMet, ObligationMoved, ObligationOpened,
-  ObligationOverdue, ObligationReopened
-"""
+"""The base class of the training service's events, which its README lists."""
 
 from infra.events.event import DomainEvent
 

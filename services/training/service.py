@@ -2,7 +2,7 @@
 
 Its core event is `CourseCompleted`, in `completions/events.py`. The use case `complete_courses`, in
 `completions/use_cases.py`, stores completions and publishes their events in one transaction. The
-service's `events.py` lists all its events.
+service's README lists all its events.
 """
 
 from infra.service.unit_handlers import UnitHandlers

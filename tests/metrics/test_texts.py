@@ -6,24 +6,18 @@ import pytest
 
 from infra.programme.counters import COUNTERS
 from infra.programme.vocabulary import FIGURES
+from scripts.published.goal_definitions import screen_texts
 from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.board import SUMMED_MEASURES
-from services.metrics.goals.programme import GOALS
 from tests.support.process import PROJECT
 
 KEYS = {*SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, *UNION_SEGMENTS, "days_to_first_task"}
 
 
-def texts(language: str, kind: str) -> dict[str, str]:
-    files = PROJECT.glob(f"web/**/texts/**/{language}.js")
-    catalogue = "".join(path.read_text(encoding="utf-8") for path in files)
-    return dict(re.findall(rf'"goals\.{kind}\.(\w+)":\s+"(.+)"', catalogue))
-
-
 @pytest.mark.parametrize("language", ["sv", "en"])
 def test_every_figure_has_name_and_definition(language: str) -> None:
-    assert set(texts(language, "meaning")) == KEYS == set(FIGURES)
-    assert set(texts(language, "name")) >= KEYS
+    assert set(screen_texts(language, "meaning")) == KEYS == set(FIGURES)
+    assert set(screen_texts(language, "name")) >= KEYS
 
 
 def test_every_counter_is_in_the_documented_table() -> None:
@@ -31,11 +25,3 @@ def test_every_counter_is_in_the_documented_table() -> None:
     first_cells = " ".join(re.findall(r"^\| ([^|]+)", page, re.MULTILINE))
     missing = set(COUNTERS) - set(re.findall(r"`(\w+)", first_cells))
     assert missing == set(), "Add these counters to the table in docs/goals.md."
-
-
-def test_every_definition_on_board_appears_in_documentation() -> None:
-    page = " ".join((PROJECT / "docs/goals.md").read_text(encoding="utf-8").split())
-    meanings = [goal.meaning["en"] for goal in GOALS.values() if goal.meaning]
-    assert [
-        text for text in (*meanings, *texts("en", "meaning").values()) if text not in page
-    ] == [], "Add these meanings to docs/goals.md, word for word."

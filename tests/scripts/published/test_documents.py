@@ -84,7 +84,7 @@ def tree(tmp_path: Path) -> Path:
     """A temporary copy of the generated documents."""
     for folder in (documents.SCHEMAS, documents.OPERATING.parent, documents.DEMO_CATALOGUE.parent):
         shutil.copytree(PROJECT / folder, tmp_path / folder)
-    for name in ("docs/events.md", "docs/asyncapi.yaml"):
+    for name in ("docs/events.md", "docs/asyncapi.yaml", "docs/goals.md"):
         shutil.copy(PROJECT / name, tmp_path / name)
     shutil.copytree(PROJECT / "web/help", tmp_path / "web/help")
     return tmp_path
@@ -108,6 +108,19 @@ def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
     assert status == 0
     assert output == f"written: {SCHEMA}\ndeleted: {OBSOLETE}\n"
     assert not (tree / OBSOLETE).exists()
+
+
+def test_new_readme_gets_the_events_of_its_service(tree: Path) -> None:
+    readme = tree / "services/training/README.md"
+    readme.parent.mkdir(parents=True)
+    readme.write_text("# training\n", "utf-8")
+    generate(tree)
+    text = readme.read_text("utf-8")
+    published, consumed = text.split("| consumes | from |")
+    assert text.startswith("# training\n\n## Events\n")
+    assert "`course_completed`" in published
+    assert "`member_joined`" in consumed
+    assert "conversation_logged" not in text
 
 
 @pytest.mark.slow

@@ -179,13 +179,17 @@ def field_names(value: Any) -> set[str]:
     return set().union(*map(field_names, value)) if isinstance(value, list) else set()
 
 
+def layout(response: Any) -> set[str] | list[str]:
+    """Return a response's fields, or a CSV file's columns. Its values differ in each run."""
+    if not isinstance(response, str):
+        return field_names(response)
+    first_line = response.splitlines()[0]
+    is_json_lines = first_line.startswith("{")
+    return field_names(json.loads(first_line)) if is_json_lines else first_line.split(",")
+
+
 def is_recorded(response: Any, example: Example) -> bool:
-    """Return whether the example's response has the same fields, or for a file the same columns."""
-    if "response" not in example:
-        return False
-    if isinstance(response, str):
-        return bool(response.splitlines()[0] == example["response"].splitlines()[0])
-    return field_names(response) == field_names(example["response"])
+    return "response" in example and layout(example["response"]) == layout(response)
 
 
 def play(system: System, service: str, package: str) -> None:

@@ -1552,15 +1552,6 @@ operations:
     tags:
     - name: training
     description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
-  membership.count_targets.metrics.goal_status_changed.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/metrics.goal_status_changed.v1'
-    messages:
-    - $ref: '#/channels/metrics.goal_status_changed.v1/messages/event'
-    tags:
-    - name: membership
-    description: Reads `unit`, `goal`, `year`, `status`, `carried_from`.
   membership.follow_courses.training.course_completed.v1:
     action: receive
     channel:

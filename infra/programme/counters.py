@@ -5,7 +5,7 @@ from dataclasses import KW_ONLY, dataclass, field
 from enum import Enum
 from typing import Literal
 
-from infra.programme.model import Goal, Programme
+from infra.programme.model import Programme
 from infra.programme.vocabulary import ARENAS, PANEL_MEASURES, SOURCES, WELCOME_CALL
 
 Chapter = Literal["members", "activities", "education", "panel", "organisation"]
@@ -124,9 +124,3 @@ def available_counts(programme: Programme) -> list[str]:
         (name, part) for name, counter in COUNTERS.items() for part in counter.parts(programme)
     ]
     return [name if part == TOTAL else f"{name}.{part}" for name, part in pairs]
-
-
-def is_divisible(goal: Goal) -> bool:
-    """Return whether a unit can divide the goal's target among the units below it."""
-    counter = COUNTERS[goal.counter]
-    return not (counter.kind in SHARES or counter.counts_units or goal.must_grow)

@@ -165,7 +165,7 @@ def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
                 _parts(key, year, unit, unit_shares)
                 for unit, unit_shares in {ROOT: sums, **shares}.items()
             ]
-            yield StoryEvent(day, steps, [Count("campaign.break_down", day, (ROOT,))])
+            yield StoryEvent(day, steps)
 
 
 def _target(key: str, year: int, unit: str, target: float) -> Request:

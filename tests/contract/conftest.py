@@ -13,9 +13,6 @@ from tests.contract.seeded_data import SeededData
 from tests.contract.stored import Stored
 from tests.support.process import eventually
 
-REPEATABLE = "metrics.target_broken_down.v1"
-"""A repeated request can publish this event if another request changed the target meanwhile."""
-
 IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect=True)
 """Marks a test whose result can differ on PostgreSQL."""
 
@@ -75,7 +72,7 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
         yield
         wait_until_idle(api, stored)
         news = [event for name in SERVICES for event in api.feed(name, heads[name])]
-        assert [event for event in news if event["type"] != REPEATABLE] == []
+        assert news == []
         changed = {name: _changed(before[name], rows) for name, rows in held().items()}
         assert not any(changed.values()), changed
 

@@ -205,7 +205,7 @@ def _notices(history: History) -> None:
         access.passkey_registered campaign.activity_moved campaign.board_answer_published
         campaign.conference_attended campaign.proposal_received campaign.proposal_answered
         campaign.proposal_authors_alerted campaign.seat_released campaign.topic_added
-        metrics.goal_status_changed metrics.target_broken_down training.seat_released
+        training.seat_released
         training.session_moved training.session_cancelled address_requested application_submitted
         application_declined lapses_counted list_exported mentorship_ended panel_sample_drawn
         panel_answered petition_outcome_written reading_limit_passed

@@ -425,7 +425,6 @@ EVENTS: dict[str, Body] = {
         "target?": float,
         "carried_from?": int,
     },
-    "metrics.target_broken_down.v1": {"goal": "kind", "unit": "unit", "year": int},
 }
 """The data fields of each event type. A trailing `?` marks an optional field."""
 
@@ -656,7 +655,6 @@ def drive(seeded: SeededData) -> None:
             "training POST /completions/{completion_id}/void",
             {"completion_id": seeded.training.completion()},
         ),
-        ("metrics POST /targets/{key}/{year}/{unit}/break-down", {}),
     ):
         op = api.operation(name)
         assert api.send(op, path or seeded.path_values(op), seeded.body(op)).ok, name

@@ -36,6 +36,11 @@ def test_subscriber_schema_accepts_published_event(subscribed: HandlerInfo) -> N
     assert list(wrong(subscribed, EVENT_CLASSES)) == []
 
 
+def test_no_service_subscribes_to_metrics() -> None:
+    """Events flow into metrics and stop there, so no service's data depends on a goal board."""
+    assert [handler for handler in SUBSCRIPTIONS if handler.event_type.startswith("metrics.")] == []
+
+
 def test_subscriptions_are_discovered_in_every_service() -> None:
     found = {(handler.service, handler.event_type.split(".")[1]) for handler in SUBSCRIPTIONS}
     assert {service for service, _ in found} == set(SERVICES)

@@ -97,7 +97,7 @@ class CommitmentResponse:
     unit must record the fulfilment manually.
 
     `own` is true if the commitment applies to the unit itself. `children` is the number of open
-    child units that have the commitment. `about_targets` is true if setting targets fulfils it.
+    child units that have the commitment. `about_targets` is true if it concerns targets.
     """
 
     key: str

@@ -7,7 +7,7 @@ from functools import cached_property
 from infra.core.errors import NotFound, invalid
 from infra.domain.organisation.commitments import COMMITMENTS_OF_KIND
 from infra.programme import model
-from infra.programme.counters import COUNTERS, SHARES, Chapter, Kind, is_divisible
+from infra.programme.counters import COUNTERS, SHARES, Chapter, Kind
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from services.metrics.counting.counters import STOCKS, is_stock
@@ -43,7 +43,9 @@ class Goal(model.Goal):
 
     @property
     def is_divisible(self) -> bool:
-        return is_divisible(self)
+        """Whether a unit can divide the goal's target among the units below it."""
+        counter = COUNTERS[self.counter]
+        return not (counter.kind in SHARES or counter.counts_units or self.must_grow)
 
     @cached_property
     def part(self) -> str:

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore, update_all
 from infra.events import outbox
 from infra.programme.tree import Tree
-from infra.validation.fields import ChoiceField, UnitCode, Version
-from services.metrics.events import GoalKey, MetricsEvent, Year
+from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode, Version
+from services.metrics.events import MetricsEvent
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import STATUSES, Period
 from services.metrics.goals.schemas import GoalResponse
@@ -31,6 +31,8 @@ class GoalStatus(Base):
     version: Mapped[int]
 
 
+GoalKey = Annotated[str, Text(1, 60, metadata={"examples": ["members_recruited", "conversations"]})]
+Year = Annotated[int, StrictInt(2000, 2100)]
 Status = Annotated[str, ChoiceField(*STATUSES)]
 Target = Annotated[float, validate.Range(0)]
 

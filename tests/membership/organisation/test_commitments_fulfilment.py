@@ -13,12 +13,7 @@ from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
-from services.membership.organisation.activity_counts import (
-    GoalStatusData,
-    HeldActivityData,
-    HeldData,
-    target_facts,
-)
+from services.membership.organisation.activity_counts import HeldActivityData, HeldData
 from services.membership.organisation.commitments import (
     CommitmentsQuery,
     fulfil_commitment,
@@ -49,7 +44,6 @@ HANDLERS = {
     "campaign.conversation_voided.v1": OrganisationEntrypoints.take_back_conversations,
     "campaign.activity_held.v1": OrganisationEntrypoints.count_activities,
     "campaign.conference_attended.v1": OrganisationEntrypoints.count_attendance,
-    "metrics.goal_status_changed.v1": OrganisationEntrypoints.count_targets,
     "training.course_completed.v1": WelcomeEntrypoints.follow_courses,
     "training.course_completion_voided.v1": WelcomeEntrypoints.follow_voided_courses,
 }
@@ -82,13 +76,6 @@ def course_completed_in(unit: str, kind: str) -> Event[object]:
         "training.course_completed.v1",
         CompletedData(unit=unit, completed_on=DAY, kind=kind, member_id=uuid4()),
     )
-
-
-def status_changed(
-    unit: str, state: str, goal: str = "conversations", year: int = 2025
-) -> Event[object]:
-    event_type = "metrics.goal_status_changed.v1"
-    return received_event(event_type, GoalStatusData(unit=unit, goal=goal, year=year, status=state))
 
 
 def handle(database: Database, *events: Event[object]) -> None:
@@ -124,7 +111,6 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
         ("norr", "digital.train", course_completed_in("norr", "digital_tools")),
         ("norr", "campaign.train", course_completed_in("norr", "conversation_campaign")),
         ("SE", "campaign.academy", course_completed_in("SE", "academy")),
-        ("SE", "campaign.break_down", status_changed("norr", "behind")),
     ],
 )
 def test_event_fulfils_matching_commitment(
@@ -150,10 +136,6 @@ def test_event_fulfils_matching_commitment(
         ),
         ("0001", "union.activity", activity_held("0001", "theme_meeting")),
         ("SE", "campaign.academy", course_completed_in("norr", "academy")),
-        ("SE", "campaign.break_down", status_changed("norr", "no_target")),
-        ("SE", "campaign.break_down", status_changed("norr", "behind", "local_activities")),
-        ("SE", "campaign.break_down", status_changed("SE", "behind")),
-        ("SE", "campaign.break_down", status_changed("0001", "behind")),
     ],
 )
 def test_non_matching_event_does_not_fulfil_commitment(
@@ -162,15 +144,6 @@ def test_non_matching_event_does_not_fulfil_commitment(
     handle(small_database, event)
 
     assert fulfilled_on(small_database, unit, key) is None
-
-
-def test_event_about_previous_year_fulfils_commitment_for_that_year(
-    small_database: Database,
-) -> None:
-    handle(small_database, status_changed("norr", "missed", year=2024))
-
-    assert fulfilled_on(small_database, "SE", "campaign.break_down") is None
-    assert fulfilled_on(small_database, "SE", "campaign.break_down", 2024) == date(2024, 12, 31)
 
 
 def test_commitment_is_reopened_when_all_conversations_are_voided(small_database: Database) -> None:
@@ -313,13 +286,3 @@ def test_second_conversation_on_same_day_publishes_nothing(
             ),
         )
     )
-
-
-@pytest.mark.parametrize(("carried_from", "count"), [(None, 1), (2024, 0)])
-def test_district_target_that_carried_over_is_no_breakdown(
-    database: Database, carried_from: int | None, count: int
-) -> None:
-    event = status_changed("skane", "behind")
-    event = event._replace(data=replace(event.data, carried_from=carried_from))
-    with database.read_only() as session:
-        assert len(list(target_facts(session, [event]))) == count

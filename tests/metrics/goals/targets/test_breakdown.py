@@ -4,12 +4,10 @@ from datetime import date
 from typing import Any
 
 import pytest
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.events.outbox import OutboxRow
 from infra.programme.tree import Node, Tree
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
@@ -202,14 +200,6 @@ def test_withdrawing_baseline_restores_programme_figure(database: Database) -> N
     with database.read_only() as session:
         assert list_targets(reader(session), "SE")[0].baseline == 9_237
     assert history(database, "SE")[:-1] == [("baseline", "withdrawn", 90, None, "eva")]
-
-
-def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:
-    for _ in range(2):
-        break_down(database, "SE", "even")
-    with database.read_only() as session:
-        names = session.scalars(select(OutboxRow.name)).all()
-    assert names.count("target_broken_down") == 1
 
 
 def test_target_cannot_overallocate_parent_unless_forced(any_database: Database) -> None:

@@ -126,12 +126,14 @@ class Accepted:
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatusRequest:
-    """Asks whether sign-in codes can be mailed right now. The request has no fields."""
+    """Asks whether codes can be mailed right now. Each `purpose` has its own room in the quota."""
+
+    purpose: Literal["sign_in", "address", "joining", "signature"] = "sign_in"
 
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatus:
-    """Whether sign-in codes cannot be mailed right now, because mail is down or paused."""
+    """Whether the codes cannot be mailed right now, because mail is down or paused."""
 
     is_stopped: bool
 

@@ -91,5 +91,5 @@ class AccessBase(Service):
     def send_secret(self, message: SecretMessage) -> None:
         self.mail_rpc.ask(SEND_SECRET, message)
 
-    def get_mail_status(self) -> MailStatus:
-        return self.mail_rpc.ask(GET_CODE_STATUS, MailStatusRequest())
+    def get_mail_status(self, request: MailStatusRequest) -> MailStatus:
+        return self.mail_rpc.ask(GET_CODE_STATUS, request)

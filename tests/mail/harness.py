@@ -31,9 +31,10 @@ from infra.programme.tree import Node, Tree
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message
+from services.mail.sending.claiming import next_priority
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.relay import next_priority
-from services.mail.sending.sender import RateLimiter, Sender
+from services.mail.sending.rate_limit import RateLimiter
+from services.mail.sending.sender import Sender
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import ContentReader
 

@@ -86,7 +86,7 @@ def texts_sent_to(system: System, address: str) -> list[str]:
 
 def _next_secret(system: System, address: str, pattern: re.Pattern[str], what: str) -> str:
     def find() -> str | None:
-        system.run_jobs("access.send_invitations", "mail.send_secrets")
+        system.run_jobs("access.send_invitations", "mail.send_secrets", "mail.send_visitor_mail")
         for file in _files(system, address):
             if file not in _returned and (match := pattern.search(_text(file))):
                 _returned.add(file)

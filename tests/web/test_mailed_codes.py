@@ -84,7 +84,7 @@ def test_link_in_another_tab_joins_and_moves_the_first_tab_on(page: Page, embedd
 
 
 def test_pages_say_that_mail_is_stopped(page: Page, embedded: System) -> None:
-    page.route("**/mail-status", lambda route: route.fulfill(json={"is_stopped": True}))
+    page.route("**/mail-status?*", lambda route: route.fulfill(json={"is_stopped": True}))
     page.goto("/start")
     ask_for_code(page, f"{uuid4().hex}@example.se")
     expect(page.get_by_role("alert")).to_contain_text("Vi kan inte skicka mejl just nu")

@@ -1,4 +1,4 @@
-/** Whether an outage stops mailed codes. Every page that waits for a code says so. */
+/** Whether an outage or the quota stops mailed codes. Every page that waits for a code says so. */
 
 import { send, Unreachable } from "./requests.js";
 
@@ -10,14 +10,15 @@ let timer = 0;
 
 /**
  * Keeps `mail` up to date while the page has a field for a code, and calls `redraw` when it changes.
+ * @param {"sign_in" | "address"} purpose What the code is for.
  * @param {() => void} redraw
  */
-export function watchMail(redraw) {
+export function watchMail(purpose, redraw) {
   const until = Date.now() + CODE_LIFETIME_MS;
   const check = async () => {
     try {
       /** @type {Access["MailStatus"]} */
-      const { is_stopped: isStopped } = await send("/access/mail-status");
+      const { is_stopped: isStopped } = await send(`/access/mail-status?purpose=${purpose}`);
       if (isStopped === mail.isStopped) return;
       mail.isStopped = isStopped;
       redraw();

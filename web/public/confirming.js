@@ -41,11 +41,12 @@ function withToken(request) {
   return { ...request, token: unanswered.token };
 }
 
-/** Says on the page if an outage stops the mail. */
+/** Says on the page if an outage or the quota stops the mail. */
 async function checkMail() {
   if (!findForm("code") || !pending.read()) return;
+  const purpose = petitionId ? "signature" : "joining";
   /** @type {Access["MailStatus"] | null} */
-  const status = await send("/access/mail-status").catch(() => null);
+  const status = await send(`/access/mail-status?purpose=${purpose}`).catch(() => null);
   if (status) update({ isMailStopped: status.is_stopped });
 }
 

@@ -6,7 +6,7 @@ from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
 from infra.config import OpenIdClient
-from infra.contracts.sign_in import JoinerRequest, MailStatus
+from infra.contracts.sign_in import JoinerRequest, MailStatus, MailStatusRequest
 from infra.core.errors import Forbidden, NotFound, Unavailable, invalid
 from infra.database.paging import Page
 from infra.domain.mailed_codes import wrong_code
@@ -40,10 +40,10 @@ log = structlog.get_logger("access")
 
 class SignInEntrypoints(AccessBase):
     @http("GET", "/mail-status", None, quiet=True)
-    def show_mail_status(self) -> MailStatus:
-        """Show whether sign-in codes can be mailed now, or whether an outage stops them."""
+    def show_mail_status(self, query: MailStatusRequest) -> MailStatus:
+        """Show whether codes can be mailed now, or whether an outage or the quota stops them."""
         try:
-            return self.get_mail_status()
+            return self.get_mail_status(query)
         except Unavailable:
             return MailStatus(is_stopped=True)
 
@@ -60,7 +60,7 @@ class SignInEntrypoints(AccessBase):
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
         # Check this first, so that requests during an outage do not use up the e-mail address's
         # limit.
-        status = self.get_mail_status()
+        status = self.get_mail_status(MailStatusRequest(purpose="sign_in"))
         address = self.find_address_owners(body.email)
         cookie = codes.COOKIE.read(self.settings, headers) or new_token()
         with self.database.transaction() as session:

@@ -206,16 +206,15 @@ def claim(
     limit: int,
     *where: ColumnElement[bool],
     order: Sequence[ColumnElement[Any]] = (),
-) -> dict[UUID, list[Delivery]]:
-    """Lease the next due deliveries, and return them by message id."""
+) -> list[Delivery]:
+    """Lease the next due deliveries, and return them with the most urgent first."""
     query = select(Delivery).where(_due_condition(priorities), *where)
     query = query.order_by(Delivery.priority, *order, Delivery.due_at)
-    by_message: dict[UUID, list[Delivery]] = {}
+    claimed = list(session.scalars(query.limit(limit).with_for_update(skip_locked=True)))
     leased_until = clock.now() + LEASE
-    for delivery in session.scalars(query.limit(limit).with_for_update(skip_locked=True)).all():
+    for delivery in claimed:
         delivery.due_at = leased_until
-        by_message.setdefault(delivery.message_id, []).append(delivery)
-    return by_message
+    return claimed
 
 
 def release(session: Session, ids: Collection[UUID]) -> None:

@@ -17,6 +17,8 @@ from services.mail.messages.deliveries import SENDING, Delivery, measure_queue
 from services.mail.messages.kinds import (
     BULK,
     CODE,
+    JOINING,
+    OTHER_FORM,
     OTHER_SECRET,
     TIMELY,
     URGENT,
@@ -24,19 +26,29 @@ from services.mail.messages.kinds import (
 )
 from services.mail.sending import local_mailbox
 from services.mail.sending.bounces import record_notifications
+from services.mail.sending.claiming import next_priority
 from services.mail.sending.imap import Mailbox
 from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.probe import PROBE_TIMEOUT_SECONDS, SmtpRelayProbe
-from services.mail.sending.relay import find_pause, next_priority
+from services.mail.sending.rate_limit import RateLimiter
 from services.mail.sending.schemas import StatusResponse, TransportResponse
-from services.mail.sending.sender import RateLimiter, Sender
+from services.mail.sending.sender import Sender
 from services.mail.sending.smtp import ServerDown, mailbox_path, open_transport
+from services.mail.sending.status import find_pause
 from services.mail.texts.contents import ContentReader
 
 _probe = SmtpRelayProbe()
 _backoff_until: dict[str, float] = {}
 
+
+CODE_PRIORITIES = {
+    "sign_in": CODE,
+    "address": OTHER_SECRET,
+    "joining": JOINING,
+    "signature": OTHER_FORM,
+}
+"""The priority with which the code for each purpose is mailed."""
 
 BATCHES_PER_LOGIN = 25
 
@@ -80,11 +92,12 @@ class SendingEntrypoints(MailBase):
 
     @internal_rpc(GET_CODE_STATUS, "mail:secrets")
     def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
-        """Say whether sign-in codes are now delayed by a mail outage or a pause in sending."""
+        """Say whether codes for a purpose are now delayed by an outage, a pause or the quota."""
+        priority = CODE_PRIORITIES[body.purpose]
         mail = self.settings.mail
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            is_paused = not mail.rate or find_pause(session, mail.quota, OTHER_SECRET) is not None
+            is_paused = not mail.rate or find_pause(session, mail.quota, priority) is not None
         return MailStatus(is_stopped=is_paused or _probe.is_refused(self.settings))
 
     @http("GET", "/mailbox", None)
@@ -105,7 +118,12 @@ class SendingEntrypoints(MailBase):
     @timer(interval=1, eager=True)
     def send_secrets(self) -> bool:
         """Send sign-in codes and links on a separate SMTP connection, since a user is waiting."""
-        return self._send(CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
+        return self._send(CODE, OTHER_SECRET)
+
+    @timer(interval=1, eager=True)
+    def send_visitor_mail(self) -> bool:
+        """Send the public forms' mail over its own connection, so that a robot delays no other."""
+        return self._send(*VISITOR_PRIORITIES)
 
     @timer(interval=1, eager=True)
     def send_urgent_mail(self) -> bool:
@@ -170,7 +188,7 @@ class SendingEntrypoints(MailBase):
     def _send(self, *priorities: int) -> bool:
         with self.database.read_only() as session:
             is_due = next_priority(session, self.settings.mail.quota, priorities) is not None
-            if not is_due or self.limiter.is_paused(min(priorities)):
+            if not is_due or self.limiter.is_holding(min(priorities)):
                 return False
             tree = self.units.tree(session)
         lookups = self._lookups()

@@ -1,6 +1,21 @@
-"""Keeps all replicas together within the SMTP relay's quota of messages per period."""
+"""Keeps all replicas together within the SMTP relay's quota of messages per period.
+
+Less important mail stops earlier, which leaves room for more important mail. With 600 an hour:
+
+    mail                          waits when all mail has used   or when
+    mailings, welcomes            420
+    contact forms, signatures     450                            they have used 100, or forms 200
+    joining                       480                            all public forms have used 200
+    notices, confirmations        540
+    sign-in codes                 never
+
+Sign-in codes are not counted, and the last tenth is left for them. Only members are sent a code, so
+anybody could otherwise request one, and learn from the room that is left who is a member.
+"""
 
 from datetime import datetime
+from fractions import Fraction
+from typing import NamedTuple
 from uuid import UUID, uuid4
 
 from sqlalchemy import delete, func, select, update
@@ -17,18 +32,30 @@ from services.mail.messages.kinds import (
     OTHER_SECRET,
     TIMELY,
     URGENT,
+    VISITOR_PRIORITIES,
 )
 
-PERCENT = {
-    CODE: 100,
-    OTHER_SECRET: 90,
-    URGENT: 90,
-    JOINING: 90,
-    OTHER_FORM: 90,
-    TIMELY: 80,
-    BULK: 80,
+
+class Limit(NamedTuple):
+    """A limit is reached when mail of the `counted` priorities has used `share` of the quota."""
+
+    share: Fraction
+    counted: tuple[int, ...] = (OTHER_SECRET, URGENT, JOINING, OTHER_FORM, TIMELY, BULK)
+
+
+VISITORS_LIMIT = Limit(Fraction(1, 3), counted=VISITOR_PRIORITIES)
+OTHER_FORMS_LIMIT = Limit(Fraction(1, 6), counted=(OTHER_FORM,))
+
+LIMITS: dict[int, list[Limit]] = {
+    CODE: [],
+    OTHER_SECRET: [Limit(Fraction(90, 100))],
+    URGENT: [Limit(Fraction(90, 100))],
+    JOINING: [Limit(Fraction(80, 100)), VISITORS_LIMIT],
+    OTHER_FORM: [Limit(Fraction(75, 100)), VISITORS_LIMIT, OTHER_FORMS_LIMIT],
+    TIMELY: [Limit(Fraction(70, 100))],
+    BULK: [Limit(Fraction(70, 100))],
 }
-"""How much of the sending quota, in percent, may be used before mail of each priority must wait."""
+"""Mail of each priority waits while any of its limits is reached."""
 
 
 class QuotaUse(Base):
@@ -42,23 +69,36 @@ class QuotaUse(Base):
     priority: Mapped[int]
 
 
-def count_remaining(session: Session, quota: Quota, priority: int) -> int:
-    query = select(func.sum(QuotaUse.messages)).where(QuotaUse.used_at > clock.now() - quota.period)
-    allowed = max(1, quota.messages * PERCENT[priority] // 100)
-    return max(0, allowed - (session.scalar(query) or 0))
+def count_remaining(session: Session, quota: Quota) -> dict[int, int]:
+    """Return how many messages of each priority may be sent now."""
+    query = select(QuotaUse.priority, func.sum(QuotaUse.messages)).group_by(QuotaUse.priority)
+    rows = session.execute(query.where(QuotaUse.used_at > clock.now() - quota.period))
+    used = dict(rows.all())
+    remaining = {}
+    for priority, limits in LIMITS.items():
+        rooms = [_room_within(limit, quota, used) for limit in limits]
+        remaining[priority] = min(rooms, default=quota.messages)
+    return remaining
+
+
+def _room_within(limit: Limit, quota: Quota, used: dict[int, int]) -> int:
+    # Even the smallest quota allows one message, or some mail would never be sent.
+    allowed = max(1, int(quota.messages * limit.share))
+    counted = sum(used.get(priority, 0) for priority in limit.counted)
+    return max(0, allowed - counted)
 
 
 def find_renewal(session: Session, quota: Quota) -> datetime | None:
-    """Return when the oldest use of the sending quota expires, or None if there is no use.
-
-    Sign-in codes are ignored. Only members get them, so the time could reveal who is a member.
-    """
-    query = select(func.min(QuotaUse.used_at)).where(QuotaUse.priority != CODE)
+    """Return when the oldest use of the sending quota expires, or None if there is no use."""
+    query = select(func.min(QuotaUse.used_at))
     first = session.scalar(query.where(QuotaUse.used_at > clock.now() - quota.period))
     return first + quota.period if first else None
 
 
-def reserve(session: Session, messages: int, priority: int) -> UUID:
+def reserve(session: Session, messages: int, priority: int) -> UUID | None:
+    """Reserve room for a batch, and return the reservation's id. Sign-in codes need none."""
+    if priority == CODE:
+        return None
     use = QuotaUse(id=uuid4(), used_at=clock.now(), messages=messages, priority=priority)
     session.add(use)
     return use.id

@@ -1,28 +1,27 @@
 """Decides whether refused mail is the SMTP relay's fault, and pauses sending while it is.
 
-A "run" is the deliveries that were refused since the relay last accepted a message. Sign-in codes
-are never part of a run. Only members are sent a code, so anybody could otherwise request a code for
-an e-mail address, and learn from a change in the pause that it belongs to a member.
+A "run" is the deliveries that were refused since the relay last accepted a message. For example,
+one refused recipient is blamed on the e-mail address, but five in a row pause sending. One delivery
+at a time then tests the relay, and the first that is accepted ends the run and the pause.
+
+Mail that a stranger can cause is never part of a run. With dead e-mail addresses in a public form,
+a stranger could otherwise pause all mail. And since only members are sent a sign-in code, a change
+in the pause would reveal who is a member.
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import JSON, ColumnElement, String, case, func, select, true, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.config.mail_settings import Quota
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.localisation import clock
-from infra.observability import outages
 from services.mail.messages import deliveries
 from services.mail.messages.bounces import reason_of, record_bounce
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import CODE, OTHER_SECRET, VISITOR_PRIORITIES
-from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
 SUSPICIOUS_REFUSAL_STREAK = 5
@@ -39,6 +38,10 @@ A delivery that is still refused after that is presumed to be at fault itself.
 
 MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
+
+NEVER_IN_RUN = (CODE, *VISITOR_PRIORITIES)
+TRIED_DURING_PAUSE = (CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
+"""The priorities of codes and links, which soon expire and which somebody is waiting for."""
 
 
 class SmtpRelay(Base):
@@ -73,30 +76,11 @@ def _in_doubt_condition() -> ColumnElement[bool]:
     return refused_condition & Delivery.expires_at.is_(None)
 
 
-@dataclass(frozen=True, kw_only=True)
-class Pause:
-    """Why mail waits: the SMTP relay is `down` or keeps `refusing`, or the `quota` is used up.
-
-    `reply` is the last refusal, without e-mail addresses. Sending is tried again from `until`.
-    """
-
-    reason: Literal["down", "refusing", "quota"]
-    reply: str | None = None
-    since: datetime | None = None
-    until: datetime | None = None
-
-
-def find_pause(session: Session, quota: Quota | None, priority: int) -> Pause | None:
-    """Return why mail of a priority waits, if it does."""
-    if quota and not count_remaining(session, quota, priority):
-        return Pause(reason="quota", until=find_renewal(session, quota))
-    if outages.mail_server().is_down:
-        return Pause(reason="down")
+def find_paused_relay(session: Session) -> SmtpRelay | None:
+    """Return the SMTP relay's state if sending is paused, and refused mail still waits."""
     relay = read_relay(session)
     if relay and relay.paused_until and _count_recipients(session, relay):
-        return Pause(
-            reason="refusing", reply=relay.reply, since=relay.started_at, until=relay.paused_until
-        )
+        return relay
     return None
 
 
@@ -110,40 +94,27 @@ def lock_relay(session: Session) -> SmtpRelay | None:
     return read_relay(session)
 
 
-def _sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
+def sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
     """Match the deliveries that may be sent now.
 
-    While sending is paused, these are only sign-in codes, invitations, and untried mail that became
-    due after the last attempt to send.
+    While sending is paused, these are only codes, links, and untried mail that became due after the
+    last attempt to send.
     """
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         newly_due_condition = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
-        return (
-            Delivery.priority.in_((CODE, OTHER_SECRET, *VISITOR_PRIORITIES)) | newly_due_condition
-        )
+        return Delivery.priority.in_(TRIED_DURING_PAUSE) | newly_due_condition
     return true()
 
 
-def next_priority(session: Session, quota: Quota | None, priorities: Collection[int]) -> int | None:
-    """Return the most urgent of `priorities` that has mail ready to send, or None."""
-    sendable_condition = _sendable_condition(read_relay(session))
-    priority = deliveries.first_due_priority(session, priorities, sendable_condition)
-    if priority is not None and quota and not count_remaining(session, quota, priority):
-        return None
-    return priority
-
-
-def claim_probe(
-    session: Session, relay: SmtpRelay, priorities: Collection[int]
-) -> dict[UUID, list[Delivery]]:
+def claim_probe(session: Session, relay: SmtpRelay, priorities: Collection[int]) -> list[Delivery]:
     """Reserve one delivery with which to test whether the SMTP relay accepts mail again."""
     # Alternate untried deliveries, to get past dead addresses, with retries, for greylisting.
     is_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2
     attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
     order = (attempts, Delivery.due_at.desc())
-    claimed = deliveries.claim(session, priorities, 1, _sendable_condition(relay), order=order)
-    if any(delivery.priority != CODE for [delivery] in claimed.values()):
+    claimed = deliveries.claim(session, priorities, 1, sendable_condition(relay), order=order)
+    if any(delivery.priority not in NEVER_IN_RUN for delivery in claimed):
         relay.tried_at = clock.now()
         relay.paused_until = relay.tried_at + PROBE_INTERVAL
     return claimed
@@ -157,9 +128,7 @@ def record_refusal(
         deliveries.settle(session, delivery, "waiting", "deferred")
         return False
     delivery.state = "waiting"
-    # Other mail got through after this delivery was refused, so it says nothing about the relay.
-    is_singled_out = delivery.attempts and not (relay and str(delivery.id) in relay.run)
-    if not is_singled_out or refusal.names_limit or (relay and relay.paused_until):
+    if _may_be_relays_fault(relay, delivery, refusal):
         relay = _extend_run(session, relay, delivery, refusal)
     is_paused = relay is not None and relay.paused_until is not None
     retries = 1 if refusal.blames_address else 2
@@ -168,6 +137,15 @@ def record_refusal(
     else:
         deliveries.settle(session, delivery, "waiting", "deferred")
     return is_paused
+
+
+def _may_be_relays_fault(relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal) -> bool:
+    if delivery.priority in NEVER_IN_RUN:
+        return False
+    if delivery.attempts == 0 or refusal.names_limit:
+        return True
+    # A retry outside the run says nothing about the relay, because other mail got through since.
+    return relay is not None and (relay.paused_until is not None or str(delivery.id) in relay.run)
 
 
 def record_acceptance(session: Session, message_id: UUID) -> None:

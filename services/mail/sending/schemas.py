@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from infra.validation.fields import Text
-from services.mail.sending.relay import Pause
+from services.mail.sending.status import Pause
 
 
 @dataclass(frozen=True, kw_only=True)

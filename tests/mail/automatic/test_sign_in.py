@@ -121,7 +121,8 @@ def test_code_goes_before_older_urgent_mail(mail_harness: MailHarness) -> None:
     queue_sign_in_mail(mail_harness, person, **INVITATION)
     queue_sign_in_mail(mail_harness, person, id=code_id)
     with mail_harness.database.transaction() as session:
-        assert [*claim(session, PRIORITIES, 1)] == [code_id]
+        [claimed] = claim(session, PRIORITIES, 1)
+    assert claimed.message_id == code_id
 
 
 @pytest.mark.parametrize("prefix", ["", "nobody", None])

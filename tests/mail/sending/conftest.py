@@ -1,9 +1,12 @@
 import socketserver
 import threading
 from collections.abc import Callable, Iterator
+from datetime import timedelta
 
 import pytest
 
+from infra.localisation import clock
+from services.mail.sending.rate_limit import RateLimiter
 from tests.mail.harness import MailHarness, with_smtp
 from tests.mail.sending.odd_server import Conversation, Interference
 
@@ -23,3 +26,18 @@ def script_smtp(mail_harness: MailHarness) -> Iterator[Callable[[Interference], 
 
         yield start
         server.shutdown()
+
+
+@pytest.fixture
+def run(mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
+    """Send for some seconds of a clock that moves in steps."""
+    now = [clock.now()]
+    monkeypatch.setattr(clock, "now", lambda: now[0])
+    monkeypatch.setattr(RateLimiter, "wait", lambda _: None)
+
+    def send_for(seconds: int, step: int = 1) -> None:
+        for _ in range(0, seconds, step):
+            mail_harness.send()
+            now[0] += timedelta(seconds=step)
+
+    return send_for

@@ -11,7 +11,7 @@ from infra.contracts.recipients import Recipient, RecipientsRequest, RecipientsR
 from infra.localisation import clock
 from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import new_message
-from services.mail.sending import sender
+from services.mail.sending import claiming, sender
 from services.mail.sending.smtp import Outcome, open_transport
 from tests.mail.harness import PRIORITIES, MailHarness
 from tests.support.job_runs import run_job
@@ -115,7 +115,7 @@ def test_simultaneous_senders_connect_only_for_mail_of_their_own(
         start_next_sender()
         return open_transport(settings)
 
-    monkeypatch.setattr(sender, "BATCH_SIZE", 2)
+    monkeypatch.setattr(claiming, "BATCH_SIZE", 2)
     monkeypatch.setattr(sender, "open_transport", connect_slowly)
     while senders:
         start_next_sender()

@@ -1,100 +1,32 @@
-"""Refusals over time, and the quota. Each `send()` uses a new sender, as after a restart."""
+"""Refusals over time. Each `send()` uses a new sender, as after a restart."""
 
 from collections import Counter
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
-from dataclasses import dataclass, replace
-from datetime import timedelta
-from uuid import uuid4
 
 import pytest
-from environs import Env
 from sqlalchemy import select, update
 
-from infra.config.mail_settings import Quota, read_mail_settings
-from infra.core.errors import ConfigError
-from infra.localisation import clock
 from infra.observability import outages
 from infra.validation.query_strings import Paging
 from services.mail.mailings.missed import list_missed, resend
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import BULK, CODE
 from services.mail.messages.models import Message
-from services.mail.sending import relay
 from services.mail.sending.refusals import redact
-from services.mail.sending.relay import Pause
-from services.mail.sending.sender import RateLimiter
 from services.mail.sending.smtp import ServerDown
+from services.mail.sending.status import Pause
 from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
 from tests.mail.harness import MailHarness, activity
-from tests.mail.sending.odd_server import Conversation
-from tests.servers import PostgresServer
-from tests.support.databases import clone_database, new_database
+from tests.mail.sending.scripted_relay import (
+    OPAQUE,
+    QUOTA,
+    UNKNOWN,
+    Limit,
+    pause_of,
+    states,
+    write,
+    write_as,
+)
 
 pytestmark = pytest.mark.slow
-
-QUOTA = b"550 5.4.5 Daily user sending quota exceeded"
-UNKNOWN = b"550 5.1.1 User unknown"
-OPAQUE = b"554 5.7.1 No"
-HOUR = timedelta(hours=1)
-
-
-@dataclass
-class Limit:
-    """Refuses `command` once the server has accepted `messages`, and always for dead addresses."""
-
-    messages: int
-    reply: bytes = QUOTA
-    command: bytes = b"RCPT"
-    refused: int = 0
-
-    def __call__(self, talk: Conversation, command: bytes) -> bytes | None:
-        is_reached = len(talk.server.recipients) >= self.messages
-        if command != self.command or not (is_reached or b"<dead" in talk.recipient):
-            return None
-        self.refused += 1
-        return self.reply + b" " + talk.recipient.strip().partition(b":")[2]
-
-
-@pytest.fixture
-def run(mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
-    """Send for some seconds of a clock that moves in steps."""
-    now = [clock.now()]
-    monkeypatch.setattr(clock, "now", lambda: now[0])
-    monkeypatch.setattr(RateLimiter, "wait", lambda _: None)
-
-    def send_for(seconds: int, step: int = 1) -> None:
-        for _ in range(0, seconds, step):
-            mail_harness.send()
-            now[0] += timedelta(seconds=step)
-
-    return send_for
-
-
-def write(mail_harness: MailHarness, count: int, prefix: str = "", kind: str = "mailing") -> None:
-    """Write to new people only."""
-    earlier = mail_harness.lookups.people
-    mail_harness.lookups.people = {}
-    for _ in range(count):
-        mail_harness.person(prefix)
-    mail_harness.write(kind)
-    mail_harness.lookups.people |= earlier
-
-
-def states(mail_harness: MailHarness) -> Counter[str]:
-    with mail_harness.database.read_only() as session:
-        return Counter(session.scalars(select(Delivery.state)))
-
-
-def pause_of(mail_harness: MailHarness, priority: int = BULK) -> Pause | None:
-    with mail_harness.database.read_only() as session:
-        return relay.find_pause(session, mail_harness.settings.mail.quota, priority)
-
-
-def set_quota(mail_harness: MailHarness, messages: int, period: timedelta = HOUR) -> None:
-    mail = replace(mail_harness.settings.mail, quota=Quota(messages, period))
-    mail_harness.settings = replace(mail_harness.settings, mail=mail)
 
 
 @pytest.mark.parametrize(
@@ -250,95 +182,6 @@ def test_reply_keeps_no_part_of_an_address() -> None:
     assert redact(550, reply, "asa.berg@hem.se") == "550 5.1.1 at unknown"
 
 
-def test_quota_holds_and_keeps_room_for_codes(mail_harness: MailHarness, script_smtp, run) -> None:
-    accepted = script_smtp(Limit(99))
-    set_quota(mail_harness, 10)
-    write(mail_harness, 12)
-    run(3)
-    assert len(accepted) == 8
-    assert pause_of(mail_harness).reason == "quota"
-    assert pause_of(mail_harness, CODE) is None
-    write(mail_harness, 2, kind="moved")
-    run(1)
-    assert len(accepted) == 9
-    for person in (None, mail_harness.person(), mail_harness.person()):
-        queue_sign_in_mail(mail_harness, person)
-    run(3000, 1000)
-    assert len(accepted) == 10
-    assert pause_of(mail_harness, CODE).reason == "quota"
-    run(2000, 1000)
-    assert len(accepted) == len(set(accepted)) == 15
-
-
-def test_concurrent_sender_counts_the_claimed_batch(
-    mail_harness: MailHarness, script_smtp, run
-) -> None:
-    def look_meanwhile(_: Conversation, command: bytes) -> None:
-        if command == b"MAIL":
-            pauses.append(pause_of(mail_harness).reason)
-
-    pauses: list[str] = []
-    script_smtp(look_meanwhile)
-    set_quota(mail_harness, 5)
-    write(mail_harness, 9)
-    run(1)
-    assert pauses == ["quota"] * 4
-
-
-def test_replicas_share_the_quota_and_the_pause(
-    mail_harness: MailHarness, script_smtp, run, databases: PostgresServer
-) -> None:
-    def send_together(seconds: int) -> None:
-        with ThreadPoolExecutor(4) as replicas:
-            [*replicas.map(MailHarness.send, [mail_harness] * 4)]
-        run(seconds, seconds)
-
-    url = clone_database(databases, f"mail_{uuid4().hex[:12]}", "mail")
-    with closing(new_database(url, "mail")) as mail_harness.database:
-        accepted = script_smtp(limit := Limit(45))
-        set_quota(mail_harness, 50)
-        write(mail_harness, 60)
-        send_together(3601)
-        assert len(accepted) == 40
-        send_together(60)
-        assert len(accepted) == 45
-        assert pause_of(mail_harness).reason == "refusing"
-        limit.messages = 99
-        # A delivery that several replicas tried waits longer for its next attempt.
-        send_together(1800)
-        send_together(1)
-        assert states(mail_harness) == {"sent": 60}
-        assert len(accepted) == 60
-
-
-def test_mailing_that_waits_for_the_quota_does_not_expire(
-    mail_harness: MailHarness, script_smtp, run
-) -> None:
-    script_smtp(Limit(99))
-    set_quota(mail_harness, 2, timedelta(days=1))
-    write(mail_harness, 10)
-    run(10 * 86400, 86400)
-    assert states(mail_harness) == {"sent": 10}
-
-
-@pytest.mark.parametrize(
-    ("text", "rate", "quota"),
-    [("7", 7, None), ("7/s", 7, None), ("0/h", 0, None), ("500/h", 100, (500, HOUR))],
-)
-def test_rate_is_read_with_its_period(monkeypatch, text: str, rate: int, quota: object) -> None:
-    monkeypatch.setenv("SAMTAL_MAIL_RATE", text)
-    settings = read_mail_settings(Env(), None, None)
-    assert settings.rate == rate
-    assert settings.quota == quota
-
-
-@pytest.mark.parametrize("text", ["0.5", "-1", "10001", "5/week", "/h"])
-def test_invalid_rate_names_the_remedy(monkeypatch, text: str) -> None:
-    monkeypatch.setenv("SAMTAL_MAIL_RATE", text)
-    with pytest.raises(ConfigError, match=r"SAMTAL_MAIL_RATE.*500/h"):
-        read_mail_settings(Env(), None, None)
-
-
 @pytest.mark.parametrize("reply", [OPAQUE, b"550 Relaying denied"])
 def test_single_refusals_add_up_to_a_pause_and_wait(
     mail_harness: MailHarness, script_smtp, run, reply: bytes
@@ -394,19 +237,13 @@ def test_refused_content_is_not_blamed_on_the_address(
     assert states(mail_harness) == {"failed": 1}
 
 
-def test_quota_pause_does_not_reveal_a_members_code(
-    mail_harness: MailHarness, script_smtp, run
+@pytest.mark.parametrize("kind", ["joining", "signature_code", "subscription"])
+def test_dead_addresses_in_public_forms_pause_nothing(
+    mail_harness: MailHarness, script_smtp, run, kind: str
 ) -> None:
-    accepted = script_smtp(Limit(99))
-    set_quota(mail_harness, 10)
-    queue_sign_in_mail(mail_harness, mail_harness.person())
-    run(60, 60)
-    write(mail_harness, 12)
-    mailed_at = clock.now()
-    run(60, 60)
-    pause = pause_of(mail_harness)
-    queue_sign_in_mail(mail_harness, mail_harness.person())
-    run(60, 60)
-    assert len(accepted) == 9
-    assert pause_of(mail_harness) == pause
-    assert pause.until == mailed_at + HOUR
+    script_smtp(Limit(99, UNKNOWN))
+    write_as(mail_harness, 13, kind, "dead")
+    run(1)
+    assert pause_of(mail_harness) is None
+    run(60, 20)
+    assert states(mail_harness) == {"bounced": 13}

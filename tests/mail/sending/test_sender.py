@@ -17,7 +17,7 @@ from samtal.backup.finish_restore import mark_restored
 from services.mail.choices.preferences import Choice, save_choices
 from services.mail.messages import deliveries
 from services.mail.sending import sender
-from services.mail.sending.sender import RateLimiter
+from services.mail.sending.rate_limit import RateLimiter
 from services.mail.sending.smtp import (
     Envelope,
     Outcome,

@@ -112,7 +112,7 @@ export function showCodeStep(email, back, filled) {
       </div>
     </section>`,
   );
-  if (email) watchMail(() => show({}));
+  if (email) watchMail("sign_in", () => show({}));
 }
 
 /** @type {(body: Access["VerifyRequest"], goBack: () => void) => Promise<void>} */

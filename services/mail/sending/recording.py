@@ -1,0 +1,114 @@
+"""The stage "record": stores the attempts' results, and returns what a batch did not use."""
+
+from collections import Counter, defaultdict
+
+import structlog
+
+from infra.config import Config
+from infra.database import Database
+from services.mail.messages import deliveries
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.kinds import CODE
+from services.mail.sending import quota, relay
+from services.mail.sending.batch import Attempt, Batch, Group, RelayState, Skipped
+from services.mail.sending.refusals import Refusal
+from services.mail.sending.smtp import Outcome, has_reached_recipient
+
+log = structlog.get_logger(__name__)
+
+
+def record_dropped(database: Database, attempts: Group) -> None:
+    """Store the results of the attempts that ended before they reached the mail server."""
+    by_outcome: dict[Outcome, Group] = defaultdict(list)
+    for attempt in attempts:
+        if isinstance(attempt.result, Outcome):
+            by_outcome[attempt.result].append(attempt)
+    for outcome, dropped in by_outcome.items():
+        dropped_condition = Delivery.id.in_([attempt.delivery.id for attempt in dropped])
+        with database.transaction() as session:
+            settled_ids = deliveries.settle_waiting(session, dropped_condition, *outcome)
+        for attempt in dropped:
+            if attempt.delivery.id in settled_ids:
+                attempt.recorded = outcome
+
+
+def record_reply(settings: Config, database: Database, batch: Batch, attempt: Attempt) -> None:
+    """Store the mail server's reply to one e-mail, and what the reply says about the relay."""
+    result = attempt.result
+    if result is None or isinstance(result, Skipped):
+        return
+    if isinstance(result, Outcome) and result.state == "sent":
+        _record_sent(settings, database, attempt, result)
+        _record_relay_accepts(database, batch, attempt)
+    else:
+        _record_failure(database, batch, attempt, result)
+
+
+def _record_sent(settings: Config, database: Database, attempt: Attempt, outcome: Outcome) -> None:
+    attempt.recorded = outcome
+    offered_id = attempt.mail.content.offered_id if attempt.mail else None
+    with database.transaction() as session:
+        is_marked = deliveries.mark_sent(session, attempt.delivery.id, outcome.reason)
+        if is_marked and offered_id and has_reached_recipient(outcome, settings):
+            delivery = session.get_one(Delivery, attempt.delivery.id)
+            deliveries.record_offer(session, delivery, offered_id)
+
+
+def _record_relay_accepts(database: Database, batch: Batch, attempt: Attempt) -> None:
+    # If a sign-in code could end a pause, the pause would reveal who is a member.
+    if batch.relay is RelayState.REFUSING and attempt.delivery.priority != CODE:
+        with database.transaction() as session:
+            relay.record_acceptance(session, attempt.message.id)
+        batch.relay = RelayState.ACCEPTING
+
+
+def _record_failure(
+    database: Database, batch: Batch, attempt: Attempt, failure: Outcome | Refusal
+) -> None:
+    expected_states = deliveries.BEGUN if attempt.has_begun else ("waiting",)
+    with database.transaction() as session:
+        relay_row = relay.lock_relay(session)
+        delivery = session.get_one(Delivery, attempt.delivery.id, with_for_update=True)
+        if delivery.state not in expected_states:
+            # A bounce or an erasure has settled the delivery meanwhile.
+            return
+        delivery.address_id = attempt.address_id if delivery.person_id else None
+        if isinstance(failure, Refusal):
+            is_paused = relay.record_refusal(session, relay_row, delivery, failure)
+            batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING
+        else:
+            deliveries.settle(session, delivery, *failure)
+    attempt.recorded = Outcome(delivery.state, delivery.reason)
+
+
+def close_batch(settings: Config, database: Database, batch: Batch) -> None:
+    """Log the results, requeue the untried deliveries, and give back the unused quota."""
+    _log_outcomes(batch.attempts)
+    untried_ids = [attempt.delivery.id for attempt in batch.attempts if attempt.result is None]
+    if untried_ids:
+        with database.transaction() as session:
+            deliveries.release(session, untried_ids)
+    if settings.mail.quota and batch.reservation_id:
+        used = sum(attempt.may_have_left for attempt in batch.attempts)
+        with database.transaction() as session:
+            quota.record_use(session, settings.mail.quota, batch.reservation_id, used)
+
+
+def _log_outcomes(attempts: list[Attempt]) -> None:
+    """Log one line for each message and outcome."""
+    # A line about a sign-in code would reveal that the typed e-mail address is a member's.
+    counts = Counter(
+        (attempt.message, attempt.recorded)
+        for attempt in attempts
+        if attempt.recorded and attempt.delivery.priority != CODE
+    )
+    for (message, (state, reason)), count in counts.items():
+        about = {"kind": message.kind, "correlation_id": message.correlation_id}
+        if state == "sent":
+            log.info("mail_sent", **about, count=count, reason=reason)
+        elif state == "waiting":
+            log.info("mail_deferred", **about, count=count, reason=reason)
+        elif state == "unknown":
+            log.info("mail_unconfirmed", **about, count=count, reason=reason)
+        else:
+            log.info("mail_not_sent", **about, count=count, state=state, reason=reason)

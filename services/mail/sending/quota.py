@@ -1,13 +1,12 @@
 """Keeps all replicas together within the SMTP relay's quota of messages per period.
 
-Less important mail stops earlier, which leaves room for more important mail. With 600 an hour:
+Less important mail stops earlier, which leaves room for more important mail. For example, with a
+quota of 600 messages an hour:
 
-    mail                          waits when all mail has used   or when
-    mailings, welcomes            420
-    contact forms, signatures     450                            they have used 100, or forms 200
-    joining                       480                            all public forms have used 200
-    notices, confirmations        540
-    sign-in codes                 never
+- Mailings and welcomes wait when 420 messages have been sent in the last hour.
+- Mail from contact forms and petitions waits at 450, or when 100 of the messages are its own.
+- Codes for joining wait at 480. All public forms together get at most 200 of the messages.
+- Security notices, invitations to a role and confirmations wait at 540.
 
 Sign-in codes are not counted, and the last tenth is left for them. Only members are sent a code, so
 anybody could otherwise request one, and learn from the room that is left who is a member.

@@ -250,7 +250,8 @@ def merge_as_rejoin(
         rejoin_member(session, tree, target, rejoin)
     merge_members(session, vault, member.id, target.id, require_access, rejoined_after=left_on)
     changes = filled_in_fields(values, "email", "phone", "language")
-    update_member(session, target, MemberPatch(**changes), vault)
+    if changes:
+        update_member(session, target, MemberPatch(**changes), vault)
     return member
 
 

@@ -307,6 +307,16 @@ def test_returning_member_keeps_the_former_record_with_the_new_address(
     assert member.status == "member"
 
 
+def test_new_record_without_contact_details_is_merged_as_a_rejoin(
+    session: Session, vault: Vault
+) -> None:
+    earlier = register(session, vault)
+    leave(session, earlier.id)
+    merge_rejoining(session, vault, register(session, vault, email=None, phone=None), earlier)
+    assert earlier.status == "member"
+    assert vault.decrypt(earlier.personal)["email"] == ASA["email"]
+
+
 def test_former_member_of_another_unit_joins_at_once_and_can_be_merged(
     session: Session, vault: Vault
 ) -> None:

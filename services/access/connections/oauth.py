@@ -21,6 +21,12 @@ log = structlog.get_logger(__name__)
 
 CONNECTION_TOKEN_SECONDS = 60
 """The lifetime of another system's token. It is short, because a revocation can be delayed."""
+EXPIRY_MARGIN_SECONDS = 5
+"""How much less than the lifetime `expires_in` announces.
+
+Stock clients use a token until `expires_in` has passed since they received it. The margin covers
+the way of the token to the client, the way of the last request back, and the rounding of `exp`.
+"""
 
 
 @dataclass(frozen=True)
@@ -46,12 +52,16 @@ def grant_token(
     if not set(scopes.split()) <= set(connection.scopes.split()):
         text = f"Leave out scope, or choose from: {connection.scopes}"
         return _refuse("invalid_scope", text, client_id=connection.name)
-    seconds = CONNECTION_TOKEN_SECONDS
     # Without the list, even an empty one, the token could read every event type.
     events = connection.events.split()
     token = tokens.sign(
-        connection.name, f"{scopes} {STABLE_ONLY}", connection.unit, seconds, events=events
+        connection.name,
+        f"{scopes} {STABLE_ONLY}",
+        connection.unit,
+        CONNECTION_TOKEN_SECONDS,
+        events=events,
     )
+    seconds = CONNECTION_TOKEN_SECONDS - EXPIRY_MARGIN_SECONDS
     return TokenReply(
         {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}
     )

@@ -52,6 +52,19 @@ def test_token_has_the_rights_and_ends_within_a_minute(
         caller_of(response)
 
 
+def test_token_is_still_valid_for_a_request_sent_as_expires_in_runs_out(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    create_connection(session, MANAGER, FEES)
+    # At the end of a second, rounding shortens the token's life the most.
+    signed_at = int(time.time()) - 0.001
+    monkeypatch.setattr(time, "time", lambda: signed_at)
+    response = ask(session)
+    travel_seconds = 3
+    monkeypatch.setattr(time, "time", lambda: signed_at + response["expires_in"] + travel_seconds)
+    assert caller_of(response).subject == "fees"
+
+
 def test_event_types_are_granted_only_together_with_the_scope(session: Session) -> None:
     events = ["membership.member_left.v1"]
     create_connection(session, MANAGER, replace(FEES, events=events))

@@ -108,6 +108,7 @@ nav:
           - calling.md
           - subscribing.md
           - keep-a-copy.md
+          - warehouse.md
           - exports.md
       - Reference:
           - integrating.md

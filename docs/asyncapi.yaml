@@ -3485,7 +3485,8 @@ components:
     membership.member_erased.v1:
       title: MemberErasedV1
       description: A member was erased, after leaving or because their personal details are protected.
-        Subscribers erase their data about the member, but keep their counts.
+        Subscribers erase their data about the member, also the member's id in stored events, but keep
+        their counts.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -3498,13 +3499,14 @@ components:
       title: MemberJoinedV1
       description: A person joined or rejoined the party. `joined_on` is a day, a month or a year. If
         it is unknown, it is omitted and the member does not count as recruited. Only a member with an
-        exact day is due a welcome call. `rejoined` is true for a former member. `was_prospect` is true
-        if the person was a prospect before joining. `prospect_id` is omitted when a correction republishes
-        this event. `has_code_name` is true if a correction concerns a pseudonymised member, who is owed
-        no training. `imported` is true if the membership came from a file, and then no welcome mail is
-        sent. `imported_on` is the day on which a membership that began elsewhere entered the register.
-        `confirmed_at` is omitted while nobody has verified a person who joined online. `member_confirmed`
-        reports the verification.
+        exact day is due a welcome call. `rejoined` is true for a former member, and `previous_left_on`
+        is the day on which they last left. If that day is in the year of `joined_on`, the member does
+        not count as recruited. This event is published again, with a higher `revision`, after `membership_voided`
+        and after `merge_voided`. `prospect_id` is then omitted, and `has_code_name` is true for a pseudonymised
+        member, who is owed no training. `was_prospect` is true if the person was a prospect before joining.
+        `imported` is true if the membership came from a file, and then no welcome mail is sent. `imported_on`
+        is the day on which a membership that began elsewhere entered the register. `confirmed_at` is
+        omitted while nobody has verified a person who joined online. `member_confirmed` reports the verification.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -3618,7 +3620,8 @@ components:
       description: A duplicate member was merged into the member `into_id`. One event is published for
         each of the duplicate's membership periods. Subscribers should undo that period's `member_joined`
         in `unit` and each of its transfers. If `left_on` is set, they should also undo the `member_left`
-        in `left_unit`.
+        in `left_unit`. A merge does not raise the duplicate's `revision`, so this event has the same
+        `revision` as the events that it takes back.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -3894,7 +3897,8 @@ components:
     membership.merge_voided.v1:
       title: MergeVoidedV1
       description: An earlier merge of a member into `into_id` was a mistake and has been undone. The
-        member's membership events are published again, with this `revision`.
+        member's membership events are published again, with this `revision`. They restore what `member_merged`
+        took back, so a subscriber that counts must ignore this event.
       x-subject: member/{member_id}
       type: object
       properties:

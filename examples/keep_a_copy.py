@@ -92,7 +92,7 @@ def follow_changes(position, epoch):
         for member in members:
             keep(member)
         db.execute("REPLACE INTO feed VALUES (1, :next, :epoch)", page)
-    if page["next"] >= page["head"]:
+    if not page["has_more"]:
         time.sleep(POLL_SECONDS)
 
 

@@ -52,7 +52,7 @@ async def catch_up(_connection=None):
             for event in page["items"]:
                 keep(event)
             db.execute("REPLACE INTO feed VALUES (1, :next, :epoch)", page)
-        if page["next"] >= page["head"]:
+        if not page["has_more"]:
             return
 
 

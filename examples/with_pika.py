@@ -46,7 +46,7 @@ def catch_up():  # The queue lacks earlier events, and any that the broker has d
             for event in page["items"]:
                 keep(event)
             db.execute("REPLACE INTO feed VALUES (1, :next, :epoch)", page)
-        if page["next"] >= page["head"]:
+        if not page["has_more"]:
             return
 
 

@@ -44,7 +44,7 @@ async function catchUp() {
     if (page.next === place.after && page.epoch === place.epoch) return;
     place = { after: page.next, epoch: page.epoch };
     write({ place });
-  } while (page.next < page.head);
+  } while (page.has_more);
 }
 
 // Returns when the connection, the channel or the queue is gone.

@@ -66,7 +66,7 @@ class Ticker:
             for event in page["items"]:
                 keep(event)
             place.update(after=page["next"], epoch=page["epoch"])
-            if page["next"] >= page["head"]:
+            if not page["has_more"]:
                 return
 
     @event_handler("campaign", "conversation_voided")

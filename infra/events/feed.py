@@ -112,7 +112,13 @@ def parse(content: bytes) -> Page:
 def render(page: Page) -> bytes:
     """Build the response body of `GET /events`, reusing the events' stored JSON."""
     items = b",".join(entry.body for entry in page.entries)
-    others = {"next": page.next, "head": page.head, "epoch": page.epoch, "pending": page.pending}
+    others = {
+        "next": page.next,
+        "has_more": page.next < page.head,
+        "head": page.head,
+        "epoch": page.epoch,
+        "pending": page.pending,
+    }
     return b'{"items":[' + items + b"]," + orjson.dumps(others)[1:]
 
 

@@ -68,6 +68,8 @@ class FeedPage:
     """The events, in order of position."""
     next: int
     """Send this as `after` to get the next page."""
+    has_more: bool
+    """False at the end of the feed. It can be true although `items` is empty."""
     head: int
     """The last position of the feed."""
     epoch: str

@@ -51,12 +51,30 @@ and refuses changes that break them. An event or a field that is in no release m
 
 ## Corrections
 
-An event whose name ends in `_voided` takes back what was published before, and has its fields. What
-still holds is published again after it.
+A published event never changes. Instead, a later event takes it back, and whatever still holds is
+published again. [Feed a data warehouse](warehouse.md#count-as-the-goal-board-does) has a tested
+query for each of the three core counters.
 
-- If you count, subtract what the voided event added.
-- If you store states, compare the `revision` of events about a member or a role. Each
-  correction raises it, and events with a lower one are void. Without the field, it is 0.
+**If you count**, subtract `member_merged` and every event whose name ends in `_voided`, except
+`merge_voided`. They repeat the values of the events that they take back. Ignore `merge_voided`,
+because the events that follow it add the member again. For example, this member is registered with
+the wrong day, which is corrected, and is then merged by mistake:
+
+| event | `revision` | count | total |
+| --- | --- | --- | --- |
+| `member_joined` | none | +1 | 1 |
+| `membership_voided` | 1 | -1 | 0 |
+| `member_joined` | 1 | +1 | 1 |
+| `member_merged` | 1 | -1 | 0 |
+| `merge_voided` | 2 | | 0 |
+| `member_joined` | 2 | +1 | 1 |
+
+**If you store states**, these rules say which events are current:
+
+- Compare the `revision` of events about a member or a role. Each `_voided` event raises it, and
+  events with a lower one are void. Without the field, it is 0.
+- A merge does not raise the `revision`, so `member_merged` also voids the duplicate's events that
+  have the same one. The merge holds until an event about the duplicate has a higher `revision`.
 - Of the events about one activity, unit or goal, the event with the highest `version` is current.
 - An event that has only an id, such as `member_changed`, needs no correction, because you fetch the
   record as it is now.

@@ -1,5 +1,6 @@
 """Tests that feed pages do not overlap."""
 
+import orjson
 import pytest
 
 from infra.database import Database
@@ -18,6 +19,17 @@ def test_feed_pages_continue_without_gaps_or_overlap(database: Database) -> None
             after = page.next
     assert pages == [[1, 2], [3, 4], [5]]
     assert after == 5
+
+
+@pytest.mark.parametrize(("after", "has_more"), [(0, True), (1, False), (3, False), (9, False)])
+def test_empty_page_says_whether_the_feed_has_more(
+    database: Database, monkeypatch: pytest.MonkeyPatch, after: int, has_more: bool
+) -> None:
+    monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 2)
+    published(database, 1, 2, 3)
+    page = orjson.loads(feed.render(feed.LocalFeed(database).read(after, 10, ["other"])))
+    assert page["items"] == []
+    assert page["has_more"] is has_more
 
 
 def test_stream_leaves_out_events_published_after_its_start(

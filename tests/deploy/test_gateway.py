@@ -46,7 +46,7 @@ def test_only_messages_with_files_may_be_larger(tmp_path: Path) -> None:
 def test_get_cannot_carry_an_upload(tmp_path: Path) -> None:
     """Over HTTP/2, such a body of unknown size would not be counted."""
     with gateway(tmp_path) as (url, _):
-        for path in ("/", "/campaign/a%0Ab", "/mail/mailings", "/membership/interest"):
+        for path in ("/", "/campaign/a", "/mail/mailings", "/membership/interest"):
             for body, status in ((None, 503), (iter([b"x" * 110_000]), 413)):
                 assert requests.get(url + path, data=body, timeout=60).status_code == status
         assert requests.get(f"{url}/reading/prometheus", timeout=60).status_code == 404
@@ -114,15 +114,50 @@ def test_public_pages_are_limited_and_two_slashes_are_refused(tmp_path: Path) ->
             assert connection.getresponse().status == 404
 
 
-def test_form_limit_does_not_apply_to_unsubscribing(tmp_path: Path) -> None:
+def test_form_limit_does_not_apply_to_unsubscribing_or_withdrawing(tmp_path: Path) -> None:
+    def statuses(path: str) -> set[int]:
+        return {requests.post(url + path, timeout=60).status_code for _ in range(20)}
+
     with gateway(tmp_path) as (url, _):
-        statuses = [
-            {requests.post(url + path, timeout=60).status_code for _ in range(20)}
-            for path in ("/membership/interest", "/membership/joining", "/mail/unsubscribe?token=k")
-        ]
-    assert 429 in statuses[1]
-    assert statuses[0] == {503, 429}
-    assert statuses[2] == {503}
+        assert statuses("/membership/interest") == {503, 429}
+        assert 429 in statuses("/membership/joining")
+        assert 429 in statuses("/membership/signatures")
+        assert statuses("/mail/unsubscribe?token=k") == {503}
+        assert statuses("/membership/interest/withdraw") == {503}
+
+
+def test_no_spelling_of_a_path_avoids_the_form_limit(tmp_path: Path) -> None:
+    accepted = []
+
+    @Request.application
+    def membership(request: Request) -> Response:
+        accepted.append(request.path)
+        return Response()
+
+    def allow_one_form(text: str) -> str:
+        return text.replace("rate=10r/m", "rate=1r/m").replace(" burst=10 nodelay", "")
+
+    endings = ("", "%0A", "%0D", "%0D%0A", "%09", "%20", "%3F", "%23", "%250A", "#", "/.", ";")
+    starts = ("", "/", "%2F", "./", "%2E/", "a/../", "a%2F..%2F", "%252E/")
+    paths = [f"joining{ending}" for ending in endings]
+    paths += [f"{start}joining" for start in starts]
+    paths += ["%6Aoining", "%256Aoining"]
+    with ExitStack() as stack:
+        port = int(stack.enter_context(serve(membership)).partition(":")[2])
+        services = dict.fromkeys(SERVICES, port)
+        url, _ = stack.enter_context(gateway(tmp_path, allow_one_form, services=services))
+        for path in paths:
+            # `requests` would normalise the path.
+            with closing(HTTPConnection(url.removeprefix("http://"), timeout=60)) as connection:
+                connection.request("POST", f"/membership/{path}")
+                connection.getresponse().read()
+    assert accepted.count("/joining") == 1
+
+
+def test_path_with_a_line_break_is_refused(tmp_path: Path) -> None:
+    with gateway(tmp_path) as (url, _):
+        for path in ("/campaign/a%0Ab", "/mail/mailings%0A", "/join%0A"):
+            assert requests.get(url + path, timeout=60).status_code == 404
 
 
 def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> None:

@@ -217,9 +217,9 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> proofs.FormResponse:
         """Ask to be contacted by an officer of the unit, and optionally sign up for an activity.
 
-        Once a unit has had 200 requests in 24 hours, each IP address is limited to three (status
-        429). After five sign-ups in a day with one e-mail address, further requests are stored but
-        sign nobody up.
+        An IP address may send 200 requests in 24 hours, but only three to a unit that has had 200
+        (status 429). After five sign-ups in a day with one e-mail address, further requests are
+        stored but sign nobody up.
         """
         client = context.current().client
         interest_form.register_interest(
@@ -285,8 +285,8 @@ class JoiningEntrypoints(EntrypointsBase):
         """Apply to join the party. The applicant is mailed a 12-digit code, valid for 30 minutes.
 
         An existing member gets the same response, but a mail without a code. One e-mail address
-        gets at most six mails a day, of which one client can trigger three. A client may send 100
-        unconfirmed forms a day, or 3 if the unit already has 500 (status 429).
+        gets at most six mails a day, of which one client can trigger three. A client may send 200
+        forms a day, of which 100 may be unconfirmed, or 3 if the unit already has 500 (status 429).
 
         A valid `proof` replaces the code. The mail then tells the result, and nobody is signed in.
         """

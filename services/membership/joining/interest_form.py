@@ -42,7 +42,7 @@ from services.membership.joining.prospects.models import (
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
 from services.membership.joining.prospects.use_cases import register_prospect
-from services.membership.member_details.attempts import count_attempt, mailbox_of
+from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
 from services.membership.member_details.events import Source
 from services.membership.member_details.formats import Email, Phone, fold_name
 from services.membership.member_details.privacy_notice import resolve_version
@@ -186,6 +186,7 @@ def register_interest(
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
     notice_version = resolve_version(session, request.notice_version)
+    count_public_form(session, vault, "interest", client)
     _count_request(session, vault, request.unit, client)
     prospect = (
         _same_person(session, person_index)

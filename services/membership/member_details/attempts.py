@@ -1,16 +1,26 @@
 """Enforces daily rate limits on forms. A submission counts even if it is later withdrawn."""
 
 from datetime import datetime
+from typing import Literal
 
 from sqlalchemy import LargeBinary, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.core.errors import TooManyRequests
 from infra.database import Base, BigKey, UtcDateTime
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from services.membership.member_details.vault import Vault
 
 GMAIL_DOMAINS = ("gmail.com", "googlemail.com")
+
+MAX_DAILY_FORMS_PER_CLIENT = 200
+"""How many of each PublicForm one IP address may send in a day, to all units together.
+
+It allows for a whole meeting on one Wi-Fi.
+"""
+
+PublicForm = Literal["interest", "joining", "signature"]
 
 
 class FormAttempt(Base):
@@ -38,6 +48,12 @@ def count_attempt(session: Session, vault: Vault, name: str, key: str, limit: in
         return False
     session.add(FormAttempt(blind_index=blind_index, expires_at=now + RETENTION.forms))
     return True
+
+
+def count_public_form(session: Session, vault: Vault, form: PublicForm, client: str) -> None:
+    """Count a form from the IP address `client`. Raises TooManyRequests if over the daily limit."""
+    if not count_attempt(session, vault, f"client_{form}", client, MAX_DAILY_FORMS_PER_CLIENT):
+        raise TooManyRequests("Too many forms have come from this network. Try again tomorrow.")
 
 
 def delete_expired_attempts(session: Session) -> None:

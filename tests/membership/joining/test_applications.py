@@ -25,6 +25,7 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details import attempts
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import BouncedAddress, is_flagged
 from services.membership.member_details.member import Member
@@ -496,3 +497,14 @@ def test_pseudonymising_an_invented_member_erases_no_prospect_elsewhere(
     with context.use_context(context.NOTHING.of("registrar", "1280")):
         pseudonymise(session, lock_tree(session), vault, register(session, vault, name="Bo Bulvan"))
     assert bool(session.scalar(select(Prospect.personal))) == is_kept
+
+
+def test_confirmed_forms_count_towards_the_daily_limit_of_a_client(
+    session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(attempts, "MAX_DAILY_FORMS_PER_CLIENT", 1)
+    Form(session, vault).confirm()
+
+    with pytest.raises(TooManyRequests):
+        Form(session, vault, email="bo@example.se", unit="1281")
+    Form(session, vault, email="bo@example.se", client="b")

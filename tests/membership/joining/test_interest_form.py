@@ -32,6 +32,7 @@ from services.membership.joining.personal_links import get_link
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
+from services.membership.member_details import attempts
 from services.membership.member_details.vault import EmailData, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.correspondence.recipients import get_recipients
@@ -371,3 +372,16 @@ def test_prospect_with_strangers_request_counts_as_reused(form: Form) -> None:
     assert reused() == set()
     form.send(name="Nyfiken Ledare")
     assert len(reused()) == 1
+
+
+def test_client_has_a_daily_limit_for_all_units_together(
+    form: Form, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(attempts, "MAX_DAILY_FORMS_PER_CLIENT", 1)
+    accepted = form.send()
+
+    with pytest.raises(TooManyRequests):
+        form.send(unit="1281")
+    form.send_again(accepted)
+    form.withdraw(accepted)
+    form.send(client="another")

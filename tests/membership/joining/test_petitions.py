@@ -15,6 +15,7 @@ from infra.localisation import clock
 from services.membership.joining.petitions import signers, signing, use_cases
 from services.membership.joining.petitions.models import SignaturesCounted
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details import attempts
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_unit
@@ -154,10 +155,12 @@ def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
     assert signers.describe_own(session, vault, signature).name == ASA["name"]
 
 
-@pytest.mark.slow
-def test_client_limit_stops_a_robot_but_not_others(drive: PetitionDrive) -> None:
-    for number in range(signing.MAX_DAILY_FORMS_PER_CLIENT):
-        drive.submit("robot", email=f"n{number}@example.se")
+def test_client_limit_for_all_petitions_stops_a_robot_but_not_others(
+    drive: PetitionDrive, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(attempts, "MAX_DAILY_FORMS_PER_CLIENT", 2)
+    drive.submit("robot", email="first@example.se")
+    PetitionDrive(drive.session, drive.vault, "1281").send("robot", email="second@example.se")
     with pytest.raises(TooManyRequests):
         drive.submit("robot")
     drive.sign(client="neighbour")

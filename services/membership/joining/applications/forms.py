@@ -35,7 +35,7 @@ from services.membership.joining.applications.schemas import (
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.proofs import AcceptedCode, MailedLinkRequest, create_proof
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.attempts import mailbox_of
+from services.membership.member_details.attempts import count_public_form, mailbox_of
 from services.membership.member_details.formats import check_minimum_age
 from services.membership.member_details.identities import (
     blind_index_of_first_name,
@@ -109,6 +109,7 @@ def submit_form(
         return stored
     check_minimum_age(request.birth_date)
     check_open_unit(tree, request.unit, HOME_KINDS)
+    count_public_form(session, vault, "joining", client)
     client_index = vault.index("client", client)
     check_unconfirmed_limits(session, request.unit, client_index)
     application = Application(

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
 from infra.contracts.recipients import Recipient, SignerMail
-from infra.core.errors import Conflict, TooManyRequests
+from infra.core.errors import Conflict
 from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.queries import get_row
@@ -42,14 +42,11 @@ from services.membership.joining.proofs import (
     create_proof,
     is_valid_proof,
 )
-from services.membership.member_details.attempts import count_attempt, mailbox_of
+from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import blind_index_of_first_name, lock_identities
 from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
-
-MAX_DAILY_FORMS_PER_CLIENT = 100
-"""The daily limit on signatures per petition and IP address. It allows for a whole meeting."""
 
 MAX_SIGNERS_PER_MAILBOX = 4
 """How many differently named people, such as a family, can sign from one mailbox."""
@@ -106,9 +103,7 @@ def _store_form(
         message = "The petition has been reworded. Read it again before you sign."
         raise Conflict("petition_reworded", message, {"revision": [message]})
     details["notice_version"] = resolve_version(session, request.notice_version)
-    sender = f"{petition.id} {client}"
-    if not count_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
-        raise TooManyRequests("Too many have signed from this network. Try again tomorrow.")
+    count_public_form(session, vault, "signature", client)
     signature = Signature(
         id=new_id(),
         petition_id=petition.id,

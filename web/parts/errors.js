@@ -16,12 +16,19 @@ export class Invalid extends Error {
   }
 }
 
+/** The shortest wait that a daily limit asks for, except just before the limit is lifted. */
+const LONG_WAIT_SECONDS = 3600;
+
+/** @param {Unreachable} error */
+const describeLimit = ({ seconds }) =>
+  t(seconds < LONG_WAIT_SECONDS ? "refusal.too_many_requests" : "error.daily_limit");
+
 /**
  * Returns what a failed read means for the reader. A fault in the page is also reported to the console.
  * @param {unknown} error
  */
 export function describeError(error) {
-  if (error instanceof Unreachable) return t("error.unreachable");
+  if (error instanceof Unreachable) return error.isOften ? describeLimit(error) : t("error.unreachable");
   if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
   if (!(error instanceof ApiError)) {
     reportError(error);
@@ -43,6 +50,6 @@ export function describeError(error) {
  * @param {Explain} [explain]
  */
 export function describeFailedChange(error, explain) {
-  if (error instanceof Unreachable) return t("error.not_saved");
+  if (error instanceof Unreachable) return error.isOften ? describeLimit(error) : t("error.not_saved");
   return (error instanceof ApiError && explain?.(error)) || describeError(error);
 }

@@ -92,7 +92,7 @@ export class Form {
       /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
       // The user may have closed the dialog while it was saving.
       if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
-      this.#wasUnanswered ||= error instanceof Unreachable;
+      this.#wasUnanswered ||= error instanceof Unreachable && !error.isOften;
       // The page behind the dialog may be out of date. Without a session, reloading would only empty the form's choices.
       const isRefused = error instanceof ApiError && !hasCode(error, "invalid", "unauthorized", "confirmation_needed");
       if (close && (error instanceof Unreachable || isRefused)) reloadAll();

@@ -131,6 +131,7 @@ export default {
 
   "duplicates.title": "Duplicates",
 
+  "error.daily_limit": "You have reached the daily limit for this, so it was not done. Try again tomorrow.",
   "error.not_saved": "The server did not respond, so this may not be saved. Try again.",
   "error.refused": "That did not work. Reload the page and try again.",
   "error.request": "Reference {id}",

@@ -131,6 +131,7 @@ export default {
 
   "duplicates.title": "Dubbletter",
 
+  "error.daily_limit": "Du har nått dygnets gräns för det här, så det blev inte gjort. Försök igen i morgon.",
   "error.not_saved": "Inget svar från servern, så det är kanske inte sparat. Försök igen.",
   "error.refused": "Det gick inte. Ladda om sidan och försök igen.",
   "error.request": "Referens {id}",

@@ -66,6 +66,7 @@ nav:
               - rules/mail.md
               - rules/targets.md
               - rules/this-week.md
+              - rules/daily-limits.md
               - rules/personal-data.md
           - goals.md
           - screens.md

@@ -12,6 +12,7 @@ from infra.config import SERVICES, Config
 from infra.contracts.call import Call
 from infra.core.errors import Forbidden, Unavailable
 from infra.database import Database, migrate
+from infra.database.attempts import delete_expired_attempts
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import (
     Changes,
@@ -223,8 +224,9 @@ class Service(DeadLetters, UnitAccess):
             return list_changes(session, where, body)
 
     @timer(interval=3600, eager=True)
-    def delete_expired_changes(self) -> bool:
+    def delete_expired_attempts_and_changes(self) -> bool:
         with self.database.transaction() as session:
+            delete_expired_attempts(session)
             return delete_expired_changes(session)
 
     def invalidate_caches(self) -> None:

@@ -32,6 +32,8 @@ PLUMBING = {
     "webhook_position",
     "job_fault",
     "process_start",
+    # A repeated request counts against a rate limit, like any other.
+    "attempt",
     # A daily job counts the segments, and it may run during a test.
     "segment_published",
     "segment_run",

@@ -18,7 +18,6 @@ from services.access.roles.holders import KnownRole, grant_covers_unit, held_rol
 from services.access.roles.scopes import scopes_of
 from services.access.sessions import schemas, use_cases
 from services.access.sessions.browsers import BrowserHeaders, with_cookie
-from services.access.sessions.limits import Attempt
 from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import COOKIE, open_condition, revoke_sessions
@@ -114,7 +113,7 @@ class SessionEntrypoints(Service):
     @timer(interval=600, eager=True)
     def delete_expired(self) -> bool:
         with self.database.transaction() as session:
-            for model in (Attempt, Challenge, Invitation, SignIn):
+            for model in (Challenge, Invitation, SignIn):
                 session.execute(delete(model).where(model.expires_at <= clock.now()))
             session.execute(delete(SignInCode).where(~SignInCode.open_condition()))
             remove_unused_passkeys(session)

@@ -79,6 +79,8 @@ COOKIE = Cookie("samtal_code")
 CLIENT_LIMIT = Limit("codes of a client", 60, timedelta(minutes=10))
 """How many sign-in codes one IP address may request. It is high, as a meeting may share Wi-Fi."""
 
+DAILY_CLIENT_LIMIT = Limit("codes of a client in a day", 500, timedelta(days=1))
+
 GUESS_LIMIT = Limit("typed codes of a client", 300, timedelta(minutes=10))
 
 CLIENT_LIMITS_PER_ADDRESS = (
@@ -92,6 +94,7 @@ ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
 
 def count_request(session: Session, settings: Config, address: AddressOwners) -> None:
     """Count a request for a sign-in code against the rate limits, even for a non-member."""
+    DAILY_CLIENT_LIMIT.count(session, settings, client_address())
     for limit in CLIENT_LIMITS_PER_ADDRESS:
         limit.count(session, settings, f"{client_address()} {address.blind_index}")
     ADDRESS_LIMIT.count(session, settings, address.blind_index)

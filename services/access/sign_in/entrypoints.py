@@ -52,9 +52,9 @@ class SignInEntrypoints(AccessBase):
         """Mail a sign-in code of twelve digits, which is valid for 30 minutes.
 
         The response is the same if no member has the e-mail address. A client may ask 60 times in
-        ten minutes, and for one e-mail address five times an hour and ten times a day. An e-mail
-        address gets ten codes an hour. Further requests get status 429. If the response has
-        `is_stopped`, the code is queued until the SMTP relay works again.
+        ten minutes and 500 times a day, and for one e-mail address five times an hour and ten times
+        a day. An e-mail address gets ten codes an hour. Further requests get status 429. If the
+        response has `is_stopped`, the code is queued until the SMTP relay works again.
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)

@@ -22,6 +22,7 @@ from webauthn.registration.verify_registration_response import VerifiedRegistrat
 
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Base, UtcDateTime, insert_ignore
+from infra.database.attempts import count_own_action
 from infra.events import outbox
 from infra.localisation import clock
 from infra.validation.fields import Text, UnitCode
@@ -123,6 +124,7 @@ def add_passkey(
     """Store a verified credential. The caller must hold `lock_member`."""
     if len(list_passkeys(session, member_id)) >= MAX_PASSKEYS:
         raise Conflict("too_many_passkeys", f"You have {MAX_PASSKEYS} passkeys. Remove one first.")
+    count_own_action(session, "add_passkey", member_id)
     passkey = Passkey(
         id=uuid4(),
         member_id=member_id,

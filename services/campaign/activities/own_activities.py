@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import Mode, public_path_of
 from infra.core.errors import Conflict, NotFound
+from infra.database.attempts import count_own_action
 from infra.database.paging import Page, page
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -102,6 +103,7 @@ def sign_up(
         is_invited = first.unit in boards_of_member(session, member.id)
     if not first.open and not is_invited:
         raise NotFound(NO_ACTIVITY)
+    count_own_action(session, "sign_up", member.id)
     with grouped_announcements(session):
         signup = _sign_up_once(session, first, member.id, request.remote)
         for activity in later:

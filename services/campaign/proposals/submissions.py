@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Created
+from infra.database.attempts import DAY, MAX_DAILY_OWN_ACTIONS, check_attempts, record_attempt
 from infra.database.idempotent_create import ID_IN_USE, compared_fields, create_one
 from infra.database.job_records import take_batch
 from infra.domain.takedowns import REMOVED
@@ -57,6 +58,7 @@ def receive_from_member(
     proposal = _build(request, "member", tree.branch_of(unit) or unit)
 
     def take_slot(session: Session, proposal: Proposal) -> None:
+        check_attempts(session, _deletions_digest(cipher, member.id), MAX_DAILY_OWN_ACTIONS)
         if not set_author(session, cipher, proposal, member.id):
             raise _too_many(SLOTS_PER_WEEK)
 
@@ -160,6 +162,16 @@ def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: U
             "proposal_in_consultation", "The proposal is in a consultation, and cannot be deleted."
         )
     session.delete(proposal)
+    record_attempt(session, _deletions_digest(cipher, member_id), DAY)
+
+
+def _deletions_digest(cipher: Cipher, member_id: UUID) -> bytes:
+    """Return the keyed hash under which a member's deletions of proposals are counted.
+
+    Deleting frees a weekly slot, so a member who has deleted many must wait before sending another.
+    The sending itself is not counted, because its time would tie a proposal to the hash.
+    """
+    return bytes.fromhex(cipher.derive(f"proposal deletions {member_id}"))
 
 
 def delete_expired(session: Session) -> bool:

@@ -11,6 +11,7 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
+from infra.database.attempts import count_own_action
 from infra.domain.organisation.merges import Merge, follow_merges
 from infra.events import outbox
 from infra.localisation import clock
@@ -126,6 +127,8 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
     for name, wanted in choices.items():
         row = session.get(Choice, (person_id, name))
         row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
+        if wanted and not row.wanted:
+            count_own_action(session, "opt_in", person_id)
         _change(session, row, wanted)
     session.flush()
 

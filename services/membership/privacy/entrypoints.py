@@ -13,6 +13,7 @@ from infra.contracts.privacy import (
     PersonRequest,
 )
 from infra.core.errors import Conflict, Unavailable
+from infra.database.attempts import count_own_action
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import (
     ChangeLogQuery,
@@ -141,8 +142,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         ratings. That data is left out while a merge with a duplicate record can still be undone,
         because it might belong to somebody else. The export is logged.
         """
-        with self.database.read_only() as session:
+        with self.database.transaction() as session:
             member_id = get_own_member(session).id
+            count_own_action(session, "export", member_id)
             ids = all_ids_of(session, member_id)
             is_own = not has_voidable_merge(session, member_id)
         others = self._export_from_others(PersonRequest(ids=ids, is_own=is_own))

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Forbidden, NotFound, retry_if_stale, unknown_member
 from infra.database import Base, insert_ignore, upsert_all
+from infra.database.attempts import count_own_action
 from infra.localisation import clock
 from infra.programme.content_checks import MAX_TEXT_LENGTH
 from infra.programme.current import PROGRAMME
@@ -144,6 +145,7 @@ def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnI
     elif own.completed_on is None:
         if unit_of(session, member_id) is None:
             raise unknown_member()
+        count_own_action(session, "complete_introduction", member_id)
         request = CompletionRequest(member_id=member_id, completed_on=clock.today())
         course_session = session.get_one(CourseSession, INTRODUCTION_ID)
         complete_course(session, _reaches_all, course_session, request)

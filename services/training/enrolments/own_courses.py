@@ -10,6 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, NotFound, retry_if_stale, unknown_member
+from infra.database.attempts import count_own_action
 from infra.database.queries import get_row, rows_by_id
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
@@ -197,6 +198,7 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
     _check_not_over(course_session)
     if problem := find_obstacle(course_session, prerequisites_of(session, course_session), member):
         raise problem
+    count_own_action(session, "enrol", member_id)
     return enrol_members(session, course_session, [member_id], {member_id: member})[0]
 
 

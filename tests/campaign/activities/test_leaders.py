@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.contracts.leaders import LeadersRequest, SheetRequest
-from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, TooManyRequests
 from infra.domain.organisation.units import load_tree
 from services.campaign.activities import leaders
 from services.campaign.activities.attendance import get_attendees
@@ -36,6 +36,7 @@ from tests.campaign.factories.activities import (
 )
 from tests.campaign.factories.organisation import ANNA, BO, CILLA, add_members
 from tests.campaign.factories.outbox import published_names
+from tests.support.limits import allow_once
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
@@ -198,3 +199,27 @@ def test_leader_gets_the_participants_mail(session: Session) -> None:
         mail_lookups.participants_of(session, activity).seated for activity in (asked, accepted)
     ]
     assert seated == [[], [ANNA]]
+
+
+@pytest.mark.parametrize("is_public", [True, False])
+def test_accepting_is_limited_but_withdrawing_is_not(
+    session: Session, monkeypatch: pytest.MonkeyPatch, is_public: bool
+) -> None:
+    allow_once(monkeypatch)
+    activity = led_by_anna(session, is_public=True)
+    answer_request(session, ANNA, activity.id, LeaderAnswerRequest(accepts=True, is_public=False))
+    answer_request(session, ANNA, activity.id, LeaderAnswerRequest(accepts=False))
+
+    again = LeaderAnswerRequest(accepts=True, is_public=is_public)
+    with pytest.raises(TooManyRequests):
+        answer_request(session, ANNA, activity.id, again)
+
+
+def test_reporting_attendance_is_limited(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+    allow_once(monkeypatch)
+    activity = led_by_anna(session, **past_times())
+    report_sheet(session, ANNA, activity.id, SheetReport(present=[ANNA], guests=1))
+
+    correction = SheetReport(present=[ANNA], guests=2, version=activity.version)
+    with pytest.raises(TooManyRequests):
+        report_sheet(session, ANNA, activity.id, correction)

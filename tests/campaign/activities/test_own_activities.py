@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, Invalid, NotFound
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, TooManyRequests
 from infra.database import Database
 from services.campaign.activities import own_activities
 from services.campaign.activities.models import Activity
@@ -15,6 +15,7 @@ from services.campaign.members.changes import erase_members
 from tests.campaign.activities.participants import CLOSED, activities, member, sign_up
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
+from tests.support.limits import allow_once
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
@@ -134,3 +135,15 @@ def test_last_seat_goes_to_one_of_simultaneous_members(postgresql: Database) -> 
     with ThreadPoolExecutor(len(requests)) as pool:
         signups = set(pool.map(take_seat, requests))
     assert sorted(status for _, status in signups) == ["signed_up", "waiting", "waiting"]
+
+
+def test_signing_up_is_limited_but_cancelling_is_not(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    allow_once(monkeypatch)
+    activity = make_activity(session)
+    signup = sign_up(session, ANNA, activity)
+    own_activities.cancel_signup(session, member(session, ANNA), signup.id)
+
+    with pytest.raises(TooManyRequests):
+        sign_up(session, ANNA, activity)

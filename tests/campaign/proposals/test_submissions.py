@@ -10,7 +10,7 @@ from cryptography.fernet import Fernet
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
+from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, TooManyRequests, Unavailable
 from infra.core.ids import new_id
 from infra.domain.takedowns import REMOVED
 from infra.localisation import clock
@@ -252,3 +252,14 @@ def test_statement_is_taken_down_with_its_proposals(session: Session) -> None:
         REMOVED,
         "Kvar.",
     ]
+
+
+def test_sending_and_deleting_is_limited_but_deleting_is_not(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(submissions, "MAX_DAILY_OWN_ACTIONS", 1)
+    for proposal_id in (propose(session), propose(session)):
+        submissions.delete_own(session, CIPHER, ANNA, proposal_id)
+
+    with pytest.raises(TooManyRequests):
+        propose(session)

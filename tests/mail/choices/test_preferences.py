@@ -1,11 +1,14 @@
 from datetime import timedelta
 from uuid import uuid4
 
+import pytest
 from sqlalchemy.orm import Session
 
+from infra.core.errors import TooManyRequests
 from infra.localisation import clock
 from services.mail.choices.preferences import Choice, save_choices
 from tests.mail.factories import published_data
+from tests.support.limits import allow_once
 
 
 def test_only_changed_choices_about_mailings_are_published(session: Session) -> None:
@@ -22,3 +25,16 @@ def test_later_choice_has_later_time_despite_a_slow_clock(session: Session) -> N
     session.add(row)
     save_choices(session, row.person_id, {"mailings": False})
     assert row.changed_at > ahead
+
+
+def test_opting_in_is_limited_but_opting_out_is_not(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    allow_once(monkeypatch)
+    person_id = uuid4()
+    save_choices(session, person_id, {"mailings": False})
+    save_choices(session, person_id, {"mailings": True})
+    save_choices(session, person_id, {"mailings": False, "calls": True})
+
+    with pytest.raises(TooManyRequests):
+        save_choices(session, person_id, {"mailings": True})

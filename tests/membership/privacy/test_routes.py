@@ -12,6 +12,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
+from infra.database.attempts import MAX_DAILY_OWN_ACTIONS
 from infra.localisation import clock
 from infra.security.caller import Person
 from services.access.roles.scopes import scopes_of
@@ -290,3 +291,12 @@ def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
     assert membership.get("/me/access-log", token=membership.sign_in(member))["items"] == log
     chairs = membership.get("/me/access-log", token=token)["items"]
     assert [access for access in chairs if not access["who"].startswith("service:")] == []
+
+
+def test_own_export_is_limited(embedded: System) -> None:
+    membership = Client.of(embedded.running["membership"])
+    token = membership.sign_in(new_member(embedded))
+    for _ in range(MAX_DAILY_OWN_ACTIONS):
+        fetch(embedded, "/me/export", token)
+
+    assert membership.send("GET", "/me/export", None, token=token).status_code == 429

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, Invalid
+from infra.core.errors import Conflict, Forbidden, Invalid, TooManyRequests
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
@@ -28,6 +28,7 @@ from services.training.enrolments.invitations import details_of, digital_introdu
 from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.known_members import load_members
 from services.training.obligations import deadlines
+from tests.support.limits import allow_once
 from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
@@ -144,3 +145,15 @@ def test_next_start_adds_new_courses_and_keeps_changed_ones(session: Session) ->
         ("social_media", "Samtal på nätet"),
         ("union_political", "Studier tillsammans med facket"),
     ]
+
+
+def test_completing_is_limited_but_undoing_is_not(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    allow_once(monkeypatch)
+    deliver(session, [joined(TODAY)])
+    set_completed(session, MEMBER, True)
+    set_completed(session, MEMBER, False)
+
+    with pytest.raises(TooManyRequests):
+        set_completed(session, MEMBER, True)

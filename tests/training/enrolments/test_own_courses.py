@@ -5,7 +5,7 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, NotFound
+from infra.core.errors import Conflict, Forbidden, NotFound, TooManyRequests
 from infra.programme.tree import Tree
 from services.training.courses.models import Course
 from services.training.enrolments.own_courses import (
@@ -14,6 +14,7 @@ from services.training.enrolments.own_courses import (
     list_own_courses,
     withdraw_self,
 )
+from tests.support.limits import allow_once
 from tests.training.factories import (
     LONG_AGO,
     NOW,
@@ -135,3 +136,15 @@ def test_completed_course_is_listed(session: Session, tree: Tree, basic_course: 
     (completed,) = list_own_courses(session, tree, ANNA, "1280").completed
     assert completed.title == basic_course.title
     assert completed.completed_on == HELD_ON
+
+
+def test_enrolling_is_limited_but_withdrawing_is_not(
+    session: Session, tree: Tree, basic_course: Course, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    allow_once(monkeypatch)
+    course_session = plan(session, tree, basic_course)
+    enrol_self(session, tree, ANNA, course_session.id)
+    withdraw_self(session, ANNA, course_session.id)
+
+    with pytest.raises(TooManyRequests):
+        enrol_self(session, tree, ANNA, course_session.id)

@@ -74,6 +74,13 @@ def upgrade() -> None:
         sa.Column("issued_before", INSTANT, primary_key=True),
     )
     op.create_table(
+        "attempt",
+        sa.Column("id", BIG_KEY, primary_key=True, autoincrement=True),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_index("attempt_by_digest", "attempt", ["digest"])
+    op.create_table(
         "processed_events",
         sa.Column("subscription", sa.String(80), primary_key=True),
         sa.Column("source", sa.String(40), primary_key=True),

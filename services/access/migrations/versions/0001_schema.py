@@ -4,7 +4,6 @@ import sqlalchemy as sa
 from alembic import op
 
 from infra.database.migrations.operations import (
-    BIG_KEY,
     INSTANT,
 )
 
@@ -96,13 +95,6 @@ def upgrade() -> None:
         sa.Column("expires_at", INSTANT, nullable=False),
         sa.Column("is_own_device", sa.Boolean, nullable=False),
     )
-    op.create_table(
-        "attempt",
-        sa.Column("id", BIG_KEY, primary_key=True, autoincrement=True),
-        sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Column("expires_at", INSTANT, nullable=False),
-    )
-    op.create_index("attempt_by_digest", "attempt", ["digest"])
     op.create_table(
         "challenge",
         sa.Column("value", sa.LargeBinary, primary_key=True),

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.leaders import Sheet, SheetEntry, SheetRequest
 from infra.contracts.occasions import Mode, public_path_of
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid
+from infra.database.attempts import count_own_action
 from infra.database.paging import Page, page
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -148,6 +149,9 @@ def answer_request(
     if first.is_hosted and not request.accepts and first.ends_at > clock.now():
         cancel_activity(session, first, "no_leader")
     later = lock_later_dates(session, first) if request.series else []
+    # A leader who accepts again without `is_public` withdraws the consent to be named.
+    if request.accepts and (request.is_public or first.leader_answer != "accepted"):
+        count_own_action(session, "accept_to_lead", member_id)
     state = (member_id, first.leader_answer)
     for activity in [first, *(one for one in later if (one.leader_id, one.leader_answer) == state)]:
         activity.leader_answer = "accepted" if request.accepts else "declined"
@@ -221,4 +225,5 @@ def report_sheet(
         held_on=activity.held_on,
     )
     record_attendance(session, activity, request)
+    count_own_action(session, "report_attendance", member_id)
     return activity

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import LANGUAGES
+from infra.database.attempts import count_own_action
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
@@ -94,7 +95,11 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
 
     Raises Invalid for a new date of birth that is below the minimum age.
     """
-    patch = MemberPatch(**provided_fields(changes))
+    provided = provided_fields(changes)
+    # A change that only removes details may withdraw a consent, so it is never refused.
+    if any(provided.values()):
+        count_own_action(session, "change_details", member.id)
+    patch = MemberPatch(**provided)
     born = changes.birth_date
     if born and str(born) != vault.decrypt(member.personal).get("birth_date"):
         check_minimum_age(born)

@@ -9,6 +9,7 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound
+from infra.database.attempts import count_own_action
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
@@ -119,6 +120,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
     if task is None or task.withdrawn or task.unit not in _units_of(tree, member):
         raise NotFound("`task_id` is no task of your units. Choose one of your open tasks.")
     if session.scalar(_held(member).filter_by(task_id=task_id)) is None:
+        count_own_action(session, "take_task", member.id)
         request = RoleRequest(
             member_id=member.id,
             unit=task.unit,

@@ -7,10 +7,12 @@ from typing import Any
 
 import pytest
 
+from infra.config import SERVICES
 from infra.core.errors import Invalid
+from infra.transport.http.openapi import document
+from samtal.installation.run import service_class
 from tests.contract.api import HEADERS, Api, Operation
 from tests.contract.client import Answer
-from tests.support.process import answer_token
 from tests.support.rpc import PlainCaller
 
 OVER_RPC = ("real", "rpc")
@@ -21,14 +23,21 @@ BOTH_TRANSPORTS = pytest.mark.parametrize(
 
 
 class RpcApi(Api):
-    """Calls each JSON operation that takes a token over RPC, and the others over HTTP."""
+    """Calls each stable JSON operation that takes a token over RPC, and the others over HTTP."""
 
     def __init__(self, http: Api, caller: PlainCaller) -> None:
         vars(self).update(vars(http))
         self.caller = caller
+        self.stable_operations = {
+            f"{service} {method.upper()} {path}"
+            for service in SERVICES
+            for path, methods in document(service_class(service), stable=True)["paths"].items()
+            for method in methods
+        }
 
     def is_method(self, op: Operation) -> bool:
-        return op.scope is not None and any(answer is not None for answer in op.answers.values())
+        returns_json = any(answer is not None for answer in op.answers.values())
+        return str(op) in self.stable_operations and op.scope is not None and returns_json
 
     def address(self, op: Operation) -> str:
         operation = self.documents[op.service]["paths"][op.path][op.method.lower()]
@@ -57,9 +66,6 @@ class RpcApi(Api):
         if op.body is not None and body is not None:
             # A body that is no object has no fields, so it becomes an unknown argument.
             arguments |= body if isinstance(body, dict) else {"body": body}
-        if token is None and op.scope == "campaign:answer":
-            asked_in = arguments["consultation_id"]
-            token = answer_token(self.respondents[asked_in], asked_in)
         reply = self.caller.call(
             self.address(op), self.token_for(op) if token is None else token, arguments
         )

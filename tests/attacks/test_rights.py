@@ -19,6 +19,7 @@ from tests.attacks.rights import (
 )
 from tests.contract.api import Api, Operation
 from tests.contract.seeded_data import SeededData, example_of
+from tests.support.process import answer_token
 
 OPEN = {
     "/health",
@@ -248,3 +249,13 @@ def test_branch_token_cannot_move_members_or_units_between_branches(
         answer = api.system.call(method, "membership", path, body, token)
         assert refused(answer), f"{path}: {answer.text}"
     assert api.system.call("GET", "membership", f"/units/{unit}").json()["parent"] == "1280"
+
+
+def test_token_for_one_consultation_opens_no_other(seeded: SeededData, api: Api) -> None:
+    answering = [op for op in api.operations if op.scope == "campaign:answer"]
+    assert answering
+    for op in answering:
+        token = answer_token(seeded.member_id, seeded.member_id)
+        answer = api.send(op, *seeded.unsent(op), token=token)
+        assert answer.status_code == 403
+        assert "something else" in answer.text

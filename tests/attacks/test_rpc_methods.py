@@ -1,4 +1,4 @@
-"""RPC offers the JSON operations that take a token, and shows callers no more than HTTP."""
+"""RPC offers the stable JSON operations that take a token, and shows no more than HTTP."""
 
 import re
 
@@ -11,12 +11,11 @@ from samtal.broker.users import CALLING_SERVICES
 from samtal.installation.run import service_class
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.seeded_data import SeededData
-from tests.support.process import answer_token
 
 pytestmark = pytest.mark.parametrize(("system", "transport"), [OVER_RPC], indirect=["system"])
 
 
-def test_only_json_operations_with_token_are_methods(api: RpcApi) -> None:
+def test_only_stable_json_operations_with_token_are_methods(api: RpcApi) -> None:
     expected = {api.address(op) for op in api.operations if api.is_method(op)}
     names = [f"{name}.{attribute}" for name in SERVICES for attribute in dir(service_class(name))]
     errors = {name: api.caller.call(name, "", {})["error"]["exc_type"] for name in names}
@@ -75,13 +74,3 @@ def test_reads_have_the_same_fields_both_ways(
             over_http = seeded_by_mode["real"].api.send(*request)
             assert over_rpc.status_code == over_http.status_code, f"{op}: {over_rpc.text}"
             assert over_rpc.json().keys() == over_http.json().keys(), str(op)
-
-
-def test_token_for_one_consultation_opens_no_other(seeded: SeededData, api: RpcApi) -> None:
-    answering = [op for op in api.operations if op.scope == "campaign:answer"]
-    assert answering
-    for op in answering:
-        token = answer_token(seeded.member_id, seeded.member_id)
-        answer = api.send(op, *seeded.unsent(op), token=token)
-        assert answer.status_code == 403
-        assert "something else" in answer.text

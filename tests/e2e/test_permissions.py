@@ -213,7 +213,7 @@ def test_every_service_answers_calls_with_restricted_permissions(
 ) -> None:
     with stock_proxy(restricted.uri(CALLER), restricted.system.token(), OWN_RPC) as rpc:
         for name in SERVICES:
-            assert "current" in rpc[name].get_lag()
+            assert "items" in rpc[name].list_events(limit=1)
 
 
 def test_membership_collects_an_export_with_restricted_permissions(
@@ -279,7 +279,7 @@ def test_system_that_replaces_its_exchange_gains_nothing(restricted: RestrictedS
         channel.exchange_declare(exchange, "fanout")
         channel.queue_declare(queue, exclusive=True)
         channel.queue_bind(queue, exchange, "#")
-        assert "current" in victim.call("metrics.get_lag", token, {})["result"]
+        assert "items" in victim.call("metrics.list_events", token, {})["result"]
         test_membership_collects_an_export_with_restricted_permissions(restricted)
         assert channel.basic_get(queue) == (None, None, None)
 
@@ -301,15 +301,15 @@ def test_known_reply_key_opens_no_replies_of_another(restricted: RestrictedSyste
         attacker.channel.confirm_delivery()
         attacker.channel.queue_declare("bare_pika.spy", exclusive=True)
         attacker.channel.queue_bind("bare_pika.spy", attacker.exchange, victim.key)
-        assert "current" in victim.call("metrics.get_lag", token, {})["result"]
+        assert "items" in victim.call("metrics.list_events", token, {})["result"]
         assert attacker.channel.basic_get("bare_pika.spy") == (None, None, None)
         attacker.send(victim.key, b'{"result": "forged"}')
         # A service's reply does not reach the victim either.
         attacker.send(
             "metrics.unknown", payload(), reply_to=victim.key, headers={"CC": [victim.key]}
         )
-        attacker.call("metrics.get_lag", token, {})
-        assert "current" in victim.call("metrics.get_lag", token, {})["result"]
+        attacker.call("metrics.list_events", token, {})
+        assert "items" in victim.call("metrics.list_events", token, {})["result"]
 
 
 FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {

@@ -3,7 +3,6 @@
 import logging
 from collections import defaultdict
 from types import SimpleNamespace
-from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
@@ -69,15 +68,15 @@ def hosted(container_factory, caplog):
     client.start()
     token = Tokens(settings.secrets).sign("registrar", " ".join(SCOPES), "SE", 3600)
 
-    def http(method, path, body=None):
+    def http(method, path, body=None, service="membership"):
         headers = {"Authorization": f"Bearer {token}", "X-Purpose": "test"}
-        url = settings.url("membership") + path
+        url = settings.url(service) + path
         with session() as connection:
             return connection.request(method, url, json=body, headers=headers).json()
 
-    def rpc(method, service="membership", **arguments):
+    def rpc(method, **arguments):
         with entrypoint_hook(client, "call") as call:
-            return call(service, method, token, arguments)
+            return call("membership", method, token, arguments)
 
     def records():
         return caplog.get_records("setup") + caplog.get_records("call")
@@ -142,11 +141,9 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
         assert secret not in logged
 
 
-def test_anonymous_routes_leave_no_trace(hosted, monkeypatch):
-    monkeypatch.setattr("infra.transport.rpc.entrypoint.log", log := Mock())
-    for body in ({"unit": "SE", "topic": "skola", "text": "More buses."}, {}):
-        hosted.rpc("submit_door_proposal", "campaign", **body)
-    assert log.mock_calls == []
+def test_anonymous_routes_leave_no_trace(hosted):
+    proposal = {"unit": "SE", "topic": "skola", "text": "More buses."}
+    hosted.http("POST", "/door-proposals", proposal, service="campaign")
     questions = ("voice_matters", "influence_local", "influence_regional", "influence_national")
     answer = {"token": "invitation", "participated": False} | dict.fromkeys(questions, 3)
     hosted.http("POST", "/panel/answers", answer)

@@ -1,4 +1,4 @@
-"""The `@http` decorator, which exposes a service method over HTTP and RPC."""
+"""The `@http` decorator, which exposes a method over HTTP, and a stable one over RPC too."""
 
 from collections.abc import Callable
 from dataclasses import is_dataclass
@@ -55,7 +55,7 @@ def http(
 
     `scope` is the OAuth scope that the caller's token needs, or None if no token is needed.
 
-    If the method needs a token and returns JSON, it is also an RPC method under its own name.
+    A stable operation that needs a token and returns JSON is also an RPC method of the same name.
 
     The request and response classes come from the method's type hints. Pass `response` to override
     the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
@@ -103,7 +103,8 @@ def http(
         sensitive = tuple(arguments.request_names)
         options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
         register_entrypoint(function, HttpEntrypoint(declared, **options))
-        if scope is not None and (content is not RawResponse or response is not None):
+        returns_json = content is not RawResponse or response is not None
+        if stable and scope is not None and returns_json:
             register_entrypoint(function, RpcEntrypoint(declared, **options))
         return function
 

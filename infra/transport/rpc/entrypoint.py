@@ -1,4 +1,4 @@
-"""The nameko entrypoint that lets a service method marked `@http` be called over RPC too."""
+"""The nameko entrypoint that answers RPC calls to stable operations and internal methods."""
 
 import re
 import time
@@ -43,6 +43,8 @@ class RpcEntrypoint(Entrypoint):
     admission = Admission()
 
     def __init__(self, route: Route, **options: Any) -> None:
+        if route.untraced:
+            raise TypeError(f"{route.url} cannot be untraced and stable, since calls are logged.")
         super().__init__(**options)
         self.route = route
         self.signature = RpcSignature(route)
@@ -56,17 +58,13 @@ class RpcEntrypoint(Entrypoint):
     def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run the call in a message, and return its result as JSON."""
         service = self.container.service_name
-        untraced = self.route.untraced
-        about = context.Context(service=service)
-        span = None
         error = None
         status = 200
         name = f"call {self.method_name}"
         parent = headers.get("nameko.traceparent")
-        if not untraced:
-            span = None if self.route.quiet else tracing.start(service, name, "SERVER", parent)
-            request_id = headers.get("nameko.correlation_id")
-            about = context.from_request(service, request_id, tracing.header(span) or parent)
+        span = None if self.route.quiet else tracing.start(service, name, "SERVER", parent)
+        request_id = headers.get("nameko.correlation_id")
+        about = context.from_request(service, request_id, tracing.header(span) or parent)
         refusal: dict[str, Any] = {}
         started = time.perf_counter()
         with context.use_context(about):
@@ -95,8 +93,6 @@ class RpcEntrypoint(Entrypoint):
     ) -> None:
         labels = (self.container.service_name, self.route.url, str(status))
         telemetry.REQUESTS.labels(*labels).observe(seconds)
-        if self.route.untraced:
-            return
         ms = round(seconds * 1000, 2)
         if self.route.quiet and not error:
             log.debug("call_answered", method=self.method_name, ms=ms)
@@ -121,7 +117,7 @@ class RpcEntrypoint(Entrypoint):
             sent = {name.lower(): text for name, text in _texts(parts, "headers").items()}
             route.check_headers(sent)
             arguments |= route.load(caller, _texts(parts, "query"), sent, parts["body"])
-            stack = [] if route.untraced else _call_ids(headers.get("nameko.call_id_stack"))
+            stack = _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
             result = run_worker(
                 self, (), arguments, caller=caller, call_id_stack=stack, pause=pause

@@ -55,7 +55,7 @@ def test_personal_data_needs_a_purpose_and_is_logged(membership: Any, callee: Ca
     why = {"X-Purpose": "Välkomstsamtal"}
     assert NAME not in str(membership.get_member(member_id))
     assert NAME in str(membership.get_member(member_id, headers=why))
-    assert "X-Purpose: " in refusal(membership.export_member, member_id=member_id).value
+    assert "X-Purpose: " in refusal(membership.search_members, name=NAME).value
     rows = Client.of(callee.membership).access_log(member_id)
     assert ("test", "Välkomstsamtal") in [(row["who"], row["purpose"]) for row in rows]
 
@@ -129,6 +129,11 @@ def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> 
         membership.check_live()
 
 
+def test_operation_that_is_not_stable_is_no_method(membership: Any) -> None:
+    with pytest.raises(MethodNotFound):
+        membership.export_member(uuid4())
+
+
 def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
     with stock_proxy(callee.uri("ombud"), None, EXCHANGE) as rpc:
         error = refusal(rpc.membership.join, **joining())
@@ -146,5 +151,6 @@ def test_change_needs_a_passkey_and_is_recorded(callee: Callee, membership: Any)
     departure = {"left_on": joining()["joined_on"], "reason": "own_request"}
     with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
         assert "passkey" in refusal(rpc.membership.leave, member_id=member_id, **departure).value
-        changes = rpc.membership.list_my_changes(routine=True)["items"]
+    response = callee.membership.call("GET", "membership", "/me/changes?routine=true", token=token)
+    changes = response.json()["items"]
     assert [change["operation"] for change in changes] == ["join"]

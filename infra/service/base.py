@@ -54,11 +54,15 @@ OVERRIDABLE = (
     "batch_size",
     "check_caller",
     "check_settings",
+    "export_sections",
     "find_page",
     "hosts_others",
     "invalidate_caches",
+    "no_erasure_reason",
+    "no_export_reason",
     "open_session",
     "prepare",
+    "read_export",
     "read_gauges",
     "revoke_link_tokens",
     "unit_tree",
@@ -94,6 +98,9 @@ class Service(DeadLetters, UnitAccess):
 
     batch_size: ClassVar[int] = BATCH_SIZE
     """The number of events handled per transaction. Requests wait while handlers run."""
+
+    no_erasure_reason: ClassVar[str | None] = None
+    """Why the service need not handle `member_erased`. Without a reason, it must."""
 
     hosts_others: ClassVar[bool] = False
     """Whether this service's HTTP server hosts the other services when all run in one process.

@@ -34,9 +34,10 @@ def findings(settings: Config, services: Iterable[str]) -> Iterator[Finding]:
         if by_service.keys() == {"metrics"}:
             remedy = "Metrics rebuilds its counters by itself. If this stays, run: samtal rebuild"
         else:
+            changes = WHAT_TO_CHECK.get(source, f"changes in {source}")
             remedy = (
                 f"Check what was entered just before the failover or restore, and enter again what "
-                f"is missing: {WHAT_TO_CHECK[source]}. See docs/operating/failover.md. Then run: "
+                f"is missing: {changes}. See docs/operating/failover.md. Then run: "
                 "samtal acknowledge-loss"
             )
         handled = ", ".join(f"{count} in {service}" for service, count in by_service.items())

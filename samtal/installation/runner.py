@@ -29,6 +29,7 @@ from infra.database import psycopg_eventlet  # noqa: E402
 from infra.observability import logging, outages, telemetry, tracing  # noqa: E402
 from infra.programme.faults import ProgrammeError  # noqa: E402
 from infra.service import Service  # noqa: E402
+from infra.service.requirements import check_requirements  # noqa: E402
 from infra.transport.workers import container_config  # noqa: E402
 from samtal.demo.speed import tune_for_filling  # noqa: E402
 
@@ -58,6 +59,8 @@ class Runner:
     """Runs the containers of this process, one per service."""
 
     def __init__(self, services: Sequence[type[Service]], config: Config) -> None:
+        for service_cls in services:
+            check_requirements(service_cls)
         tune_for_filling(config)
         name = services[0].name if len(services) == 1 else "samtal"
         logging.setup(config.log_level, config.log_format, config.replica, name)

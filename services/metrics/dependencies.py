@@ -11,6 +11,7 @@ from infra.database import DATABASE_ERRORS
 from infra.service import Provider, Service
 from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
+from services.metrics.counting.sources import counted_part
 from services.metrics.goals.lag import LagMonitor
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.rebuilds.use_cases import Rebuilds
@@ -70,5 +71,5 @@ class RebuildProvider(Provider):
         feeds = self.runner.feeds()
         # Membership's events come first. They build the unit tree, so later counts do not have to
         # be moved between ancestors.
-        sources = sorted(live.sources, key=lambda source: source != "membership")
+        sources = sorted(counted_part(live).sources, key=lambda source: source != "membership")
         return Plan(live, {source: feeds[source] for source in sources}, REBUILT_TABLES)

@@ -30,26 +30,22 @@ from sqlalchemy import (
 from sqlalchemy.orm import Session
 
 from infra.config import SERVICES
-from infra.contracts.export_sections import Section, read_sections
+from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import PersonRequest
 from infra.database import Base, Database
+from infra.events.event import type_of
 from infra.localisation import clock
 from infra.security.encryption import Cipher
+from samtal.feeds.subscriptions import of_class
 from samtal.installation.run import service_class
 from services.access.members import changes as access_changes
-from services.access.members import privacy as access
-from services.campaign.members import privacy as campaign
 from services.campaign.members.changes import erase_members
-from services.mail.members import privacy as mail
 from services.mail.members.changes import erase_people
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.metrics.members import privacy as metrics
-from services.training.members import privacy as training
-from services.training.service import TrainingService
 from tests.membership.concurrency import locked
 from tests.support.databases import new_database
 from tests.support.process import PROJECT
@@ -160,14 +156,6 @@ NOT_ERASED = {
 }
 """The columns in which the id stays after an erasure. `docs/security.md` sums them up."""
 
-SECTIONS: Mapping[str, Mapping[str, Section]] = {
-    "access": access.SECTIONS,
-    "campaign": campaign.SECTIONS,
-    "mail": mail.SECTIONS,
-    "metrics": metrics.SECTIONS,
-    "training": training.SECTIONS,
-}
-
 
 FILLERS: Mapping[type, object] = {
     bool: False,
@@ -264,7 +252,7 @@ class Store:
         with self.naming(column, named) as session:
             if self.service != "membership":
                 request = PersonRequest(ids=[person_id], is_own=True)
-                return read_sections(session, SECTIONS[self.service], request)
+                return read_sections(session, service_class(self.service).export_sections, request)
             if person_id == MEMBER:
                 return membership.export_member(session, VAULT, MEMBER, is_own=True)
             return membership.export_prospect(session, VAULT, session.get_one(Prospect, PROSPECT))
@@ -289,12 +277,15 @@ class Store:
                 erase_members(session, {person_id})
             case "mail":
                 erase_people(session, {person_id})
-            case "training":
-                TrainingService().erase_members(session, events)
             case "membership" if person_id == MEMBER:
                 erase_member(session, VAULT, locked(session, Member, MEMBER), lambda _: True)
             case "membership":
                 erase_prospect(session, VAULT, session.get_one(Prospect, PROSPECT))
+            case _:
+                service_cls = service_class(self.service)
+                for handler in of_class(service_cls):
+                    if handler.event_type == type_of("membership", "member_erased"):
+                        getattr(service_cls(), handler.method)(session, events)
 
 
 def person_in(column: Column[Any]) -> UUID:

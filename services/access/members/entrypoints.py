@@ -2,13 +2,11 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
-from infra.contracts.export_sections import read_sections
-from infra.contracts.privacy import EXPORT_PERSON, PersonExport, PersonRequest
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.held_roles import EndedData, RoleData
 from infra.events.event import Event
-from infra.service import Service, event_handler, internal_rpc
+from infra.service import PersonExports, event_handler
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
 from services.access.links.revocations import revoke_tokens
@@ -26,12 +24,8 @@ from services.access.members.privacy import SECTIONS
 from services.access.roles.holders import sync_roles
 
 
-class MemberEntrypoints(Service):
-    @internal_rpc(EXPORT_PERSON["access"], "person:export")
-    def internal_export_person(self, body: PersonRequest) -> PersonExport:
-        """Get everything that this service stores about a person."""
-        with self.database.read_only() as session:
-            return PersonExport(sections=read_sections(session, SECTIONS, body))
+class MemberEntrypoints(PersonExports):
+    export_sections = SECTIONS
 
     @event_handler("membership", "role_started", data_class=AppointmentData)
     @event_handler("membership", "role_ended", data_class=EndedData)

@@ -3,13 +3,17 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from infra.contracts.export_sections import read_sections
-from infra.contracts.privacy import EXPORT_PERSON, GET_HISTORY, History, PersonExport, PersonRequest
+from infra.contracts.privacy import (
+    GET_HISTORY,
+    History,
+    PersonRequest,
+    Rows,
+)
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.events.event import Event
-from infra.service import event_handler, internal_rpc
+from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.annual_plans.calendars import revoke_tokens_of
@@ -42,7 +46,9 @@ from services.campaign.proposals.authors import erase_authors
 from services.campaign.proposals.queries import export_own
 
 
-class MemberEntrypoints(TokenRevocations):
+class MemberEntrypoints(PersonExports, TokenRevocations):
+    export_sections = SECTIONS
+
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         tree = self.units.tree(session)
         for revocation in revocations:
@@ -50,15 +56,12 @@ class MemberEntrypoints(TokenRevocations):
                 session, tree, revocation.member_id, revocation.made_before, revocation.kept_units
             )
 
-    @internal_rpc(EXPORT_PERSON["campaign"], "person:export")
-    def internal_export_person(self, body: PersonRequest) -> PersonExport:
-        """Get everything that this service stores about a person."""
-        with self.database.read_only() as session:
-            sections = read_sections(session, SECTIONS, body)
-            # Officers can read proposals, but must never learn who wrote them.
-            if body.is_own:
-                sections["proposals"] = export_own(session, self.data_cipher(), body.ids)
-            return PersonExport(sections=sections)
+    def read_export(self, session: Session, request: PersonRequest) -> dict[str, Rows]:
+        sections = super().read_export(session, request)
+        # Officers can read proposals, but must never learn who wrote them.
+        if request.is_own:
+            sections["proposals"] = export_own(session, self.data_cipher(), request.ids)
+        return sections
 
     @internal_rpc(GET_HISTORY["campaign"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:

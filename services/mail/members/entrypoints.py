@@ -3,18 +3,15 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
-from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import (
-    EXPORT_PERSON,
     GET_HISTORY,
     History,
-    PersonExport,
     PersonRequest,
 )
 from infra.domain.organisation.erasures import store_erasures
 from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
-from infra.service import event_handler, internal_rpc
+from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.mail.choices.preferences import OptOutData, apply_opt_outs
 from services.mail.members.changes import (
@@ -30,17 +27,13 @@ from services.mail.members.changes import (
 from services.mail.members.privacy import SECTIONS, history_of
 
 
-class MemberEntrypoints(TokenRevocations):
+class MemberEntrypoints(PersonExports, TokenRevocations):
+    export_sections = SECTIONS
+
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         for revocation in revocations:
             if revocation.includes_own:
                 revoke_unsubscribe_tokens(session, revocation.member_id, revocation.revoked_at)
-
-    @internal_rpc(EXPORT_PERSON["mail"], "person:export")
-    def internal_export_person(self, body: PersonRequest) -> PersonExport:
-        """Get everything that this service stores about a person."""
-        with self.database.read_only() as session:
-            return PersonExport(sections=read_sections(session, SECTIONS, body))
 
     @internal_rpc(GET_HISTORY["mail"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:

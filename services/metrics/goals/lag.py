@@ -9,6 +9,7 @@ from infra.events.feed import Feed
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import AheadOfFeed, LagReport
 from infra.events.subscription import Subscription
+from services.metrics.counting.sources import counted_part
 
 STALE_AFTER_SECONDS = 10.0
 """The data counts as stale when an unhandled event is older than this."""
@@ -29,6 +30,7 @@ class LagMonitor:
     """Measures how far event handling is behind, and caches the latest result in `lag`."""
 
     def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
+        subscription = counted_part(subscription)
         self.lag = LagSummary()
         self._database = subscription.database
         self._sources = subscription.sources

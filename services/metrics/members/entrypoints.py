@@ -1,12 +1,7 @@
-from infra.contracts.export_sections import read_sections
-from infra.contracts.privacy import EXPORT_PERSON, PersonExport, PersonRequest
-from infra.service import Service, internal_rpc
+from infra.service import PersonExports, TokenRevocations
 from services.metrics.members.privacy import SECTIONS
 
 
-class MemberEntrypoints(Service):
-    @internal_rpc(EXPORT_PERSON["metrics"], "person:export")
-    def internal_export_person(self, body: PersonRequest) -> PersonExport:
-        """Get everything that this service stores about a person."""
-        with self.database.read_only() as session:
-            return PersonExport(sections=read_sections(session, SECTIONS, body))
+class MemberEntrypoints(PersonExports, TokenRevocations):
+    export_sections = SECTIONS
+    no_erasure_reason = "It has no personal details, and needs the ids to count each person once."

@@ -52,7 +52,7 @@ REBUILT_TABLES: tuple[type[Base], ...] = (
     ReportedYear,
     YearCounter,
 )
-"""Every table that the event handlers write, except the board versions, which only serve caches."""
+"""Every table that counting writes, except the board versions, which only serve caches."""
 
 
 BATCH_SIZE = 1000
@@ -195,7 +195,8 @@ class RebuildJob:
                 (source.name, epoch) for source in self._sources for epoch in source.epochs
             }
             for source_name, _ in handled.keys() - known_feeds - read_feeds:
-                raise _new_epoch(source_name)
+                if source_name in self._plan.feeds:
+                    raise _new_epoch(source_name)
             for source in self._sources:
                 live_position = max(handled.get((source.name, epoch), 0) for epoch in source.epochs)
                 while source.position < live_position:

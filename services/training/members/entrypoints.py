@@ -1,12 +1,9 @@
 from sqlalchemy.orm import Session
 
-from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import (
-    EXPORT_PERSON,
     FIND_SEATS,
     GET_HISTORY,
     History,
-    PersonExport,
     PersonRequest,
     Seats,
     SeatsRequest,
@@ -15,7 +12,7 @@ from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData, TermData
 from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
-from infra.service import event_handler, internal_rpc
+from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
 from services.training.members import changes
 from services.training.members.changes import (
@@ -31,12 +28,8 @@ from services.training.obligations.schemas import JoinedSourceData
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 
 
-class MemberEntrypoints(TokenRevocations):
-    @internal_rpc(EXPORT_PERSON["training"], "person:export")
-    def internal_export_person(self, body: PersonRequest) -> PersonExport:
-        """Get everything that this service stores about a person."""
-        with self.database.read_only() as session:
-            return PersonExport(sections=read_sections(session, SECTIONS, body))
+class MemberEntrypoints(PersonExports, TokenRevocations):
+    export_sections = SECTIONS
 
     @internal_rpc(GET_HISTORY["training"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:

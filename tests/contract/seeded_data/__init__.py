@@ -99,7 +99,7 @@ class SeededData:
         """Return the same data with another client."""
         other = copy(self)
         other.api = api
-        for service in SERVICES:
+        for service in vars(self).keys() & SERVICES:
             factory = copy(getattr(self, service))
             factory.seeded = other
             setattr(other, service, factory)

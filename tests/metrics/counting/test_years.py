@@ -102,8 +102,8 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
         report(campaign, 1 + number)
     pump.run("campaign", lambda: True)
     assert LocalFeed(campaign).read(COUNT, 100).head == COUNT + 15
-    source = LagReport(metrics.subscription, metrics.feeds).report().sources[0]
-    assert source.source == "campaign"
+    report_of_lag = LagReport(metrics.subscription, metrics.feeds).report()
+    [source] = [lag for lag in report_of_lag.sources if lag.source == "campaign"]
     assert source.position == COUNT + 15
     assert source.behind_events == 0
     before = rows(metrics.database)

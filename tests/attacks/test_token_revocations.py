@@ -16,10 +16,11 @@ from tests.support.process import eventually
 
 pytestmark = EMBEDDED
 
-OWN_PAGES = (
+READS = (
     "campaign GET /me/activities",
     "mail GET /me/choices",
     "membership GET /me",
+    "metrics GET /goals",
     "training GET /me/introduction",
 )
 
@@ -32,7 +33,7 @@ def officer(system: System) -> Iterator[Officers]:
 
 def wait_until_refused(system: System, token: str) -> None:
     def is_refused() -> bool:
-        responses = [send(system, token, request) for request in OWN_PAGES]
+        responses = [send(system, token, request) for request in READS]
         return all(r.status_code in (401, 403) and "expired" not in r.text for r in responses)
 
     eventually(is_refused, "the last token is refused", 30)

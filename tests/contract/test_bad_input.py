@@ -149,7 +149,8 @@ def test_every_body_field_rejects_invalid_values(
             if why:
                 faults.append((f"{op} {wrong.field}={str(wrong.value)[:60]!a}", why))
         assert not faults, format_faults(faults)
-    assert sent > 50
+    # A small service has only the two bodies that every service takes, for its dead letters.
+    assert sent > min(50, 9 * len(bodies))
 
 
 @ON_POSTGRESQL

@@ -223,53 +223,6 @@ class PaperResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ApplicantRequest:
-    application_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class ApplicantMail:
-    """The data for a mail to somebody who has applied to join, such as the confirmation code.
-
-    `is_shared` is true if the member register has the same e-mail address under another name.
-    Without a code, the applicant `has_joined` by this form, `is_waiting` for a registrar's
-    decision, or else was a member already.
-    """
-
-    recipient: Recipient
-    code: str | None
-    is_shared: bool
-    has_joined: bool
-    is_waiting: bool
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignersRequest:
-    signature_ids: Ids
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignerMail:
-    """The data for a mail to somebody who has signed a petition.
-
-    `code` confirms the signature, and is None once used. `path` is the link for withdrawing it.
-    """
-
-    recipient: Recipient
-    title: str
-    path: str
-    code: str | None
-    outcome: Annotated[str | None, Text(max_length=5000)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignerMails:
-    """The data for mail to a petition's signers, except those who did not confirm in time."""
-
-    mails: list[SignerMail]
-
-
-@dataclass(frozen=True, kw_only=True)
 class QuestionRequest:
     id: UUID
 
@@ -313,56 +266,6 @@ class AnswerLinks:
 
 
 @dataclass(frozen=True, kw_only=True)
-class AddressCodeRequest:
-    request_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class AddressCode:
-    """The e-mail address that a member wants to change to, and the code that confirms it."""
-
-    recipient: Recipient
-    code: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class FormerAddressRequest:
-    change_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class FormerAddress:
-    """A member's previous e-mail address, for sending a notice that the address was changed."""
-
-    recipient: Recipient
-    changed_at: datetime
-
-
-@dataclass(frozen=True, kw_only=True)
-class NoticesRequest:
-    notice_ids: Ids
-
-
-MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
-
-
-@dataclass(frozen=True, kw_only=True)
-class NoticeMail:
-    """The data for a mail about a changed membership. `contacts` has one line for each unit."""
-
-    recipient: Recipient
-    change: MembershipChange
-    changed_at: datetime
-    left_on: date | None
-    contacts: Annotated[str, Text(max_length=2000)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class NoticeMails:
-    mails: list[NoticeMail]
-
-
-@dataclass(frozen=True, kw_only=True)
 class AuthorityRequest:
     """Asks whether `author`, a token's subject, has any of the responsibilities in `unit`."""
 
@@ -381,11 +284,8 @@ class Authority:
 
 
 GET_AUTHORITY = Call("membership", "get_authority", AuthorityRequest, Authority)
-GET_NOTICE_MAILS = Call("membership", "get_notice_mails", NoticesRequest, NoticeMails)
 GET_AUTHORS = Call("campaign", "get_authors", AuthorsRequest, Authors)
 GET_PAPER_COPY = Call("mail", "get_paper_copy", PaperRequest, PaperResponse)
-GET_APPLICANT_MAIL = Call("membership", "get_applicant_mail", ApplicantRequest, ApplicantMail)
-GET_SIGNER_MAILS = Call("membership", "get_signer_mails", SignersRequest, SignerMails)
 LIST_AUDIENCE = Call("membership", "list_audience", AudienceRequest, AudiencePage)
 LIST_DEBTORS = Call("membership", "list_debtors", AudienceRequest, DebtorPage)
 COUNT_AUDIENCE = Call(
@@ -393,8 +293,6 @@ COUNT_AUDIENCE = Call(
 )
 LIST_SENDERS = Call("membership", "list_senders", SendersRequest, Senders)
 GET_RECIPIENTS = Call("membership", "get_recipients", RecipientsRequest, RecipientsResponse)
-GET_FORMER_ADDRESS = Call("membership", "get_former_address", FormerAddressRequest, FormerAddress)
-GET_ADDRESS_CODE = Call("membership", "get_address_code", AddressCodeRequest, AddressCode)
 CREATE_ANSWER_LINKS = {
     service: Call(service, "create_answer_links", AnswerLinksRequest, AnswerLinks)
     for service in ("access", "membership")

@@ -10,6 +10,12 @@ from uuid import UUID
 from infra.contracts import occasions, recipients, weeks
 from infra.contracts.call import Call, CallFailed, Request, Response
 from infra.contracts.leaders import GET_BYLINE, BylineRequest
+from infra.contracts.mail_requests import (
+    GET_SPECIAL_MAILS,
+    RecordType,
+    SpecialMail,
+    SpecialMailsRequest,
+)
 from infra.contracts.party import GET_PARTY, PartyRequest
 from infra.contracts.recipients import (
     MAX_IDS,
@@ -17,15 +23,11 @@ from infra.contracts.recipients import (
     AudiencePage,
     AudienceRequest,
     AuthorsRequest,
-    FormerAddress,
-    FormerAddressRequest,
     Question,
     QuestionRequest,
     Recipient,
     RecipientsRequest,
     RecipientsResponse,
-    SignerMail,
-    SignersRequest,
 )
 from infra.core.chunks import in_chunks
 from infra.core.errors import Unavailable
@@ -80,9 +82,13 @@ class Lookups:
         except (Unavailable, CallFailed):
             return default
 
-    def signer_mails(self, signature_ids: Sequence[UUID]) -> list[SignerMail]:
-        request = SignersRequest(signature_ids=[*signature_ids])
-        return self.ask(recipients.GET_SIGNER_MAILS, request).mails
+    def special_mails(
+        self, record_type: RecordType, ids: Sequence[UUID]
+    ) -> dict[UUID, SpecialMail]:
+        """Return the mail to membership's records, by the `person_id` of its recipient."""
+        request = SpecialMailsRequest(record_type=record_type, ids=[*ids])
+        mails = self.ask(GET_SPECIAL_MAILS, request).mails
+        return {mail.recipient.person_id: mail for mail in mails}
 
     def authors(self, proposal_ids: Sequence[UUID]) -> dict[UUID, Recipient]:
         """Return the proposals' authors who can get mail, by proposal id. This is not logged."""
@@ -95,10 +101,6 @@ class Lookups:
         # A member with several of the proposals is returned once, and so gets one mail.
         proposal_of = {member_id: UUID(proposal_id) for proposal_id, member_id in ids.items()}
         return {proposal_of[recipient.person_id]: recipient for recipient in found}
-
-    def former_address(self, change_id: UUID) -> FormerAddress:
-        request = FormerAddressRequest(change_id=change_id)
-        return self.ask(recipients.GET_FORMER_ADDRESS, request)
 
     def question(self, source: str, question_id: UUID) -> Question:
         request = QuestionRequest(id=question_id)

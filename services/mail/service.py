@@ -11,7 +11,6 @@ from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.choices.entrypoints import ChoiceEntrypoints
 from services.mail.mailings.entrypoints import MailingEntrypoints
 from services.mail.members.entrypoints import MemberEntrypoints
-from services.mail.messages.entrypoints import MessageEntrypoints
 from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.texts.entrypoints import TextEntrypoints
 from services.mail.this_week.entrypoints import WeekEntrypoints
@@ -24,7 +23,6 @@ class MailService(
     TextEntrypoints,
     WeekEntrypoints,
     ChoiceEntrypoints,
-    MessageEntrypoints,
     MemberEntrypoints,
     UnitHandlers,
 ):

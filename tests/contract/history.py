@@ -192,8 +192,9 @@ def _work(history: History) -> None:
 def _seats(history: History) -> None:
     add = history.add
     for member_id in (FIRST, ERASED):
-        for name in ("signup_recorded", "seat_assigned", "leader_asked", "host_accepted"):
+        for name in ("signup_recorded", "seat_assigned", "leader_asked"):
             add(f"campaign.{name}", member_id=member_id, activity_id=ACTIVITY)
+        add("campaign.mail_requested", kind="host_accepted", to_ids=[member_id], about_id=ACTIVITY)
         for name in ("enrolment_recorded", "seat_assigned"):
             add(f"training.{name}", member_id=member_id, session_id=COURSE_SESSION)
 
@@ -204,16 +205,13 @@ def _notices(history: History) -> None:
         access.connection_changed access.connection_tokens_revoked access.invitation_issued
         access.passkey_registered campaign.activity_moved campaign.board_answer_published
         campaign.conference_attended campaign.proposal_received campaign.proposal_answered
-        campaign.proposal_authors_alerted campaign.seat_released campaign.topic_added
-        training.seat_released
-        training.session_moved training.session_cancelled address_requested application_submitted
-        application_declined lapses_counted list_exported mentorship_ended panel_sample_drawn
-        panel_answered petition_outcome_written reading_limit_passed
-        segment_counted signature_submitted signatures_counted payment_details_changed
-        subscription_requested members_alerted campaign.host_declined mentor_alerted
+        campaign.seat_released campaign.topic_added training.seat_released training.session_moved
+        training.session_cancelled lapses_counted mentorship_ended panel_sample_drawn
+        panel_answered segment_counted signatures_counted
     """
     for name in names.split():
         history.add(name, member_id=ERASED, chair_ids=[MOVER, ERASED])
+    history.add("mail_requested", kind="list_exported", to_ids=[MOVER, ERASED])
 
 
 def _prospects(history: History) -> None:

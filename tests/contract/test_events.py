@@ -25,9 +25,9 @@ from infra.security import context
 from infra.security.caller import Person
 from samtal.feeds.catalogue import all_event_classes
 from scripts.published import documents
-from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.bounces import record_bounce
 from services.mail.messages.deliveries import record_offer
+from services.mail.sending.unsubscribe_links import unsubscribe
 from tests.access.client import Member
 from tests.conftest import System
 from tests.contract.api import Api
@@ -96,6 +96,13 @@ CONVERSATION: Body = {
 }
 ATTENDANCE: Body = {"activity_id": "id", "member_id": "id", "unit": "unit", "held_on": "day"}
 ANNOUNCED: Body = {"activity_id": "id", "activity_ids?": list}
+MAIL_REQUEST: Body = {
+    "kind": "kind",
+    "to_ids": list,
+    "unit?": "unit",
+    "day?": "day",
+    "about_id?": "id",
+}
 SIGNUP: Body = {**ANNOUNCED, "signup_id": "id", "member_id?": "id", "prospect_id?": "id"}
 ENROLMENT: Body = {"session_id": "id", "enrolment_id": "id", "member_id": "id"}
 MAILED_OFFER: Body = {"offer_id": "id", "member_id": "id", "session_id": "id", "offered_on": "day"}
@@ -208,7 +215,7 @@ EVENTS: dict[str, Body] = {
         "on": "day",
         "revision?": int,
     },
-    "membership.address_requested.v1": {"request_id": "id", "member_id": "id"},
+    "membership.mail_requested.v1": MAIL_REQUEST,
     "membership.address_changed.v1": {
         "change_id": "id",
         "member_id": "id",
@@ -216,9 +223,6 @@ EVENTS: dict[str, Body] = {
         "is_imposed": bool,
         "cause": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
     },
-    "membership.members_alerted.v1": {"batch_id": "id", "notice_ids": list},
-    "membership.payment_details_changed.v1": {"unit": "unit", "chair_ids": list},
-    "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_changed.v1": {"member_id": "id"},
     "membership.member_erased.v1": {"member_id": "id"},
     "membership.opt_out_recorded.v1": {
@@ -226,7 +230,6 @@ EVENTS: dict[str, Body] = {
         "channel": ("mail", "calls"),
         "recorded_at": "instant",
     },
-    "membership.reading_limit_passed.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_merged.v1": {**MEMBERSHIP, "into_id": "id", "revision?": int},
     "membership.prospect_registered.v1": {
         "prospect_id": "id",
@@ -251,12 +254,7 @@ EVENTS: dict[str, Body] = {
         "activity_id": "id",
         "signup_id": "id",
     },
-    "membership.subscription_requested.v1": {"prospect_id": "id"},
-    "membership.application_submitted.v1": {"application_id": "id"},
-    "membership.application_declined.v1": {"application_id": "id"},
-    "membership.signature_submitted.v1": {"signature_id": "id"},
     "membership.signatures_counted.v1": {"unit": "unit", "counted_on": "day", "change": int},
-    "membership.petition_outcome_written.v1": {"petition_id": "id", "signature_ids": list},
     "membership.prospect_withdrawn.v1": {
         "prospect_id": "id",
         "unit": "unit",
@@ -294,7 +292,6 @@ EVENTS: dict[str, Body] = {
         "revision?": int,
     },
     "membership.role_voided.v1": {**HELD_ROLE, "started_on": "day", "ended_on?": "day"},
-    "membership.mentor_alerted.v1": {"member_id": "id"},
     "membership.mentorship_started.v1": {
         "mentorship_id": "id",
         "unit": "unit",
@@ -341,7 +338,6 @@ EVENTS: dict[str, Body] = {
     },
     "campaign.proposal_received.v1": PROPOSAL,
     "campaign.proposal_answered.v1": {**PROPOSAL, "proposal_id": "id", "answered_on": "day"},
-    "campaign.proposal_authors_alerted.v1": {"unit": "unit", "proposal_ids": list},
     "campaign.conference_attended.v1": {"activity_id": "id", "unit": "unit", "held_on": "day"},
     "campaign.conversation_changed.v1": {"conversation_id": "id"},
     "campaign.conversation_voided.v1": CONVERSATION,
@@ -352,8 +348,7 @@ EVENTS: dict[str, Body] = {
     "campaign.activity_cancelled.v1": {**ACTIVITY, **ANNOUNCED},
     "campaign.activity_moved.v1": {**ANNOUNCED, "version": int},
     "campaign.signup_recorded.v1": {**SIGNUP, "waiting": bool},
-    "campaign.host_accepted.v1": {**ANNOUNCED, "member_id": "id"},
-    "campaign.host_declined.v1": {"member_id": "id", "unit": "unit", "day": "day"},
+    "campaign.mail_requested.v1": MAIL_REQUEST,
     "campaign.leader_asked.v1": {**ANNOUNCED, "member_id": "id"},
     "campaign.seat_assigned.v1": SIGNUP,
     "campaign.seat_released.v1": {**SIGNUP, "seat_changes": int},
@@ -432,7 +427,6 @@ IN_THEIR_TIME = {
     "campaign.year_counted.v1",
     "membership.commitment_reopened.v1",
     "membership.lapses_counted.v1",
-    "membership.reading_limit_passed.v1",
     "membership.role_term_changed.v1",
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",

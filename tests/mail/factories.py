@@ -17,8 +17,8 @@ from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from infra.security import link_tokens
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import BULK
 from services.mail.messages.models import Message
+from services.mail.messages.priorities import BULK
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.people import fake_person

@@ -1,7 +1,7 @@
 """Runs mail's senders in the test's own process, against scripted answers of the other services."""
 
 import json
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from typing import Any
@@ -12,25 +12,25 @@ from sqlalchemy import select
 
 from infra.config import Config
 from infra.config.mail_settings import read_mail_settings
+from infra.contracts.mail_requests import RecordType, SpecialMail
 from infra.contracts.occasions import OccasionDetails, Participants, WelcomeOccasion
 from infra.contracts.recipients import (
     AudiencePage,
     AudienceRequest,
     DebtorPage,
     Fee,
-    FormerAddress,
     Recipient,
     RecipientsRequest,
     RecipientsResponse,
     Unreachable,
 )
-from infra.core.errors import NotFound, Unavailable
+from infra.core.errors import Unavailable
 from infra.database import Database
 from infra.localisation import clock
 from infra.programme.tree import Node, Tree
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message
+from services.mail.messages.priorities import BULK
 from services.mail.sending.claiming import next_priority
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.rate_limit import RateLimiter
@@ -84,7 +84,7 @@ class FakeLookups:
     people: dict[UUID, Recipient] = field(default_factory=dict)
     gone: set[UUID] = field(default_factory=set)
     bounced: set[UUID] = field(default_factory=set)
-    former: dict[UUID, Recipient] = field(default_factory=dict)
+    special: dict[UUID, SpecialMail] = field(default_factory=dict)
     waiting: set[UUID] = field(default_factory=set)
     details: OccasionDetails = field(default_factory=activity)
     contacts: dict[str | None, str] = field(default_factory=dict)
@@ -141,10 +141,12 @@ class FakeLookups:
         ids = [*people.seated, *people.waiting]
         return WelcomeOccasion(occasion=self.details, participant_ids=ids)
 
-    def former_address(self, change_id: UUID) -> FormerAddress:
-        if change_id not in self.former:
-            raise NotFound
-        return FormerAddress(recipient=self.former[change_id], changed_at=clock.now())
+    def special_mails(
+        self, record_type: RecordType, ids: Sequence[UUID]
+    ) -> dict[UUID, SpecialMail]:
+        return {
+            record_id: self.special[record_id] for record_id in ids if record_id in self.special
+        }
 
     def occasion(self, source: str, occasion_id: UUID) -> OccasionDetails:
         return self.details

@@ -294,7 +294,7 @@ def test_one_id_follows_a_new_membership_from_form_to_welcome(
 
     eventually(lambda: "welcome" in steps(), "the welcome is logged")
     expected = [
-        *("/joining", "membership.application_submitted.v1", "joining"),
+        *("/joining", "membership.mail_requested.v1", "joining"),
         *("/joining/confirm", "membership.member_joined.v1", "welcome"),
     ]
     assert [step for step in steps() if step in expected] == expected

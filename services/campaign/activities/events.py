@@ -110,20 +110,6 @@ class LeaderAsked(AnnouncedEvent, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class HostAccepted(LeaderAsked, subject="activity/{activity_id}"):
-    """A member's offer to host an activity was accepted."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class HostDeclined(CampaignEvent, subject="member/{member_id}"):
-    """A member's offer to host an activity on `day` was declined, or expired without an answer."""
-
-    member_id: UUID
-    unit: UnitCode
-    day: date
-
-
-@dataclass(frozen=True, kw_only=True)
 class SignupEvent(AnnouncedEvent):
     signup_id: UUID
     member_id: UUID | None = None

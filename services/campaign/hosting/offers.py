@@ -20,13 +20,13 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.validation.fields import NewId, NoticeVersion
 from infra.validation.schema import from_attributes, not_none
-from services.campaign.activities.events import HostAccepted, HostDeclined
 from services.campaign.activities.leaders import check_leader
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity, stage_conditions
 from services.campaign.activities.schemas import ActivityRequest, Link, Time
 from services.campaign.activities.use_cases import cancel_activity, check_times, plan_activity
 from services.campaign.annual_plans.templates import Template, read_plan
+from services.campaign.events import MailRequested
 from services.campaign.fields import ImpersonalText
 from services.campaign.known_members import CurrentMember, has_left, lock_merges
 
@@ -162,7 +162,9 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
         activity.leader_is_public = True
         activity.leader_notice_version = offer.notice_version
     check_leader(session, tree, activity)
-    outbox.append(session, HostAccepted(activity_id=activity.id, member_id=offer.member_id))
+    outbox.append(
+        session, MailRequested(kind="host_accepted", to_ids=[offer.member_id], about_id=activity.id)
+    )
 
 
 def cancel_hosted_by(session: Session, member_ids: Collection[UUID]) -> None:
@@ -189,4 +191,7 @@ def expire_offers(session: Session) -> None:
 
 def _announce_declined(session: Session, offer: HostOffer) -> None:
     day = clock.day_of(offer.starts_at)
-    outbox.append(session, HostDeclined(member_id=offer.member_id, unit=offer.unit, day=day))
+    outbox.append(
+        session,
+        MailRequested(kind="host_declined", to_ids=[offer.member_id], unit=offer.unit, day=day),
+    )

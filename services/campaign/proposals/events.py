@@ -29,11 +29,3 @@ class ProposalAnswered(CampaignEvent, subject="proposal/{proposal_id}"):
     unit: UnitCode
     source: Source
     answered_on: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class ProposalAuthorsAlerted(CampaignEvent, subject="unit/{unit}"):
-    """Members' proposals got an outcome, or were passed to `unit`, so their authors are mailed."""
-
-    unit: UnitCode
-    proposal_ids: ProposalIds

@@ -27,8 +27,9 @@ from services.campaign.consultations.models import (
     Consultation,
     Statement,
 )
+from services.campaign.events import MailRequested
 from services.campaign.proposals import schemas
-from services.campaign.proposals.events import MAX_IDS, ProposalAnswered, ProposalAuthorsAlerted
+from services.campaign.proposals.events import MAX_IDS, ProposalAnswered
 from services.campaign.proposals.models import Proposal, lock_proposals
 from services.campaign.proposals.submissions import check_topic
 
@@ -257,4 +258,4 @@ def _alert_authors(session: Session, proposals: Sequence[Proposal]) -> None:
         for ids in in_chunks(
             [proposal.id for proposal in written if proposal.to_unit == unit], MAX_IDS
         ):
-            outbox.append(session, ProposalAuthorsAlerted(unit=unit, proposal_ids=[*ids]))
+            outbox.append(session, MailRequested(kind="proposal_outcome", to_ids=[*ids]))

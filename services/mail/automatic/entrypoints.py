@@ -1,5 +1,6 @@
 from sqlalchemy.orm import Session
 
+from infra.contracts.mail_requests import MailRequest
 from infra.contracts.sign_in import SEND_SECRET, Accepted, SecretMessage
 from infra.database.job_records import take_unless_failed
 from infra.events.event import Event
@@ -17,12 +18,22 @@ from services.mail.automatic.use_cases import (
     queue_monday_mail,
     queue_notice,
     queue_reminders,
+    queue_requested_mail,
     queue_welcomes,
     reminder_day,
 )
 from services.mail.dependencies import MailBase
-from services.mail.members.changes import ProspectData, merge_joined_prospects
-from services.mail.messages.kinds import TO_FORMER_ADDRESSES
+from services.mail.members.changes import merge_joined_prospects
+from services.mail.texts import kinds
+from services.mail.texts.kind_types import Kind
+
+KIND_OF_CAUSE = {
+    "merge": kinds.MEMBER_MERGED,
+    "merge_void": kinds.MERGE_VOIDED,
+    "number_added": kinds.NUMBER_CHANGED,
+    "number_changed": kinds.NUMBER_CHANGED,
+}
+"""The notice for a member's old e-mail address, if the cause of the change was not an edit."""
 
 
 class AutomaticMailEntrypoints(MailBase):
@@ -42,42 +53,11 @@ class AutomaticMailEntrypoints(MailBase):
         )
         queue_welcomes(session, events)
 
-    @event_handler("membership", "application_submitted")
-    def confirm_applications(
-        self, session: Session, events: list[Event[schemas.ApplicationData]]
-    ) -> None:
+    @event_handler("membership", "mail_requested")
+    @event_handler("campaign", "mail_requested")
+    def send_requested_mail(self, session: Session, events: list[Event[MailRequest]]) -> None:
         for event in new_events(session, events):
-            queue_notice(session, event, "joining", [event.data.application_id])
-
-    @event_handler("membership", "application_declined")
-    def notify_declined_applicants(
-        self, session: Session, events: list[Event[schemas.ApplicationData]]
-    ) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "joining_declined", [event.data.application_id])
-
-    @event_handler("membership", "subscription_requested")
-    def confirm_subscriptions(self, session: Session, events: list[Event[ProspectData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "subscription", [event.data.prospect_id])
-
-    @event_handler("membership", "signature_submitted")
-    def send_signature_codes(
-        self, session: Session, events: list[Event[schemas.SignatureData]]
-    ) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "signature_code", [event.data.signature_id])
-
-    @event_handler("membership", "petition_outcome_written")
-    def notify_signers(self, session: Session, events: list[Event[schemas.OutcomeData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "petition_outcome", event.data.signature_ids)
-
-    @event_handler("campaign", "proposal_authors_alerted")
-    def notify_authors(self, session: Session, events: list[Event[schemas.AuthorsData]]) -> None:
-        for event in new_events(session, events):
-            # The deliveries have the proposals' ids, so that this service never stores an author.
-            queue_notice(session, event, "proposal_outcome", event.data.proposal_ids)
+            queue_requested_mail(session, event)
 
     @event_handler("membership", "panel_sample_drawn")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
@@ -105,68 +85,46 @@ class AutomaticMailEntrypoints(MailBase):
     @event_handler("training", "seat_released", data_class=schemas.SessionReleaseData)
     @event_handler("training", "seat_assigned")
     def confirm_enrolments(
-        self, session: Session, events: list[Event[schemas.SessionSeatData]]
+        self, session: Session, events: list[Event[schemas.SessionMemberData]]
     ) -> None:
         for event in new_events(session, events):
             seat = event.data
             notify_participant(session, event, _kind_of(seat), seat.member_id)
 
     @event_handler("campaign", "leader_asked")
-    def ask_leaders(self, session: Session, events: list[Event[schemas.LeaderData]]) -> None:
-        for event in new_events(session, events):
-            notify_participant(session, event, "leader_request", event.data.member_id)
-
-    @event_handler("campaign", "host_accepted")
-    def confirm_hosts(self, session: Session, events: list[Event[schemas.LeaderData]]) -> None:
-        for event in new_events(session, events):
-            notify_participant(session, event, "host_accepted", event.data.member_id)
-
-    @event_handler("campaign", "host_declined")
-    def notify_declined_hosts(
-        self, session: Session, events: list[Event[schemas.DeclinedHostData]]
+    def ask_leaders(
+        self, session: Session, events: list[Event[schemas.ActivityMemberData]]
     ) -> None:
         for event in new_events(session, events):
-            ids = [event.data.member_id]
-            day = event.data.day.isoformat()
-            queue_notice(session, event, "host_declined", ids, unit=event.data.unit, subject=day)
+            notify_participant(session, event, kinds.LEADER_REQUEST, event.data.member_id)
 
     @event_handler("campaign", "activity_moved")
     def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "moved")
+            notify_participants(session, event, kinds.MOVED)
 
     @event_handler("campaign", "activity_cancelled")
     def announce_cancelled_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "cancelled")
+            notify_participants(session, event, kinds.CANCELLED)
 
     @event_handler("training", "session_moved")
     def announce_moved_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "moved")
+            notify_participants(session, event, kinds.MOVED)
 
     @event_handler("training", "session_cancelled")
     def announce_cancelled_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "cancelled")
-
-    @event_handler("membership", "address_requested")
-    def send_address_codes(
-        self, session: Session, events: list[Event[schemas.AddressRequestData]]
-    ) -> None:
-        for event in new_events(session, events):
-            request = event.data
-            queue_notice(
-                session, event, "address_code", [request.member_id], about_id=request.request_id
-            )
+            notify_participants(session, event, kinds.CANCELLED)
 
     @event_handler("membership", "address_changed")
     def warn_former_addresses(
@@ -176,14 +134,18 @@ class AutomaticMailEntrypoints(MailBase):
             change = event.data
             if change.had_address:
                 # Use the change's id: mail to a member's id follows merges and stops at erasure.
-                kind = TO_FORMER_ADDRESSES.get(change.cause, "address_changed")
+                kind = KIND_OF_CAUSE.get(change.cause, kinds.ADDRESS_CHANGED)
                 queue_notice(session, event, kind, [change.change_id])
 
     @event_handler("access", "passkey_registered")
     def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
         for event in new_events(session, events):
             queue_notice(
-                session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit
+                session,
+                event,
+                kinds.PASSKEY_REGISTERED,
+                [event.data.member_id],
+                unit=event.data.unit,
             )
 
     @event_handler("access", "connection_changed")
@@ -193,41 +155,14 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             data = event.data
             if data.chair_ids:
-                kind = "connection_suspended" if data.change == "suspended" else "connection_added"
-                queue_notice(session, event, kind, data.chair_ids, unit=ROOT, subject=data.name)
-
-    @event_handler("membership", "mentor_alerted")
-    def alert_mentors(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "new_mentee", [event.data.member_id])
-
-    @event_handler("membership", "reading_limit_passed")
-    def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
-        for event in new_events(session, events):
-            read = event.data
-            day = event.data.day.isoformat()
-            queue_notice(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
-
-    @event_handler("membership", "list_exported")
-    def report_exports(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(
-                session, event, "list_exported", event.data.chair_ids, unit=event.data.unit
-            )
-
-    @event_handler("membership", "members_alerted")
-    def alert_members(self, session: Session, events: list[Event[schemas.NoticesData]]) -> None:
-        for event in new_events(session, events):
-            queue_notice(session, event, "membership_changed", event.data.notice_ids)
-
-    @event_handler("membership", "payment_details_changed")
-    def report_payment_details(
-        self, session: Session, events: list[Event[schemas.ChairsData]]
-    ) -> None:
-        for event in new_events(session, events):
-            queue_notice(
-                session, event, "payment_changed", event.data.chair_ids, unit=event.data.unit
-            )
+                kind = (
+                    kinds.CONNECTION_SUSPENDED
+                    if data.change == "suspended"
+                    else kinds.CONNECTION_ADDED
+                )
+                queue_notice(
+                    session, event, kind, data.chair_ids, unit=ROOT, connection_name=data.name
+                )
 
     # Not at the start, when the other services may not be listening yet.
     @timer(interval=600)
@@ -253,9 +188,9 @@ class AutomaticMailEntrypoints(MailBase):
         return False
 
 
-def _kind_of(seat: schemas.ActivitySeatData | schemas.SessionSeatData) -> str:
+def _kind_of(seat: schemas.ActivitySeatData | schemas.SessionMemberData) -> Kind:
     if isinstance(seat, schemas.SignupData | schemas.EnrolmentData):
-        return "waiting_list" if seat.waiting else "confirmation"
+        return kinds.WAITING_LIST if seat.waiting else kinds.CONFIRMATION
     if isinstance(seat, schemas.ActivityReleaseData | schemas.SessionReleaseData):
-        return "released"
-    return "seat"
+        return kinds.RELEASED
+    return kinds.SEAT

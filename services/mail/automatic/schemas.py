@@ -29,15 +29,8 @@ class ActivitySeatData(ActivityData):
 
 
 @dataclass(frozen=True, kw_only=True)
-class LeaderData(ActivityData):
+class ActivityMemberData(ActivityData):
     member_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class DeclinedHostData:
-    member_id: UUID
-    unit: UnitCode
-    day: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -56,38 +49,18 @@ class SessionData:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionSeatData(SessionData):
+class SessionMemberData(SessionData):
     member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
-class EnrolmentData(SessionSeatData):
+class EnrolmentData(SessionMemberData):
     waiting: bool
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionReleaseData(SessionSeatData):
+class SessionReleaseData(SessionMemberData):
     seat_changes: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class ApplicationData:
-    application_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignatureData:
-    signature_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class AuthorsData:
-    proposal_ids: list[UUID]
-
-
-@dataclass(frozen=True, kw_only=True)
-class OutcomeData:
-    signature_ids: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -102,12 +75,6 @@ class BoardAnswerData:
 class DrawData:
     wave_id: UUID
     draw_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class AddressRequestData:
-    request_id: UUID
-    member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -127,27 +94,4 @@ class PasskeyData:
 class ConnectionData:
     name: str
     change: str
-    chair_ids: list[UUID]
-
-
-@dataclass(frozen=True, kw_only=True)
-class AlertData:
-    member_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class ReadingData:
-    unit: UnitCode
-    day: date
-    chair_ids: list[UUID]
-
-
-@dataclass(frozen=True, kw_only=True)
-class NoticesData:
-    notice_ids: list[UUID]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ChairsData:
-    unit: UnitCode
     chair_ids: list[UUID]

@@ -7,8 +7,9 @@ from sqlalchemy.orm import Session
 from infra.contracts.sign_in import AddressOwner, SecretMessage
 from infra.database import insert_ignore
 from infra.security.encryption import Cipher
-from services.mail.messages.deliveries import StoredSecret, add_deliveries
+from services.mail.messages.deliveries import StoredSecret
 from services.mail.messages.models import Message, new_message
+from services.mail.sending.queueing import add_deliveries
 
 
 def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
@@ -25,7 +26,7 @@ def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> No
     )
     secret = cipher.encrypt(stored)
     message = new_message(
-        id=request.id, kind=request.kind, unit=request.unit, subject=request.role, is_prepared=True
+        id=request.id, kind=request.kind, unit=request.unit, role=request.role, is_prepared=True
     )
     if insert_ignore(session, Message, [message]):
         add_deliveries(

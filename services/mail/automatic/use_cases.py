@@ -9,8 +9,10 @@ import structlog
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
+from infra.contracts.mail_requests import MailRequest
 from infra.contracts.recipients import AudienceRequest
 from infra.contracts.weeks import Officer
+from infra.core.errors import DecodeError
 from infra.database import insert_ignore
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import follow_merges
@@ -27,7 +29,7 @@ from services.mail.automatic.schemas import (
     SessionReleaseData,
 )
 from services.mail.choices.preferences import MergedPerson, lock_choices
-from services.mail.messages.deliveries import MAX_WAIT, Delivery, new_delivery
+from services.mail.messages.deliveries import MAX_WAIT, Delivery
 from services.mail.messages.models import (
     Message,
     automatic_id,
@@ -36,6 +38,9 @@ from services.mail.messages.models import (
     new_message,
     restored_at,
 )
+from services.mail.sending.queueing import new_delivery
+from services.mail.texts import kinds
+from services.mail.texts.kind_types import Kind, PersonKind
 
 log = structlog.get_logger(__name__)
 
@@ -77,12 +82,12 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
         is_recent = isinstance(day, date) and day >= clock.today() - WELCOME_PERIOD
         if may_be_new and is_recent and not join.imported:
             message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
-            welcomes[_message_for(event, id=message_id, kind="welcome")] = [join.member_id]
+            welcomes[_message_for(event, id=message_id, kind=kinds.WELCOME.name)] = [join.member_id]
     _queue(session, welcomes)
 
 
 def notify_participant(
-    session: Session, event: Event[OccasionData], kind: str, person_id: UUID | None
+    session: Session, event: Event[OccasionData], kind: Kind, person_id: UUID | None
 ) -> None:
     """Queue a message to one participant of an activity or course session."""
     message = _occasion_message(event, kind)
@@ -99,13 +104,13 @@ def notify_participant(
     _queue(session, {message: [person_id]})
 
 
-def notify_participants(session: Session, event: Event[OccasionData], kind: str) -> None:
+def notify_participants(session: Session, event: Event[OccasionData], kind: Kind) -> None:
     """Queue a message to all participants of an activity or course session."""
     if message := _occasion_message(event, kind):
         insert_ignore(session, Message, [message])
 
 
-def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
+def _occasion_message(event: Event[OccasionData], kind: Kind) -> Message | None:
     """Build the message about an activity or course session. None for a series' later dates."""
     data = event.data
     if isinstance(data, SessionData):
@@ -117,17 +122,34 @@ def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
     if about_ids and about_ids[0] != str(about_id):
         return None
     return _message_for(
-        event, kind=kind, source=event.source, about_id=about_id, about_ids=about_ids or None
+        event, kind=kind.name, source=event.source, about_id=about_id, about_ids=about_ids or None
     )
 
 
 def queue_notice(
-    session: Session, event: Event[object], kind: str, person_ids: Sequence[UUID], **columns: Any
+    session: Session, event: Event[object], kind: Kind, person_ids: Sequence[UUID], **columns: Any
 ) -> None:
     """Queue a message to members or applicants, dated at the time of the event."""
     happened_at = datetime.fromisoformat(event.time)
-    message = _message_for(event, kind=kind, created_at=happened_at, **columns)
+    message = _message_for(event, kind=kind.name, created_at=happened_at, **columns)
     _queue(session, {message: person_ids})
+
+
+def queue_requested_mail(session: Session, event: Event[MailRequest]) -> None:
+    """Queue the mail that a service asks for. Raises DecodeError, a dead letter, if it may not."""
+    request = event.data
+    kind = kinds.KINDS.get(request.kind)
+    if kind is None or kind.requested_by != event.source:
+        raise DecodeError(
+            f"{event.source} may not request this `kind` of mail. See `requested_by` in kinds.py",
+            event.type,
+        )
+    to_ids = request.to_ids
+    if isinstance(kind, PersonKind):
+        lock_choices(session)
+        to_ids = [end.last_id for end in follow_merges(session, MergedPerson, to_ids).values()]
+    about = {"source": event.source, "about_id": request.about_id}
+    queue_notice(session, event, kind, to_ids, unit=request.unit, day=request.day, **about)
 
 
 def invite_panel(session: Session, event: Event[DrawData]) -> None:
@@ -136,7 +158,7 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
         AudienceRequest(units=[ROOT], draw_id=draw.draw_id),
         id=draw.draw_id,
         correlation_id=event.correlation_id,
-        kind="panel",
+        kind=kinds.PANEL.name,
         source=event.source,
         about_id=draw.wave_id,
         unit=ROOT,
@@ -157,7 +179,7 @@ def queue_board_answer(session: Session, event: Event[BoardAnswerData]) -> None:
         audience,
         id=automatic_id(answer.consultation_id, "board answer"),
         correlation_id=event.correlation_id,
-        kind="board_answer",
+        kind=kinds.BOARD_ANSWER.name,
         source=event.source,
         about_id=answer.consultation_id,
         unit=answer.unit,
@@ -179,7 +201,7 @@ def queue_reminders(session: Session, source: str, occasion_ids: Sequence[UUID],
     messages = [
         new_message(
             id=automatic_id(occasion_id, f"reminder {day}"),
-            kind="reminder",
+            kind=kinds.REMINDER.name,
             source=source,
             about_id=occasion_id,
         )
@@ -195,7 +217,9 @@ def is_monday_mail_due(session: Session) -> bool:
     """
     today = clock.today()
     monday_morning = morning_of(clock.monday_of(today))
-    queued_condition = exists().where(Message.kind == "week", Message.created_at >= monday_morning)
+    queued_condition = exists().where(
+        Message.kind == kinds.WEEK.name, Message.created_at >= monday_morning
+    )
     is_time = today.weekday() <= FRIDAY and morning_of(today) <= clock.now()
     is_time = is_time and event_cutoff(session) < monday_morning
     return is_time and not session.scalar(select(queued_condition))
@@ -209,7 +233,7 @@ def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
     recipients = {}
     for unit, ids in sorted(member_ids.items()):
         message_id = automatic_id(WEEKS, f"{unit} {clock.monday_of(clock.today())}")
-        recipients[new_message(id=message_id, kind="week", unit=unit)] = ids
+        recipients[new_message(id=message_id, kind=kinds.WEEK.name, unit=unit)] = ids
     _queue(session, recipients)
 
 

@@ -8,7 +8,6 @@ from infra.localisation.texts import ADDRESSES
 from infra.service import Service, http
 from infra.transport.http import RawResponse
 from infra.validation.schema import provided_fields
-from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (
     Choices,
     ChoicesPatch,
@@ -17,7 +16,8 @@ from services.mail.choices.preferences import (
     read_choices,
     save_choices,
 )
-from services.mail.choices.unsubscribe_links import (
+from services.mail.sending import unsubscribe_links
+from services.mail.sending.unsubscribe_links import (
     ChoicesRequest,
     ChoicesResponse,
     LinkTokenRequest,

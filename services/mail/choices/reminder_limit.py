@@ -13,9 +13,9 @@ from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.localisation import clock
 from services.mail.choices.preferences import MergedPerson, unsubscribed
 from services.mail.messages.deliveries import ADDRESS_FAULTS, BEGUN, Delivery, settle_waiting
-from services.mail.messages.kinds import KINDS
-from services.mail.messages.models import Message
+from services.mail.messages.models import TO_DEBTORS_CONDITION, Message
 
+FEE_REMINDER_CHOICE = "reminders"
 INTERVAL = timedelta(days=30)
 POSSIBLY_SENT_CONDITION = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
 ORDERED_CONDITION = POSSIBLY_SENT_CONDITION | (Delivery.state == "waiting")
@@ -29,7 +29,7 @@ def last_reminded(
 ) -> dict[UUID, datetime]:
     """Return the time of each member's last reminder, including those to merged duplicates."""
     ends = follow_merges(session, MergedPerson, with_duplicates(session, MergedPerson, ids))
-    query = select(Delivery.person_id, _AT).join(Message).where(Message.kind == "fee_reminder")
+    query = select(Delivery.person_id, _AT).join(Message).where(TO_DEBTORS_CONDITION)
     rows = session.execute(
         query.where(Delivery.person_id.in_(ends), counted_condition).order_by(_AT)
     )
@@ -49,7 +49,7 @@ def count_unwarned(session: Session, page: DebtorPage) -> int:
         for person_id, at in times.items()
         if clock.day_of(at) >= page.due_on[str(person_id)]
     }
-    opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, page.reachable)
+    opted_out = unsubscribed(session, FEE_REMINDER_CHOICE, page.reachable)
     return len(set(page.to_end) - warned - opted_out)
 
 

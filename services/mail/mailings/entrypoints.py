@@ -34,6 +34,7 @@ from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending import stopping
 from services.mail.sending.smtp import mailbox_path
+from services.mail.texts.kinds import MAILING
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
 
@@ -74,7 +75,7 @@ class MailingEntrypoints(MailBase):
         tree.check_active_on(body.unit, clock.today())
         with self.database.read_only() as session:
             templates = {
-                template_language: template_for(session, "mailing", template_language)
+                template_language: template_for(session, MAILING.name, template_language)
                 for template_language in LANGUAGES
             }
         ids = [self.caller.require_person().member_id]

@@ -19,8 +19,8 @@ from services.mail.choices.preferences import unsubscribed
 from services.mail.choices.reminder_limit import INTERVAL, count_unwarned, last_reminded
 from services.mail.lookups import Lookups, debtor_pages
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import KINDS
-from services.mail.messages.models import Message, new_message
+from services.mail.messages.models import TO_DEBTORS_CONDITION, Message, new_message
+from services.mail.texts.kinds import FEE_REMINDER
 from services.mail.texts.templates import render, template_for, with_payment_link
 from services.mail.this_week.rules import Thing
 
@@ -62,7 +62,7 @@ def preview_reminder(
 ) -> FeeReminderPreview:
     pages = list(debtor_pages(lookups, [unit]))
     with database.read_only() as session:
-        template = template_for(session, "fee_reminder", DEFAULT_LANGUAGE)
+        template = template_for(session, FEE_REMINDER.name, DEFAULT_LANGUAGE)
         subject, text = render(template, vars(pages[0].fee) | {"unit": unit_name})
         text = with_payment_link(text, pages[0].fee.payment_link, DEFAULT_LANGUAGE)
         preview = FeeReminderPreview(subject=subject, text=text)
@@ -78,7 +78,7 @@ def suggest_reminder(
     """Suggest a reminder if one is due on the first page of debtors. With more, give no count."""
     page = next(debtor_pages(lookups, [*branches] or [unit]))
     preview = FeeReminderPreview(subject="", text="")
-    just_ordered = select(Message.id).filter_by(kind="fee_reminder", is_prepared=False)
+    just_ordered = select(Message.id).where(TO_DEBTORS_CONDITION, ~Message.is_prepared)
     with database.read_only() as session:
         if not session.scalar(just_ordered.where(Message.unit.in_([unit, *branches]))):
             _count_page(session, preview, page)
@@ -91,7 +91,7 @@ def suggest_reminder(
 def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
     last = last_reminded(session, page.ids)
     reachable = set(page.reachable)
-    opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, reachable)
+    opted_out = unsubscribed(session, FEE_REMINDER.choice, reachable)
     preview.stale += page.stale
     for member_id in page.ids:
         if (at := last.get(member_id)) and at + INTERVAL > clock.now():
@@ -110,7 +110,7 @@ def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage)
 
 def new_reminder(request: FeeReminderRequest, preview: FeeReminderPreview) -> Message:
     """Build the message. Its text is for letters, since each e-mail is rendered when it is sent."""
-    message = new_message(kind="fee_reminder", digest=digest(request), **vars(request))
+    message = new_message(kind=FEE_REMINDER.name, digest=digest(request), **vars(request))
     message.subject = preview.subject[:MAX_LINE_LENGTH]
     message.text = preview.text
     message.audience = {"units": [request.unit], "member_list": "unpaid", "is_to_debtors": True}

@@ -22,20 +22,14 @@ from services.mail.choices.preferences import unsubscribed
 from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Reason
-from services.mail.messages.deliveries import (
-    ADDRESS_FAULTS,
-    Counts,
-    Delivery,
-    add_deliveries,
-    settle_waiting,
-)
-from services.mail.messages.kinds import QUESTIONS
+from services.mail.messages.deliveries import ADDRESS_FAULTS, Counts, Delivery, settle_waiting
 from services.mail.messages.models import Message, restored_at
+from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.screening import EXPIRED, outcome_for_all
-from services.mail.texts.contents import is_outdated, skip_cancelled_date
+from services.mail.texts.kind_types import PersonKind
+from services.mail.texts.kinds import KINDS, choice_of
+from services.mail.texts.occasions import skip_cancelled_date
 from services.mail.texts.phrases import PHRASES
-
-ON_PAPER = ("mailing", "activity", "course", "fee_reminder")
 
 MISSED = ("bounced", "suppressed", "failed")
 """The states of a delivery that has certainly not arrived."""
@@ -61,7 +55,7 @@ def list_missed(
     database: Database, lookups: Lookups, message: Message, paging: Paging
 ) -> Page[MissedMember]:
     """List the members who did not get a message, except those who have since left its audience."""
-    if message.kind in QUESTIONS:
+    if KINDS[message.kind].asks_question:
         raise Conflict(
             "recipients_secret", "It is secret who was asked a question. Use the message's counts."
         )
@@ -84,7 +78,8 @@ def list_missed(
 
 def resend(database: Database, lookups: Lookups, message: Message) -> int:
     """Queue the message for the missed members who are now reachable. Returns their number."""
-    if _is_outdated(lookups, message):
+    kind = KINDS[message.kind]
+    if isinstance(kind, PersonKind) and kind.is_obsolete(lookups, message):
         raise Conflict(
             "occasion_over",
             "What the message invites to is over or cancelled. Write a new message.",
@@ -100,8 +95,8 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         check_not_removed(message.subject)
         ids = []
         for chunk in in_chunks(reachable, MAX_IDS):
-            willing = {*chunk} - unsubscribed(session, message.choice, chunk)
-            if message.kind == "fee_reminder":
+            willing = {*chunk} - unsubscribed(session, choice_of(message), chunk)
+            if kind.has_reminder_limit:
                 willing -= lock_reminded(session, chunk)
             # A new delivery has a new return address, so a late bounce notice cannot affect it.
             replaced = delete(Delivery).where(missed_condition, Delivery.person_id.in_(willing))
@@ -112,15 +107,6 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             # Count these as retries, or several dead addresses would look like a relay fault.
             add_deliveries(session, message, {*ids} & bounced, attempts=1)
     return len(ids)
-
-
-def _is_outdated(lookups: Lookups, message: Message) -> bool:
-    if not (message.source and message.about_id):
-        return False
-    if message.kind in QUESTIONS:
-        return lookups.question(message.source, message.about_id).is_over
-    occasion = lookups.occasion(message.source, message.about_id)
-    return is_outdated(message.kind, skip_cancelled_date(message.kind, occasion))
 
 
 def _reopen(session: Session, message: Message) -> None:
@@ -141,7 +127,8 @@ def _reopen(session: Session, message: Message) -> None:
 
 
 def _has_letters(message: Message) -> bool:
-    return message.kind in ON_PAPER and not message.is_to_prospects
+    rules = KINDS[message.kind].sent_by_officers
+    return rules is not None and rules.has_letters and not message.is_to_prospects
 
 
 def count_letters(message: Message, counts: Counts) -> int:
@@ -162,7 +149,7 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
     is_formal = False
     if message.source and message.about_id:
         occasion = lookups.occasion(message.source, message.about_id)
-        occasion = skip_cancelled_date(message.kind, occasion)
+        occasion = skip_cancelled_date(occasion)
         if occasion.is_over or occasion.is_cancelled:
             return None
         phrases = PHRASES[DEFAULT_LANGUAGE]

@@ -14,6 +14,7 @@ from infra.formats.markdown import format_text
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
 from services.mail.messages.models import Message
+from services.mail.texts.kinds import names_where
 
 MAX_MAILINGS = 5
 FILTERS = ("role", "interest", "competence", "member_ids")
@@ -34,7 +35,7 @@ class OwnMailing:
 def list_news(session: Session, tree: Tree, units: Collection[str]) -> list[OwnMailing]:
     """Return the latest mailings that these units sent to all members, except stopped ones."""
     query = select(Message).where(
-        Message.kind == "mailing",
+        Message.kind.in_(names_where(lambda kind: kind.is_news)),
         Message.unit.in_(units),
         Message.is_prepared,
         Message.stopped_at.is_(None),

@@ -12,7 +12,7 @@ from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NewId, QueryBool, Text, UnitCode, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from services.mail.messages.deliveries import REASONS, STATES
-from services.mail.messages.kinds import SENT_BY_OFFICERS
+from services.mail.texts.kinds import KINDS, names_where
 
 MAX_TEXT_LENGTH = 20_000
 MAX_FILES = 20
@@ -130,7 +130,7 @@ class InvitationRequest(Addressees):
     """
 
     id: NewId = field(default_factory=new_id)
-    kind: Literal["activity", "course", "consultation"]
+    kind: Annotated[str, ChoiceField(*names_where(lambda kind: kind.topic))]
     about_id: UUID
     text: Annotated[str | None, Text(max_length=2000)] = None
     files: Files = field(default_factory=list)
@@ -138,7 +138,7 @@ class InvitationRequest(Addressees):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        if self.kind != "consultation":
+        if not KINDS[self.kind].asks_question:
             return
         for name, everybody in vars(Addressees(unit=self.unit)).items():
             if getattr(self, name) != everybody:
@@ -165,7 +165,7 @@ class MessageResponse:
     """
 
     id: UUID
-    kind: Annotated[str, ChoiceField(*SENT_BY_OFFICERS)]
+    kind: Annotated[str, ChoiceField(*names_where(lambda kind: kind.sent_by_officers))]
     unit: UnitCode
     member_list: MailList | None
     role: Role

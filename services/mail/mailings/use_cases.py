@@ -37,13 +37,13 @@ from services.mail.messages.deliveries import (
     Delivery,
     count_deliveries,
 )
-from services.mail.messages.kinds import QUESTIONS, SENT_BY_OFFICERS
 from services.mail.messages.models import Message, is_automatic_id, new_message
 from services.mail.sending.composing import Composer, encode_files
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import ServerDown, open_transport
-from services.mail.sending.stopping import stop_message
+from services.mail.sending.stopping import BY_OFFICERS_CONDITION, stop_message
 from services.mail.texts.contents import Content
+from services.mail.texts.kinds import KINDS, MAILING
 from services.mail.texts.templates import Wording
 
 UNREACHABLE = "Mail cannot reach your address in the register. Have the address corrected."
@@ -54,7 +54,7 @@ WAITING_CONDITION = exists().where(Delivery.message_id == Message.id, Delivery.s
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
     """Raise NotFound or Forbidden unless an officer sent the message and the caller may see it."""
     is_hidden = message.board_only and message.unit not in boards_of_caller(caller)
-    if message.kind not in SENT_BY_OFFICERS or message.unit is None or is_hidden:
+    if not KINDS[message.kind].sent_by_officers or message.unit is None or is_hidden:
         raise NotFound("There is no such message.")
     caller.require_access(tree, message.unit)
 
@@ -65,7 +65,7 @@ def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
     return new_message(
         audience,
         id=request.id,
-        kind="mailing",
+        kind=MAILING.name,
         unit=request.unit,
         subject=request.subject,
         text=request.text,
@@ -105,12 +105,12 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
     """
     query = select(Message).where(
         Message.unit == merge.code,
-        Message.kind.in_(SENT_BY_OFFICERS),
+        BY_OFFICERS_CONDITION,
         ~Message.is_prepared | WAITING_CONDITION | Message.paused_at.is_not(None),
     )
     for message in session.scalars(query.order_by(Message.id).with_for_update()).all():
         audience = message.audience or {}
-        if message.kind in QUESTIONS or audience.get("member_list") == "board":
+        if KINDS[message.kind].asks_question or audience.get("member_list") == "board":
             stop_message(session, message)
         else:
             message.unit = merge.into
@@ -126,7 +126,7 @@ def send_test_mail(
     content = Content(values | {"first_name": recipient.first_name or ""})
     template = template._replace(subject=f"Test: {template.subject}")
     files = encode_files(read_files(draft.files))
-    composer = Composer(settings, "mailing", template, recipient.language, files)
+    composer = Composer(settings, MAILING.name, template, recipient.language, files)
     try:
         envelope = composer.compose(uuid4(), recipient.email, "test", content)
     except UnicodeError:
@@ -150,7 +150,7 @@ def list_messages(
     session: Session, tree: Tree, caller: Caller, query: MessagesQuery
 ) -> Page[MessageResponse]:
     statement = select(Message).where(
-        Message.kind.in_(SENT_BY_OFFICERS),
+        BY_OFFICERS_CONDITION,
         Message.unit.in_(tree.subtree(query.unit)),
         ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
         bool_filter(Message.is_prepared & ~WAITING_CONDITION, query.finished),

@@ -13,9 +13,10 @@ from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import MergeData, follow_merges, store_merges, with_duplicates
 from infra.events.event import Event
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
-from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
+from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.households import SharedCopy
 from services.mail.messages.models import Message
+from services.mail.sending.queueing import add_deliveries
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -12,8 +12,8 @@ from infra.localisation import clock
 from services.mail.choices.preferences import Choice
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import SharedCopy
-from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
+from services.mail.texts.kinds import names_where
 
 _SUBJECT = case((Message.board_only, null()), else_=Message.subject).label("subject")
 
@@ -21,13 +21,16 @@ _DELIVERIES = select(
     Message.created_at,
     Message.kind,
     _SUBJECT,
+    Message.role,
+    Message.day,
+    Message.connection_name,
     Message.unit,
     Delivery.sent_at,
     Delivery.state,
     Delivery.reason,
 ).join_from(Delivery, Message)
 
-_NOTICE_CONDITION = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_security])
+_NOTICE_CONDITION = Message.kind.in_(names_where(lambda kind: kind.is_security))
 
 SECTIONS = {
     "deliveries": Section(_DELIVERIES.where(~_NOTICE_CONDITION), Delivery.person_id),
@@ -49,8 +52,7 @@ SECTIONS = {
 }
 
 
-VISIBLE_KINDS = ("welcome", "activity", "course", "mailing")
-"""The kinds of message listed in a person's history. Others are confidential or add nothing."""
+_IN_HISTORY_CONDITION = Message.kind.in_(names_where(lambda kind: kind.is_in_history))
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
@@ -58,7 +60,7 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
     query = (
         select(Delivery.sent_at, Message.kind, Message.subject, Message.unit)
         .join_from(Delivery, Message)
-        .where(Delivery.person_id.in_(ids), Message.kind.in_(VISIBLE_KINDS), ~Message.board_only)
+        .where(Delivery.person_id.in_(ids), _IN_HISTORY_CONDITION, ~Message.board_only)
         .order_by(Delivery.sent_at, Delivery.id)
     )
     return [

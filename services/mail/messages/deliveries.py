@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, TypedDict
-from uuid import UUID, uuid4, uuid5
+from uuid import UUID, uuid5
 
 from prometheus_client import Counter, Gauge
 from sqlalchemy import (
@@ -21,13 +21,13 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, UtcDateTime, insert_ignore
+from infra.database import Base, UtcDateTime
 from infra.database.job_records import take_batch
 from infra.events import outbox
 from infra.localisation import clock
 from services.mail.events import MailEvent
-from services.mail.messages.kinds import CODE, KINDS, OTHER_SECRET
 from services.mail.messages.models import Message
+from services.mail.messages.priorities import CODE, OTHER_SECRET
 
 SENDING = "sending"
 """A delivery's state while it is being sent to the mail server. The API shows it as waiting."""
@@ -161,31 +161,6 @@ _BEGIN = _UPDATE_ONE.where(
     or_(Delivery.expires_at.is_(None), Delivery.expires_at > bindparam("now")),
 ).returning(Delivery.id)
 _MARK_SENT = _UPDATE_ONE.where(Delivery.state.in_(BEGUN)).returning(Delivery.priority)
-
-
-def add_deliveries(
-    session: Session,
-    message: Message,
-    person_ids: Collection[UUID],
-    obstacle: str | None = None,
-    **columns: Any,
-) -> None:
-    """Add the message's delivery for each person. `obstacle` is a reason not to send it, if any."""
-    rows = [new_delivery(message, person_id, obstacle) | columns for person_id in person_ids]
-    insert_ignore(session, Delivery, rows)
-
-
-def new_delivery(message: Message, person_id: UUID, obstacle: str | None = None) -> dict[str, Any]:
-    return {
-        "id": uuid4(),
-        "person_id": person_id,
-        "message_id": message.id,
-        "priority": KINDS[message.kind].priority,
-        "state": "suppressed" if obstacle else "waiting",
-        "reason": obstacle,
-        "due_at": message.due_at,
-        "attempts": 0,
-    }
 
 
 def _due_condition(priorities: Collection[int]) -> ColumnElement[bool]:

@@ -12,22 +12,25 @@ from infra.database.idempotent_create import Replayable
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.security import context
-from services.mail.messages.kinds import KINDS
+
+MAX_KIND_LENGTH = 60
 
 
 class Message(Replayable):
     """A message to one or many recipients. It stores no e-mail address.
 
-    `about_id` is the activity, course session or question that the message concerns, and `source`
-    is the service that owns it. For several dates of a series, `about_ids` has all their ids.
+    `about_id` is the record that the message concerns, such as an activity, and `source` is the
+    service that owns it. For several dates of a series, `about_ids` has all their ids.
 
     `audience` is the query for the next page of recipients. Without it, the message goes to the
     participants of `about_id`. `is_prepared` is true once every recipient has a delivery.
 
     An officer's message has `unit`, `subject`, `text`, and the officer's member id in `creator`.
     `send_at` is the time that the officer chose. `board_only` marks mail from a unit's board to
-    itself. In a security notice, `subject` is the role or the day that the notice concerns.
-    `is_summons` marks an invitation of members to a meeting that takes decisions.
+    itself. `is_summons` marks an invitation of members to a meeting that takes decisions.
+
+    `role`, `day` and `connection_name` are the role, the day and the connected system that an
+    automatic message concerns.
 
     `ordered_by` is the token subject that last sent, resent or confirmed it. A message with
     `paused_at` was stopped because that author lost the right to send it, and waits for a chair.
@@ -38,13 +41,16 @@ class Message(Replayable):
     __tablename__ = "message"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    kind: Mapped[str] = mapped_column(String(20))
+    kind: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH))
     source: Mapped[str | None] = mapped_column(String(20))
     about_id: Mapped[UUID | None]
     about_ids: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     unit: Mapped[str | None] = mapped_column(String(64))
     subject: Mapped[str | None] = mapped_column(String(200))
     text: Mapped[str | None] = mapped_column(Text)
+    role: Mapped[str | None] = mapped_column(String(200))
+    day: Mapped[date | None]
+    connection_name: Mapped[str | None] = mapped_column(String(64))
     audience: Mapped[dict[str, Any] | None] = mapped_column(JSON(none_as_null=True))
     is_prepared: Mapped[bool]
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -68,13 +74,15 @@ class Message(Replayable):
         return [self.about_id] if self.about_id else []
 
     @property
-    def choice(self) -> str | None:
-        """The setting with which a recipient opts out of the message, or None if nobody can."""
-        return None if self.is_summons else KINDS[self.kind].choice
-
-    @property
     def is_to_prospects(self) -> bool:
         return (self.audience or {}).get("member_list") == "prospects"
+
+    @property
+    def is_to_debtors(self) -> bool:
+        return bool((self.audience or {}).get("is_to_debtors"))
+
+
+TO_DEBTORS_CONDITION = Message.audience["is_to_debtors"].as_boolean().is_(True)
 
 
 MORNING = time(9, tzinfo=clock.TIME_ZONE)

@@ -7,11 +7,12 @@ from uuid import UUID
 
 from infra.contracts.recipients import Recipient
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import KINDS, Kind
 from services.mail.messages.models import Message
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import Content
+from services.mail.texts.kind_types import Kind
+from services.mail.texts.kinds import KINDS
 
 BATCH_SECONDS = 3
 """The time limit for a batch, and separately for each group in it. Untried mail is requeued.

@@ -22,6 +22,7 @@ from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.households import housemates_of
 from services.mail.messages.models import Message
 from services.mail.sending.bounce_notices import BounceNotice, parse_headers, read_bounce_notice
+from services.mail.texts.kinds import choice_of
 
 log = structlog.get_logger(__name__)
 
@@ -95,7 +96,7 @@ def record_complaint(session: Session, delivery_id: UUID) -> None:
     if delivery.address_id is None or delivery.token_digest is None:
         return
     person_ids = [delivery.person_id, *housemates_of(session, delivery.id)]
-    group = session.get_one(Message, delivery.message_id).choice
+    group = choice_of(session.get_one(Message, delivery.message_id))
     for merged in follow_merges(session, MergedPerson, person_ids).values():
         for name in {"mailings", group or "mailings"}:
             choice = session.get(Choice, (merged.last_id, name))

@@ -22,9 +22,9 @@ from infra.formats import ical
 from infra.formats.markdown import Formatted, format_text
 from infra.localisation import clock
 from infra.localisation.texts import ADDRESSES, CATALOGUES
-from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
+from services.mail.texts.kinds import KINDS
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording, render, with_payment_link
 
@@ -101,13 +101,13 @@ class Composer:
 
         Raises UnicodeError if the e-mail address cannot be encoded safely.
         """
+        kind = KINDS[self.kind]
         sender = self.settings.mail.sender
         address = _with_ascii_domain(address)
         words = format_text(content.values.get("text", ""))
-        subject, text = render(
-            self.template, {**content.values, "text": words.plain and OFFICER_TEXT_PLACEHOLDER}
-        )
-        if self.kind in ("welcome", "fee_reminder"):
+        variables = content.variables | {"text": words.plain and OFFICER_TEXT_PLACEHOLDER}
+        subject, text = render(self.template, variables)
+        if kind.has_payment_link:
             text = with_payment_link(text, content.values.get("payment_link", ""), self.language)
         if OFFICER_TEXT_PLACEHOLDER in subject:
             subject = subject.replace(OFFICER_TEXT_PLACEHOLDER, " ".join(words.plain.split()))
@@ -123,16 +123,15 @@ class Composer:
         email.set_raw("Auto-Submitted", "auto-generated")
         email.set_raw("MIME-Version", "1.0")
         site = self.settings.site
-        if KINDS[self.kind].choice and not self.is_summons:
+        if kind.choice and not self.is_summons:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
         phrases = PHRASES[self.language]
-        if self.kind == "welcome":
-            # It may be the only mail about the membership, so no template can leave this out.
+        if kind.has_membership_links:
             text += f"\n\n{phrases.own_page}:\n{site}/start"
             text += f"\n\n{phrases.unwanted_membership}:\n{site}{ADDRESSES['meet']}"
         notice = (phrases.privacy_notice, f"{site}{ADDRESSES['privacy']}")
-        if KINDS[self.kind].is_security:
+        if kind.is_security:
             _set_security_body(email, self.language, text, _footer("", [notice]))
         else:
             choices = f"{site}{ADDRESSES['unsubscribe']}#k={token}"

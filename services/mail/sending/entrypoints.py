@@ -14,7 +14,7 @@ from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import SENDING, Delivery, measure_queue
-from services.mail.messages.kinds import (
+from services.mail.messages.priorities import (
     BULK,
     CODE,
     JOINING,
@@ -24,7 +24,7 @@ from services.mail.messages.kinds import (
     URGENT,
     VISITOR_PRIORITIES,
 )
-from services.mail.sending import local_mailbox
+from services.mail.sending import local_mailbox, retention
 from services.mail.sending.bounces import record_notifications
 from services.mail.sending.claiming import next_priority
 from services.mail.sending.imap import Mailbox
@@ -114,6 +114,11 @@ class SendingEntrypoints(MailBase):
     @timer(interval=1, eager=True)
     def prepare_messages(self) -> bool:
         return prepare_messages(self.database, self._lookups())
+
+    @timer(interval=24 * 3600, eager=True)
+    def delete_old_messages(self) -> bool:
+        with self.database.transaction() as session:
+            return retention.delete_old_messages(session)
 
     @timer(interval=1, eager=True)
     def send_secrets(self) -> bool:

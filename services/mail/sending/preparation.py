@@ -16,10 +16,11 @@ from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed
 from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
-from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
-from services.mail.messages.kinds import QUESTIONS
+from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message, morning_of
+from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.stopping import pause_if_unauthorised
+from services.mail.texts.kinds import KINDS, choice_of
 
 MAX_MESSAGES = 20
 
@@ -33,7 +34,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
         with suppress(Unavailable):
             if pause_if_unauthorised(database, lookups, message):
                 continue
-            if message.kind in QUESTIONS and _postpone(database, lookups, message):
+            if KINDS[message.kind].asks_question and _postpone(database, lookups, message):
                 continue
             _add_page(database, message.id, _next_page(lookups, message))
             has_progressed = True
@@ -64,7 +65,7 @@ def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:
 def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
     people: list[UUID] = []
     with suppress(NotFound):
-        if message.audience and message.kind == "fee_reminder":
+        if message.audience and message.is_to_debtors:
             request = {name: message.audience.get(name) for name in ("units", "after")}
             return lookups.debtor_page(load(AudienceRequest, request))
         if message.audience is not None:
@@ -72,7 +73,7 @@ def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
         for occasion_id in message.occasion_ids:
             participants = lookups.participants(message.source or "", occasion_id)
             people += participants.seated
-            if message.kind != "reminder":
+            if not KINDS[message.kind].skips_waiting_list:
                 people += participants.waiting
     return AudiencePage(reachable=people, no_address=[], bounced_before=[], next=None)
 
@@ -85,10 +86,10 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
             return
         if message.audience is None:
             _supersede(session, message)
-        if message.kind == "fee_reminder":
+        if KINDS[message.kind].has_reminder_limit:
             # A recipient keeps the first delivery that is added.
             add_deliveries(session, message, lock_reminded(session, page.ids), "reminded")
-        opted_out = unsubscribed(session, message.choice, page.reachable)
+        opted_out = unsubscribed(session, choice_of(message), page.reachable)
         add_deliveries(session, message, opted_out, "unsubscribed")
         add_deliveries(session, message, page.no_address, "no_address")
         add_deliveries(session, message, page.bounced_before, "bounced_before")

@@ -23,7 +23,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.config.mail_settings import Quota
 from infra.database import Base, UtcDateTime
 from infra.localisation import clock
-from services.mail.messages.kinds import (
+from services.mail.messages.priorities import (
     BULK,
     CODE,
     JOINING,

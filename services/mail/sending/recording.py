@@ -8,7 +8,7 @@ from infra.config import Config
 from infra.database import Database
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import CODE
+from services.mail.messages.priorities import CODE
 from services.mail.sending import quota, relay
 from services.mail.sending.batch import Attempt, Batch, Group, RelayState, Skipped
 from services.mail.sending.refusals import Refusal

@@ -21,7 +21,7 @@ from infra.localisation import clock
 from services.mail.messages import deliveries
 from services.mail.messages.bounces import reason_of, record_bounce
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import CODE, OTHER_SECRET, VISITOR_PRIORITIES
+from services.mail.messages.priorities import CODE, OTHER_SECRET, VISITOR_PRIORITIES
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
 SUSPICIOUS_REFUSAL_STREAK = 5

@@ -17,8 +17,8 @@ from services.mail.choices.preferences import resubscribed, unsubscribed
 from services.mail.choices.reminder_limit import claim_reminder
 from services.mail.messages import deliveries
 from services.mail.messages.households import claim_copy
-from services.mail.messages.kinds import VISITOR_PRIORITIES
 from services.mail.messages.models import Message, restored_at
+from services.mail.messages.priorities import VISITOR_PRIORITIES
 from services.mail.sending.batch import Attempt, Group, Mail, Skipped
 from services.mail.sending.composing import Composer
 from services.mail.sending.grouping import message_of
@@ -32,6 +32,7 @@ from services.mail.sending.screening import (
 from services.mail.sending.smtp import Envelope, Outcome, Transport
 from services.mail.sending.stopping import pause_if_unauthorised
 from services.mail.texts.contents import ContentReader
+from services.mail.texts.kinds import choice_of
 from services.mail.texts.templates import template_for
 
 log = structlog.get_logger(__name__)
@@ -56,8 +57,8 @@ def screen_group(settings: Config, reader: ContentReader, group: Group) -> None:
     person_ids = [attempt.delivery.person_id for attempt in group if attempt.delivery.person_id]
     with reader.database.read_only() as session:
         restored = restored_at(session)
-        opted_out = unsubscribed(session, message.choice, person_ids)
-        opted_in_at = resubscribed(session, message.choice, person_ids)
+        opted_out = unsubscribed(session, choice_of(message), person_ids)
+        opted_in_at = resubscribed(session, choice_of(message), person_ids)
 
     by_person: dict[UUID, Attempt] = {}
     for attempt in group:

@@ -12,13 +12,12 @@ from infra.database.job_records import take_unless_failed
 from infra.localisation import clock
 from infra.security import context
 from services.mail.lookups import Lookups
-from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
-from services.mail.messages.kinds import SENT_BY_OFFICERS
+from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message, automatic_id, new_message, restored_at
+from services.mail.sending.queueing import add_deliveries
+from services.mail.texts.kinds import KINDS, MAILINGS_PAUSED, names_where
 
-MAY_SEND = ["mailings"]
-MAY_INVITE = [*MAY_SEND, "activities", "welcome", "training"]
-"""The responsibilities with which an officer may invite chosen members at once."""
+BY_OFFICERS_CONDITION = Message.kind.in_(names_where(lambda kind: kind.sent_by_officers))
 
 
 def stop_message(session: Session, message: Message) -> None:
@@ -36,19 +35,20 @@ def pause_messages(database: Database, lookups: Lookups) -> None:
     waiting = select(Delivery.message_id).filter_by(state="waiting")
     query = select(Message).where(~Message.is_prepared | Message.id.in_(waiting))
     with database.read_only() as session:
-        messages = session.scalars(query.where(Message.kind.in_(SENT_BY_OFFICERS))).all()
+        messages = session.scalars(query.where(BY_OFFICERS_CONDITION)).all()
     for message in take_unless_failed(messages, Message.id, lambda message: message.id):
         pause_if_unauthorised(database, lookups, message)
 
 
 def pause_if_unauthorised(database: Database, lookups: Lookups, message: Message) -> bool:
     """Pause the message if its author is unknown or lacks the authority. Returns whether so."""
-    if message.kind not in SENT_BY_OFFICERS or message.sender is None or message.unit is None:
+    rules = KINDS[message.kind].sent_by_officers
+    if rules is None or message.sender is None or message.unit is None:
         return False
     is_to_chosen = (message.audience or {}).get("member_ids") and not message.send_at
-    needed = MAY_INVITE if is_to_chosen and message.kind != "mailing" else MAY_SEND
-    if message.kind == "fee_reminder":
-        needed = [*MAY_SEND, "fees", "register"]
+    needed = [*rules.responsibilities]
+    if is_to_chosen:
+        needed += rules.responsibilities_for_chosen
     request = AuthorityRequest(
         author=message.ordered_by, unit=message.unit, responsibilities=needed
     )
@@ -74,7 +74,7 @@ def _pause(session: Session, message: Message, authority: Authority) -> None:
         cause = f"paused {authority.chair_unit} {message.ordered_by} {clock.today()}"
         alert = new_message(
             id=automatic_id(chair_id, cause),
-            kind="mailings_paused",
+            kind=MAILINGS_PAUSED.name,
             unit=authority.chair_unit,
             is_prepared=True,
         )

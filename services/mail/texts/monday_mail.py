@@ -1,18 +1,28 @@
-"""Formats a unit's suggested actions for the mail that its officers get on Mondays."""
+"""The variables of the mail that officers get on Mondays, with their unit's suggested actions."""
 
 import tomllib
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
+from functools import partial
 from importlib.resources import files
 from typing import Any
 from urllib.parse import quote
 
 from infra.contracts.languages import LANGUAGES
+from infra.contracts.recipients import Recipient
+from infra.core.errors import Unavailable
+from infra.localisation import clock
 from infra.programme.current import PROGRAMME
+from infra.validation.schema import not_none
+from services.mail.messages.models import Message
+from services.mail.texts.contents import Content, ContentReader, Contents
 from services.mail.texts.phrases import Phrases
+from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
 from services.mail.this_week.rules import Thing
+from services.mail.this_week.skipped_steps import list_skipped
 
 MAX_THINGS = 3
+MAX_WAIT = timedelta(days=2)
 FOLDER = files("services.mail.texts") / "data/monday_mail"
 TEXTS = {
     language: tomllib.loads((FOLDER / f"{language}.toml").read_text("utf-8"))
@@ -37,6 +47,40 @@ PAGES = {
     "teach": "/courses?",
 }
 """The page that each suggested action links to. Other actions link to the overview."""
+
+
+def is_too_late(message: Message) -> bool:
+    return message.due_at + MAX_WAIT < clock.now()
+
+
+def read_monday_mail(
+    reader: ContentReader, message: Message, recipients: Sequence[Recipient]
+) -> Contents:
+    contents = read_for_officers(reader, message)
+    ids = [recipient.person_id for recipient in recipients]
+    return {person_id: contents[person_id] for person_id in ids if person_id in contents}
+
+
+def read_for_officers(reader: ContentReader, message: Message) -> Contents:
+    """Return the content for each of the unit's officers who has something to do."""
+    unit = not_none(message.unit)
+    week = read_week(reader.database, reader.lookups, reader.tree, unit)
+    if week.missing:
+        raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
+    if week.not_started:
+        return {}
+    with reader.database.read_only() as session:
+        skipped = list_skipped(session, unit)
+    unit_kind = reader.tree.check_known(unit).kind
+    values = {"unit": reader.unit_name(unit), "overview_link": f"{reader.site}/?unit={quote(unit)}"}
+    officers = [officer for officer in reader.lookups.officers(unit) if officer.unit == unit]
+    contents: Contents = {}
+    for member_id in {officer.member_id for officer in officers}:
+        roles = {officer.role for officer in officers if officer.member_id == member_id}
+        if own := list_for_reader(week, skipped, partial(is_mailed, unit_kind, roles)).things:
+            things = format_things(own, reader.phrases, reader.site, unit)
+            contents[member_id] = Content(values | {"things": things})
+    return contents
 
 
 def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:

@@ -21,52 +21,24 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.contracts.languages import DEFAULT_LANGUAGE, LANGUAGES, Language
 from infra.core.errors import Invalid, NotFound
 from infra.database import Base, upsert_all
-from infra.localisation.texts import ADDRESSES, CATALOGUES
+from infra.localisation.texts import CATALOGUES
 from infra.programme.current import PROGRAMME
 from infra.programme.names import fill_names
 from infra.validation.fields import ChoiceField, Text
+from services.mail.messages.models import MAX_KIND_LENGTH
+from services.mail.texts.kinds import KINDS, names_where
 
 _LINKS = {
     "introduction_link": "https://party.example/me/introduction" if PROGRAMME.introduction else "",
     "signup_link": "https://party.example/me/calendar",
     "withdraw_link": "https://party.example/me/calendar",
     "contact_address": "hello@party.example",
-    "answer_link": f"https://party.example{ADDRESSES['answer']}",
     "payment_link": "https://pay.example/fee",
     "overview_link": "https://party.example/",
 }
 EXAMPLES = {language: texts["mail_examples"] | _LINKS for language, texts in CATALOGUES.items()}
 
-_COMMON = ("first_name", "unit", "contact_address")
-_OCCASION = (*_COMMON, "title", "when", "details")
-_SEAT = (*_OCCASION, "withdraw_link")
-_QUESTION = ("first_name", "unit", "title", "text", "closes", "answer_link")
-
-VARIABLES = {
-    "welcome": (*_OCCASION, "introduction_link", "fee_text", "payment_link"),
-    "confirmation": _SEAT,
-    "waiting_list": (*_SEAT, "dates"),
-    "seat": _SEAT,
-    "moved": _SEAT,
-    "cancelled": (*_OCCASION, "dates"),
-    "released": (*_OCCASION, "dates"),
-    "leader_request": (*_OCCASION, "overview_link"),
-    "new_mentee": (*_COMMON, "overview_link"),
-    "host_accepted": (*_OCCASION, "overview_link"),
-    "host_declined": (*_COMMON, "when"),
-    "reminder": _SEAT,
-    "fee_reminder": (*_COMMON, "fee_text", "payment_link"),
-    "week": (*_COMMON, "things", "overview_link"),
-    "activity": (*_OCCASION, "text", "signup_link", "is_formal"),
-    "course": (*_OCCASION, "text", "signup_link"),
-    "consultation": _QUESTION,
-    "board_answer": ("first_name", "unit", "title", "board_answer", "answer_link"),
-    "panel": _QUESTION,
-    "mailing": (*_COMMON, "subject", "text"),
-}
-"""The variables that a template may use, by kind of message (not sign-in codes and the like)."""
-
-REPLACEABLE = tuple(kind for kind, names in VARIABLES.items() if "answer_link" not in names)
+REPLACEABLE = names_where(lambda kind: kind.own_template_variables)
 """The kinds of message that the party may reword. None has a secret link or security warning."""
 
 
@@ -75,7 +47,7 @@ class Template(Base):
 
     __tablename__ = "mail_template"
 
-    kind: Mapped[str] = mapped_column(String(20), primary_key=True)
+    kind: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH), primary_key=True)
     language: Mapped[str] = mapped_column(String(2), primary_key=True)
     subject: Mapped[str] = mapped_column(String(200))
     text: Mapped[str] = mapped_column(types.Text)
@@ -179,7 +151,7 @@ def _in_line(code: str, line: int, problem: str) -> Fault:
     return Fault(code, f"Line {line} {problem}", line)
 
 
-def render(template: Wording, values: Mapping[str, str]) -> Wording:
+def render(template: Wording, values: Mapping[str, str | bool]) -> Wording:
     """Render a valid template. The subject becomes one line, and missing values are empty."""
     subject, text = (_compile(source).render(values) for source in template)
     text = re.sub(r"\n{3,}", "\n\n", "\n".join(text.splitlines()))
@@ -206,7 +178,7 @@ def template_for(session: Session, kind: str, language: Language) -> Wording:
     if stored is None:
         return BUILT_IN[language][kind]
     template = Wording(stored.subject, stored.text)
-    if any(find_fault(source, VARIABLES[kind]) for source in template):
+    if any(find_fault(source, KINDS[kind].own_template_variables) for source in template):
         log.warning("template_ignored", kind=kind)
         return BUILT_IN[language][kind]
     return template
@@ -219,7 +191,7 @@ def describe_template(session: Session, kind: str, language: Language) -> Templa
         language=language,
         subject=template.subject,
         text=template.text,
-        variables=[*VARIABLES[kind]],
+        variables=[*KINDS[kind].own_template_variables],
         is_replaced=template != BUILT_IN[language][kind],
         preview=Preview(**render(template, EXAMPLES[language])._asdict()),
     )
@@ -228,12 +200,13 @@ def describe_template(session: Session, kind: str, language: Language) -> Templa
 def preview_template(kind: str, language: Language, request: TemplateRequest) -> Preview:
     """Render a template with invented values. Raises Invalid if it is broken."""
     _check_replaceable(kind)
-    faults = {name: find_fault(source, VARIABLES[kind]) for name, source in vars(request).items()}
+    variables = KINDS[kind].own_template_variables
+    faults = {name: find_fault(source, variables) for name, source in vars(request).items()}
     _refuse({name: fault for name, fault in faults.items() if fault})
     preview = render(Wording(request.subject, request.text), EXAMPLES[language])
     _refuse({name: EMPTY for name, rendered in preview._asdict().items() if not rendered})
     for name, remedy in REQUIRED.items():
-        if name in VARIABLES[kind] and EXAMPLES[language][name] not in preview.text:
+        if name in variables and EXAMPLES[language][name] not in preview.text:
             _refuse({"text": Fault("missing", remedy, name=name)})
     return Preview(**preview._asdict())
 

@@ -4,11 +4,6 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import (
-    GET_APPLICANT_MAIL,
-    ApplicantMail,
-    ApplicantRequest,
-)
 from infra.contracts.sign_in import IDENTIFY_JOINER, Joiner, JoinerRequest
 from infra.database import Created
 from infra.database.paging import Page
@@ -23,11 +18,12 @@ from infra.service import http, internal_rpc, timer
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase, LockedTree
+from services.membership.events import MailRequested
 from services.membership.joining import interest_form, personal_links, proofs
 from services.membership.joining.applications import forms, settings
 from services.membership.joining.applications.forms import check_application, delete_expired
 from services.membership.joining.applications.models import Application
-from services.membership.joining.applications.queries import list_waiting, mail_to
+from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import (
     ApplicationsResponse,
     ApplicationStatus,
@@ -65,7 +61,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
 from services.membership.register import admissions
 from services.membership.register.duplicates import log_comparison
-from services.membership.roles.oversight import PaymentDetailsChanged, nearest_chairs
+from services.membership.roles.oversight import nearest_chairs
 
 REGISTERING = "Registering a prospect"
 
@@ -349,7 +345,7 @@ class JoiningEntrypoints(EntrypointsBase):
         before = settings.get_rule(session)
         if (before.payment_url, before.fee_text) != (body.payment_url, body.fee_text):
             _, ids = nearest_chairs(session, tree, ROOT)
-            outbox.append(session, PaymentDetailsChanged(unit=ROOT, chair_ids=ids))
+            outbox.append(session, MailRequested(kind="payment_changed", to_ids=ids, unit=ROOT))
         settings.set_rule(session, body)
         return body
 
@@ -415,14 +411,6 @@ class JoiningEntrypoints(EntrypointsBase):
         """Decline an application, and tell the applicant by mail. The form is deleted in a week."""
         forms.decline(session, application)
         return from_attributes(ApplicationStatus, application)
-
-    @internal_rpc(GET_APPLICANT_MAIL, "membership:mail")
-    def internal_get_applicant_mail(self, body: ApplicantRequest) -> ApplicantMail:
-        """Get the e-mail address and confirmation code of a person who applied to join."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            tree = self.authorise_unit(session, ROOT)
-            return mail_to(session, tree, vault, body.application_id)
 
     @internal_rpc(IDENTIFY_JOINER, "membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:

@@ -27,10 +27,9 @@ from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
 from infra.validation.fields import ChoiceField, NewId, NoticeVersion, Text, UnitCode
 from infra.validation.schema import from_attributes, not_none
-from services.membership.events import MembershipEvent
+from services.membership.events import MailRequested, MembershipEvent
 from services.membership.joining.personal_links import Via, find_recruiter, lock_invited
 from services.membership.joining.proofs import ConfirmedPerson, Proof, create_proof, is_valid_proof
-from services.membership.joining.prospects.events import SubscriptionRequested
 from services.membership.joining.prospects.mail_list import has_withdrawn
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
@@ -349,7 +348,7 @@ def _subscribe(
         stored.confirmed_at = clock.now()
         stored.confirmed_notice_version = stored.notice_version
     else:
-        outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
+        outbox.append(session, MailRequested(kind="subscription", to_ids=[prospect.id]))
 
 
 def _has_proof_for(vault: Vault, request: InterestRequest, prospect: Prospect) -> bool:

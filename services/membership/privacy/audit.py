@@ -20,9 +20,9 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
+from infra.validation.fields import HEX_ID, ChoiceField
 from infra.validation.schema import from_attributes
-from services.membership.events import MembershipEvent
+from services.membership.events import MailRequested
 from services.membership.member_details.access_log import Access, UncheckedReading, is_over_limit
 from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
 from services.membership.member_details.member import Member
@@ -84,18 +84,6 @@ class GatheredAuditPage:
     items: list[AuditResponse]
     next: str | None
     missing: list[str]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ReadingLimitPassed(MembershipEvent, subject="unit/{unit}"):
-    """Somebody with rights in `unit` read the details of more than 500 people on `day`.
-
-    Exported lists and mailings do not count. `chair_ids` are the chairs to notify.
-    """
-
-    unit: UnitCode
-    day: date
-    chair_ids: list[UUID]
 
 
 def list_audit(
@@ -222,4 +210,6 @@ def _report(
         "who_unit": latest.who_unit,
     }
     if insert_ignore(session, AuditEntry, [entry]):
-        outbox.append(session, ReadingLimitPassed(unit=unit, day=day, chair_ids=chair_ids))
+        outbox.append(
+            session, MailRequested(kind="large_read", to_ids=chair_ids, unit=unit, day=day)
+        )

@@ -13,7 +13,7 @@ from uuid import UUID, uuid4
 from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.contracts.recipients import MembershipChange
+from infra.contracts.mail_requests import MembershipChange
 from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.domain.mailed_codes import MailedCode
@@ -168,14 +168,6 @@ class AddressChanged(MembershipEvent, subject="member/{member_id}"):
     had_address: bool
     is_imposed: bool
     cause: Annotated[str, ChoiceField(*get_args(Cause), *get_args(NumberCause))]
-
-
-@dataclass(frozen=True, kw_only=True)
-class AddressRequested(MembershipEvent, subject="member/{member_id}"):
-    """A member asked to change their e-mail address, and must confirm with a mailed code."""
-
-    request_id: UUID
-    member_id: UUID
 
 
 def address_of(personal: PersonalData) -> str:

@@ -7,22 +7,21 @@ address can prevent the mail. It holds no reason for leaving, except a lapse.
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
-from uuid import UUID, uuid4
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, exists, func, literal, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import MembershipChange
+from infra.contracts.mail_requests import MembershipChange
 from infra.database import UNCHANGED
 from infra.database.job_records import take_batch
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.security import context
-from services.membership.events import MembershipEvent
+from services.membership.events import MailRequested
 from services.membership.member_details.fee_status import last_paid_day
 from services.membership.member_details.member import Member
 from services.membership.register.addresses import AddressChange, MembershipNotice
@@ -41,14 +40,6 @@ _REPLACED_ADDRESS_CONDITION = (
 WITH_ADDRESS_CONDITION = Member.email_index.is_not(None) | exists().where(
     _REPLACED_ADDRESS_CONDITION
 )
-
-
-@dataclass(frozen=True, kw_only=True)
-class MembersAlerted(MembershipEvent, subject="notices/{batch_id}"):
-    """Members are to be told of changes to their memberships. The ids identify no member."""
-
-    batch_id: UUID
-    notice_ids: list[UUID]
 
 
 class MembershipState(NamedTuple):
@@ -163,5 +154,5 @@ def publish_notices(session: Session) -> bool:
         notice.is_published = True
     if notices:
         ids = [notice.id for notice in notices]
-        outbox.append(session, MembersAlerted(batch_id=uuid4(), notice_ids=ids))
+        outbox.append(session, MailRequested(kind="membership_changed", to_ids=ids))
     return len(notices) == NOTICES_PER_EVENT

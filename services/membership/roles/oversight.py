@@ -1,8 +1,6 @@
 """Checks who may still send a waiting message, and chooses the chairs who are told of a risk."""
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
-from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select
@@ -10,32 +8,14 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.roles import LEADERS
 from infra.events import outbox
-from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.validation.fields import HEX_ID, UnitCode
-from services.membership.events import MembershipEvent
+from infra.validation.fields import HEX_ID
+from services.membership.events import MailRequested
 from services.membership.member_details.audit_log import record
 from services.membership.roles.holders import HELD_CONDITION
 from services.membership.roles.models import HeldRole
-
-
-@dataclass(frozen=True, kw_only=True)
-class ListExported(MembershipEvent, subject="unit/{unit}"):
-    """Somebody exported a list of members in `unit`. `chair_ids` are the chairs to notify."""
-
-    unit: UnitCode
-    day: date
-    chair_ids: list[UUID]
-
-
-@dataclass(frozen=True, kw_only=True)
-class PaymentDetailsChanged(MembershipEvent, subject="unit/{unit}"):
-    """The payment link or the text about the fee changed. `chair_ids` are the chairs to notify."""
-
-    unit: UnitCode
-    chair_ids: list[UUID]
 
 
 def has_authority(
@@ -63,7 +43,7 @@ def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> No
     record(session, "list_exported", unit, [None])
     reader_id = caller.person.member_id if caller.person else None
     _, chair_ids = find_overseers(session, tree, reader_id, [caller.unit])
-    outbox.append(session, ListExported(unit=unit, day=clock.today(), chair_ids=chair_ids))
+    outbox.append(session, MailRequested(kind="list_exported", to_ids=chair_ids, unit=unit))
 
 
 def find_overseers(

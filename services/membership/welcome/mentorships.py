@@ -20,7 +20,7 @@ from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, QueryBool, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, not_none
-from services.membership.events import MembershipEvent
+from services.membership.events import MailRequested, MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
@@ -93,13 +93,6 @@ class MentorshipStarted(MembershipEvent, subject="mentorship/{mentorship_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class MentorAlerted(MembershipEvent, subject="member/{member_id}"):
-    """A mentor is to be told that they have a new mentee, whom the event does not name."""
-
-    member_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
 class MentorshipEnded(MembershipEvent, subject="mentorship/{mentorship_id}"):
     """A mentorship ended."""
 
@@ -168,7 +161,8 @@ def start_mentorship(
         is_replay=lambda stored: matches_request(stored, request),
     )
     if created.is_new:
-        outbox.append(session, _started(created.value), MentorAlerted(member_id=request.mentor_id))
+        mail = MailRequested(kind="new_mentee", to_ids=[request.mentor_id])
+        outbox.append(session, _started(created.value), mail)
     return created
 
 

@@ -56,7 +56,7 @@ def test_service_name_excludes_leaving_reasons() -> None:
 
 
 def test_internal_events_are_neither_granted_nor_sent(embedded: System, path: str) -> None:
-    internal = "membership.mentor_alerted.v1"
+    internal = "membership.mail_requested.v1"
     assert not Webhook(events=["membership", internal]).subscribes_to(internal)
     for name in (internal, "mail", "campaign.misspelt.v1"):
         assert embedded.call("POST", "access", path, {**HOOK, "events": [name]}).status_code == 422

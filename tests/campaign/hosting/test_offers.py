@@ -35,7 +35,7 @@ from services.campaign.service import CampaignService
 from tests.campaign.activities.boards import appoint, deliver
 from tests.campaign.factories.activities import NOW, apply_change
 from tests.campaign.factories.organisation import ANNA, BO, CONFIRMED_AT, add_members
-from tests.campaign.factories.outbox import published_names
+from tests.campaign.factories.outbox import published_data, published_names
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
@@ -79,7 +79,8 @@ def test_branch_gets_an_activity_only_by_accepting(session: Session, *, is_publi
     assert activity.leader_id == host
     assert activity.has_leader is True
     assert activity.leader_is_public == is_public
-    assert published_names(session) == ["activity_planned", "host_accepted"]
+    assert published_names(session) == ["activity_planned", "mail_requested"]
+    assert requested_kinds(session) == ["host_accepted"]
 
 
 def test_offer_needs_a_marked_template_a_weeks_notice_and_one_venue(session: Session) -> None:
@@ -130,7 +131,7 @@ def test_offer_expires_at_its_start_or_after_30_days(
             accept(session, waiting)
         offers.expire_offers(session)
     assert session.scalar(select(HostOffer)) is None
-    assert published_names(session).count("host_declined") == 1
+    assert requested_kinds(session).count("host_declined") == 1
 
 
 def test_district_answers_only_if_nobody_in_the_branch_can(session: Session) -> None:
@@ -250,3 +251,7 @@ def test_restoring_needs_a_link_in_place_of_the_hosts(session: Session) -> None:
     restore_activity(session, activity, "https://example.org/board")
     assert activity.status == "planned"
     assert activity.link == "https://example.org/board"
+
+
+def requested_kinds(session: Session) -> list[str]:
+    return [request["kind"] for request in published_data(session, "mail_requested")]

@@ -67,7 +67,7 @@ def open_and_announce(session: Session, draft: Consultation) -> None:
 
 
 def alerted(session: Session) -> list[list[str]]:
-    return [alert["proposal_ids"] for alert in published_data(session, "proposal_authors_alerted")]
+    return [request["to_ids"] for request in published_data(session, "mail_requested")]
 
 
 @pytest.mark.parametrize(("is_declined", "status"), [(False, "answered"), (True, "declined")])

@@ -15,7 +15,7 @@ from infra.programme.tree import ROOT, Tree
 from services.access.webhooks.deliverer import PAGE_SIZE
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY
+from services.mail.messages.priorities import BULK, CODE, OTHER_SECRET, TIMELY
 from services.mail.sending.preparation import find_due_messages
 from services.membership.importing.applying import next_rows
 from services.membership.importing.comparison import count_absent

@@ -28,7 +28,7 @@ def test_missed_mail_is_sent_once_except_to_erased_members(
     kept = mail_harness.person().person_id
     erased = mail_harness.person().person_id
     history = History(clock.now())
-    history.add("list_exported", chair_ids=[kept, erased])
+    history.add("mail_requested", kind="list_exported", to_ids=[kept, erased])
     history.add("member_erased", member_id=erased)
     travel(days=6)
 

@@ -5,16 +5,11 @@ from uuid import uuid4
 
 import pytest
 
+from infra.contracts.mail_requests import MailRequest, SpecialMail
 from infra.events.event import Event
 from infra.localisation import clock
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
-from services.mail.automatic.schemas import (
-    AddressData,
-    AlertData,
-    ConnectionData,
-    PasskeyData,
-    ReadingData,
-)
+from services.mail.automatic.schemas import AddressData, ConnectionData, PasskeyData
 from services.mail.sending.smtp import Outcome
 from tests.mail.harness import MailHarness
 from tests.servers.smtp import SmtpServer
@@ -23,10 +18,9 @@ pytestmark = pytest.mark.slow
 
 HANDLERS = {
     AddressData: AutomaticMailEntrypoints.warn_former_addresses,
-    AlertData: AutomaticMailEntrypoints.alert_mentors,
     ConnectionData: AutomaticMailEntrypoints.report_connections,
     PasskeyData: AutomaticMailEntrypoints.warn_of_passkeys,
-    ReadingData: AutomaticMailEntrypoints.warn_chairs,
+    MailRequest: AutomaticMailEntrypoints.send_requested_mail,
 }
 
 
@@ -46,7 +40,7 @@ def change_address(
     member = mail_harness.person(reply_to="styrelsen@example.se")
     change_id = uuid4()
     former = replace(member, person_id=change_id, email=f"{prefix}{uuid4().hex}@a.se")
-    mail_harness.lookups.former[change_id] = former
+    mail_harness.lookups.special[change_id] = SpecialMail(recipient=former)
     handle(
         mail_harness,
         AddressData(change_id=change_id, had_address=had_address, cause=cause),
@@ -91,7 +85,7 @@ def test_first_address_causes_no_notice(mail_harness: MailHarness, smtp: SmtpSer
 def test_deleted_former_address_suppresses_the_notice(mail_harness: MailHarness) -> None:
     member = mail_harness.person()
     handle(mail_harness, AddressData(change_id=member.person_id, had_address=True, cause="edit"))
-    assert mail_harness.state_of(member) == Outcome("suppressed", "no_address")
+    assert mail_harness.state_of(member) == Outcome("suppressed", "outdated")
 
 
 def test_only_new_passkey_is_reported(mail_harness: MailHarness, smtp: SmtpServer) -> None:
@@ -118,7 +112,9 @@ def test_connection_is_reported_to_the_named_chairs(
 def test_large_read_is_reported_to_each_chair(mail_harness: MailHarness, smtp: SmtpServer) -> None:
     chairs = [mail_harness.person(), mail_harness.person()]
     ids = [chair.person_id for chair in chairs]
-    handle(mail_harness, ReadingData(unit="1281", day=date(2026, 5, 1), chair_ids=ids))
+    handle(
+        mail_harness, MailRequest(kind="large_read", to_ids=ids, unit="1281", day=date(2026, 5, 1))
+    )
     for chair in chairs:
         [mail] = smtp.received(chair.email)
         assert "fredag 1 maj 2026" in mail.text
@@ -129,6 +125,6 @@ def test_mentor_gets_one_link_to_their_own_page(
     mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:
     mentor = mail_harness.person()
-    handle(mail_harness, AlertData(member_id=mentor.person_id))
+    handle(mail_harness, MailRequest(kind="new_mentee", to_ids=[mentor.person_id]))
     [mail] = smtp.received(mentor.email)
     assert "vem det är:\nhttps://samtal.party.example/me/details" in mail.text

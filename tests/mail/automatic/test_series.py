@@ -11,6 +11,7 @@ from services.mail.messages.deliveries import count_deliveries
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.contents import Content, ContentReader
+from services.mail.texts.kinds import KINDS
 from tests.mail.harness import TREE, MailHarness, activity
 
 
@@ -48,7 +49,8 @@ class Series:
             "https://party.example",
             "Partiet",
         )
-        return reader.read(self.message(kind, *numbers), [self.person]).get(self.person.person_id)
+        contents = KINDS[kind].read_contents(reader, self.message(kind, *numbers), [self.person])
+        return contents.get(self.person.person_id)
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from infra.domain.organisation.roles import OFFICER_ROLES
 from services.mail.members.changes import erase_people
 from services.mail.messages.deliveries import SETTLED, Delivery, claim, measure_queue
 from services.mail.messages.models import Message
-from services.mail.messages.retention import delete_old_messages
 from services.mail.sending.entrypoints import SendingEntrypoints
+from services.mail.sending.retention import delete_old_messages
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.phrases import PHRASES
 from tests.access.client import Member, ok

@@ -8,9 +8,10 @@ from infra.events.event import Event
 from infra.localisation import clock
 from samtal.backup.finish_restore import mark_restored
 from services.mail.automatic import use_cases
-from services.mail.automatic.schemas import JoinedData, SessionReleaseData, SessionSeatData
+from services.mail.automatic.schemas import JoinedData, SessionMemberData, SessionReleaseData
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
+from services.mail.texts.kinds import RELEASED, SEAT
 from tests.mail.factories import membership_event
 
 
@@ -40,10 +41,10 @@ def test_rejoin_is_welcomed_once_despite_corrections(session: Session) -> None:
 
 def test_redelivered_event_creates_one_delivery(session: Session) -> None:
     event = joined()
-    seat = SessionSeatData(session_id=uuid4(), member_id=uuid4())
+    seat = SessionMemberData(session_id=uuid4(), member_id=uuid4())
     for _ in range(2):
         use_cases.queue_welcomes(session, [event, event._replace(id=uuid4())])
-        use_cases.notify_participant(session, event._replace(data=seat), "seat", seat.member_id)
+        use_cases.notify_participant(session, event._replace(data=seat), SEAT, seat.member_id)
     assert len(welcomed(session)) == 2
 
 
@@ -51,7 +52,7 @@ def test_release_published_again_creates_one_delivery(session: Session) -> None:
     ids = {"session_id": uuid4(), "member_id": uuid4()}
     for changes in (2, 2, 4):
         event = membership_event("seat_released", SessionReleaseData(**ids, seat_changes=changes))
-        use_cases.notify_participant(session, event, "released", ids["member_id"])
+        use_cases.notify_participant(session, event, RELEASED, ids["member_id"])
     assert len(welcomed(session)) == 2
 
 

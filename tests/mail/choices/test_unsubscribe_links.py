@@ -5,13 +5,13 @@ import pytest
 from sqlalchemy.orm import Session
 
 from services.mail.choices.preferences import CHOICES, MAIL_CHOICES, unsubscribed
-from services.mail.choices.unsubscribe_links import (
+from services.mail.sending.unsubscribe_links import (
     ChoicesRequest,
     ChoicesResponse,
     unsubscribe,
     update_choices,
 )
-from services.mail.messages.kinds import KINDS
+from services.mail.texts.kinds import KINDS
 from tests.conftest import System
 from tests.mail.client import call_without_token
 from tests.mail.factories import published_data, stored_token, token_in

@@ -21,7 +21,8 @@ from services.mail.mailings.use_cases import hand_over, new_mailing
 from services.mail.sending.composing import Composer, File, encode_files
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.smtp import Outcome
-from services.mail.texts.contents import Content, calendar_entry
+from services.mail.texts.contents import Content
+from services.mail.texts.occasions import calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording
 from tests.mail.client import MailSystem

@@ -19,9 +19,9 @@ from services.mail.mailings.fee_reminders import (
     suggest_reminder,
 )
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import KINDS
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.smtp import Outcome
+from services.mail.texts.kinds import KINDS
 from services.mail.texts.templates import TemplateRequest, replace_template
 from tests.mail.client import MailSystem
 from tests.mail.harness import MailHarness

@@ -10,7 +10,6 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import AudienceRequest
 from infra.core.errors import Invalid
 from infra.security.caller import Caller
-from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.mailings.invitations import new_invitation
 from services.mail.mailings.missed import count_letters, read_paper_copy
 from services.mail.mailings.schemas import InvitationRequest
@@ -18,6 +17,7 @@ from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.smtp import Outcome
+from services.mail.sending.unsubscribe_links import unsubscribe
 from tests.mail.factories import published_data, stored_message, stored_token
 from tests.mail.harness import TREE, FakeLookups, MailHarness, activity
 from tests.servers.smtp import SmtpServer

@@ -17,10 +17,10 @@ from services.mail.choices.preferences import (
     read_choices,
     save_choices,
 )
-from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
 from services.mail.members.changes import ErasedData, merge_joined_prospects
 from services.mail.members.entrypoints import MemberEntrypoints
 from services.mail.messages.deliveries import Delivery
+from services.mail.sending.unsubscribe_links import get_choices, unsubscribe
 from tests.mail.factories import (
     membership_event,
     published_data,

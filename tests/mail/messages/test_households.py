@@ -13,13 +13,13 @@ from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import PersonRequest
 from infra.contracts.recipients import Recipient
 from services.mail.choices.preferences import save_choices, unsubscribed
-from services.mail.choices.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
 from services.mail.members.changes import erase_people
 from services.mail.members.privacy import SECTIONS
 from services.mail.messages.deliveries import SENDING
 from services.mail.messages.households import SharedCopy, claim_copy
-from services.mail.messages.retention import delete_old_messages
+from services.mail.sending.retention import delete_old_messages
 from services.mail.sending.smtp import Outcome
+from services.mail.sending.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
 from tests.mail.factories import stored_delivery, stored_message
 from tests.mail.harness import MailHarness
 from tests.servers.smtp import SmtpServer

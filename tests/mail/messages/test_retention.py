@@ -7,10 +7,10 @@ from sqlalchemy.orm import Session
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from services.mail.choices.preferences import read_choices
-from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
-from services.mail.messages.retention import delete_old_messages
+from services.mail.sending.retention import delete_old_messages
+from services.mail.sending.unsubscribe_links import unsubscribe
 from tests.mail.factories import stored_delivery, stored_message, stored_token
 
 

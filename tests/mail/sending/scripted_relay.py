@@ -8,8 +8,9 @@ from sqlalchemy import select, update
 
 from infra.config.mail_settings import Quota
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import BULK, KINDS
+from services.mail.messages.priorities import BULK
 from services.mail.sending.status import Pause, find_pause
+from services.mail.texts.kinds import KINDS
 from tests.mail.harness import MailHarness
 from tests.mail.sending.odd_server import Conversation
 

@@ -9,9 +9,9 @@ from structlog.testing import capture_logs
 
 from infra.contracts.recipients import Recipient, RecipientsRequest, RecipientsResponse
 from infra.localisation import clock
-from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import new_message
 from services.mail.sending import claiming, sender
+from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.smtp import Outcome, open_transport
 from tests.mail.harness import PRIORITIES, MailHarness
 from tests.support.job_runs import run_job

@@ -5,9 +5,10 @@ from uuid import uuid4
 import pytest
 from icalendar import Calendar
 
-from services.mail.messages.kinds import KINDS
 from services.mail.sending.composing import Composer
-from services.mail.texts.contents import Content, calendar_entry
+from services.mail.texts.contents import Content
+from services.mail.texts.kinds import KINDS
+from services.mail.texts.occasions import calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import BUILT_IN, Wording
 from tests.mail.harness import MailHarness, activity

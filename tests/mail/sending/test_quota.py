@@ -13,8 +13,8 @@ from infra.config.mail_settings import read_mail_settings
 from infra.contracts.sign_in import MailStatusRequest
 from infra.core.errors import ConfigError
 from infra.localisation import clock
-from services.mail.messages.kinds import KINDS
 from services.mail.sending import entrypoints
+from services.mail.texts.kinds import KINDS
 from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
 from tests.mail.harness import MailHarness
 from tests.mail.sending.odd_server import Conversation

@@ -1,15 +1,9 @@
 """Where the replies to a message go, and how its recipient withdraws."""
 
-from uuid import uuid4
-
 import pytest
 from icalendar import Calendar
 
-from services.mail.messages.kinds import KINDS, WITH_ANSWER_LINKS
-from services.mail.messages.models import new_message
-from services.mail.sending.replies import read_reply_values
-from services.mail.texts.contents import ContentReader
-from tests.mail.harness import TREE, MailHarness
+from tests.mail.harness import MailHarness
 from tests.servers.smtp import Received, SmtpServer
 
 pytestmark = pytest.mark.slow
@@ -52,13 +46,3 @@ def test_message_without_contact_address_asks_for_no_reply(
     assert "Reply-To" not in message.email
     assert "svara" not in message.text.lower()
     assert "/me/calendar" in message.text
-
-
-def test_messages_with_secrets_get_no_contact_address(mail_harness: MailHarness) -> None:
-    reader = ContentReader(
-        mail_harness.database, mail_harness.lookups, TREE, "https://samtal.party.example", "Partiet"
-    )
-    person = mail_harness.person(reply_to=MALMO)
-    for kind in (*WITH_ANSWER_LINKS, *(name for name, kind in KINDS.items() if kind.is_security)):
-        values = read_reply_values(reader, new_message(id=uuid4(), kind=kind), [person])
-        assert values[person.person_id]["contact_address"] == "", kind

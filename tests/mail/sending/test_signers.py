@@ -1,15 +1,17 @@
 """The mail to somebody who has filled in a petition's form."""
 
-from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
 
 from infra.contracts.languages import LANGUAGES, Language
-from infra.contracts.recipients import Recipient, SignerMail
-from services.mail.sending.screening import _screen_signers
+from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.recipients import Recipient
+from services.mail.messages.models import new_message
+from services.mail.sending.screening import screen
+from services.mail.texts.contents import ContentReader
 from services.mail.texts.templates import BUILT_IN
-from tests.mail.harness import MailHarness
+from tests.mail.harness import TREE, MailHarness
 from tests.mail.sending.composed_mail import compose
 
 
@@ -27,11 +29,13 @@ def test_signer_gets_the_link_with_or_without_a_code(
         address_id=signer,
         language=language,
     )
-    mail = SignerMail(recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None)
-    reader = Mock(site="https://party.example", party="Partiet", tree={})
-    reader.lookups.signer_mails.return_value = [mail]
+    mail = SpecialMail(recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None)
+    mail_harness.lookups.special[signer] = mail
+    reader = ContentReader(
+        mail_harness.database, mail_harness.lookups, TREE, "https://party.example", "Partiet"
+    )
 
-    _, content = _screen_signers(reader, "signature_code", [signer]).mails[signer]
+    _, content = screen(reader, new_message(kind="signature_code"), [signer], set()).mails[signer]
 
     message = compose(mail_harness, "signature_code", content, BUILT_IN[language]["signature_code"])
     assert message.text.count("https://party.example/p#s=ab") == 1

@@ -10,7 +10,8 @@ from infra.domain.organisation.role_scopes import SCOPES_OF_RESPONSIBILITIES
 from infra.security.scopes import CONNECTION_SCOPES
 from services.mail.messages.models import Message
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.stopping import MAY_INVITE, MAY_SEND, confirm_message
+from services.mail.sending.stopping import confirm_message
+from services.mail.texts.kinds import ACTIVITY, MAILING
 from tests.mail.harness import MailHarness
 from tests.membership.factories.officers import acting_as
 
@@ -20,8 +21,11 @@ def test_checked_responsibilities_are_those_that_grant_the_scopes() -> None:
         assert scope not in CONNECTION_SCOPES
         return {name for name, scopes in SCOPES_OF_RESPONSIBILITIES.items() if scope in scopes}
 
-    assert set(MAY_SEND) == granting("mail:send")
-    assert set(MAY_INVITE) == granting("mail:send") | granting("mail:invite")
+    invitation = ACTIVITY.sent_by_officers
+    assert set(MAILING.sent_by_officers.responsibilities) == granting("mail:send")
+    assert set(invitation.responsibilities) == granting("mail:send")
+    may_invite = {*invitation.responsibilities, *invitation.responsibilities_for_chosen}
+    assert may_invite == granting("mail:send") | granting("mail:invite")
 
 
 @pytest.mark.slow

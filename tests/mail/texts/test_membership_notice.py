@@ -4,7 +4,7 @@ from typing import get_args
 
 import pytest
 
-from infra.contracts.recipients import MembershipChange
+from infra.contracts.mail_requests import MembershipChange
 from services.mail.texts.templates import BUILT_IN, render
 
 
@@ -12,6 +12,6 @@ from services.mail.texts.templates import BUILT_IN, render
 def test_subject_says_what_changed_but_not_that_the_fee_is_unpaid(language: str) -> None:
     template = BUILT_IN[language]["membership_changed"]
     changes = get_args(MembershipChange)
-    subjects = {change: render(template, {change: "yes"}).subject for change in changes}
+    subjects = {change: render(template, {change: True}).subject for change in changes}
     assert subjects.pop("lapsed") == subjects["ended"]
     assert len(set(subjects.values())) == len(subjects) == 3

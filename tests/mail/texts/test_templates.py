@@ -3,20 +3,15 @@ from jinja2 import meta
 
 from infra.core.errors import Invalid, NotFound
 from infra.database import Database
-from services.mail.messages.kinds import KINDS
 from services.mail.texts import templates
-from services.mail.texts.templates import (
-    BUILT_IN,
-    ENVIRONMENT,
-    VARIABLES,
-    TemplateRequest,
-    find_fault,
-)
+from services.mail.texts.kinds import KINDS
+from services.mail.texts.templates import BUILT_IN, ENVIRONMENT, TemplateRequest, find_fault
 
 
-@pytest.mark.parametrize("kind", [name for name, kind in KINDS.items() if not kind.is_security])
+@pytest.mark.parametrize("kind", templates.REPLACEABLE)
 def test_built_in_template_is_valid(kind: str) -> None:
-    assert [find_fault(source, VARIABLES[kind]) for source in BUILT_IN["sv"][kind]] == [None, None]
+    variables = KINDS[kind].own_template_variables
+    assert [find_fault(source, variables) for source in BUILT_IN["sv"][kind]] == [None, None]
 
 
 def test_english_templates_use_the_same_variables() -> None:

@@ -16,7 +16,7 @@ def published_address_changes(do: Changes) -> list[Row]:
 def former_address(do: Changes, event: Row) -> str:
     with do.database.transaction() as session:
         change_id = UUID(event["change_id"])
-        return get_former_address(session, do.vault, change_id, "service:mail").recipient.email
+        return get_former_address(session, do.vault, change_id, "service:mail").email
 
 
 def address(do: Changes, member_id: UUID) -> AddressResponse:

@@ -4,10 +4,11 @@ from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
 
+import orjson
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import ApplicantMail
+from infra.contracts.mail_requests import SpecialMail
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from services.membership.joining.applications import forms
@@ -64,7 +65,7 @@ class Form:
             self.session, self.tree, self.vault, accepted.form_id, token
         ).status
 
-    def mail(self) -> ApplicantMail:
+    def mail(self) -> SpecialMail:
         return mail_to(self.session, self.tree, self.vault, self.row.id)
 
     def approve(self) -> None:
@@ -78,6 +79,13 @@ def members(session: Session) -> list[Member]:
 def published(session: Session, name: str) -> int:
     session.flush()
     return len(session.scalars(select(OutboxRow.id).where(OutboxRow.name.contains(name))).all())
+
+
+def requested_mails(session: Session, kind: str) -> int:
+    """Count the requests for one kind of mail."""
+    session.flush()
+    bodies = session.scalars(select(OutboxRow.body).where(OutboxRow.name == "mail_requested"))
+    return sum(orjson.loads(body)["data"]["kind"] == kind for body in bodies)
 
 
 def register(session: Session, vault: Vault, **changes: Any) -> Member:

@@ -46,6 +46,7 @@ from tests.membership.joining.applicants import (
     members,
     published,
     register,
+    requested_mails,
     require_approval,
     show_interest,
 )
@@ -60,7 +61,7 @@ def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
     form = Form(session, vault, language="en")
     forms.submit_form(session, form.tree, vault, form.request, "")
     assert members(session) == []
-    assert published(session, "application_submitted") == 1
+    assert requested_mails(session, "joining") == 1
     mail = form.mail()
     assert mail.recipient.first_name is None
     assert mail.recipient.language == "en"
@@ -158,7 +159,7 @@ def test_mailbox_has_limits_however_it_is_spelled(session: Session, vault: Vault
     names = ("asa", "ASA", "a.sa", "asa+1")
     sent = [Form(session, vault, one, email=f"{name}@gmail.com") for one in "abc" for name in names]
     assert [form.is_mailed for form in sent] == [True, True, True, False] * 2 + [False] * 4
-    assert published(session, "application_submitted") == 6
+    assert requested_mails(session, "joining") == 6
     assert sent[-1].confirm() is None
 
 
@@ -415,7 +416,7 @@ def test_erasure_empties_own_applications_within_reach(
     assert erased.confirm() is None
     # The erased form still counts towards the mailbox's limit.
     Form(session, vault)
-    assert published(session, "application_submitted") == 3
+    assert requested_mails(session, "joining") == 3
 
 
 @pytest.mark.parametrize("needs_approval", [True, False])
@@ -455,7 +456,7 @@ def test_declined_applicant_is_told_once_and_cannot_be_approved(
     form.confirm()
     for _ in range(2):
         forms.decline(session, form.row)
-    assert published(session, "application_declined") == 1
+    assert requested_mails(session, "joining_declined") == 1
     assert form.mail().code is None
     with pytest.raises(Conflict):
         form.approve()

@@ -23,7 +23,7 @@ from services.membership.organisation.units import close_unit, get_unit, lock_tr
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.export import export_member, export_prospect
 from tests.membership.factories.petitions import PetitionDrive, Travel
-from tests.membership.joining.applicants import ASA, leave, published, register
+from tests.membership.joining.applicants import ASA, leave, register, requested_mails
 from tests.support.secret_mail import code_other_than
 
 
@@ -130,10 +130,10 @@ def test_strangers_form_changes_no_signature(session: Session, drive: PetitionDr
 def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vault) -> None:
     for number in range(5):
         PetitionDrive(session, vault).submit("robot", email=f"asa+{number}@example.se")
-    assert published(session, "signature_submitted") == 4
+    assert requested_mails(session, "signature_code") == 4
     drive = PetitionDrive(session, vault)
     forms = [drive.submit(f"client {number}") for number in range(4)]
-    assert published(session, "signature_submitted") == 6
+    assert requested_mails(session, "signature_code") == 6
     token, unsent_code = forms[-1]
     assert not drive.confirm(token, unsent_code)
     assert drive.confirm(token, forms[0][1])
@@ -145,11 +145,11 @@ def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
     drive.sign(name="Bo Öberg")
     codes = [drive.submit(f"robot {n}", name="Bo Öberg")[1] for n in range(5)]
     token, _ = drive.submit()
-    assert published(session, "signature_submitted") == signing.MAX_DAILY_MAILS
+    assert requested_mails(session, "signature_code") == signing.MAX_DAILY_MAILS
 
     assert drive.confirm(token, codes[0])
 
-    assert published(session, "signature_submitted") == signing.MAX_DAILY_MAILS + 1
+    assert requested_mails(session, "signature_code") == signing.MAX_DAILY_MAILS + 1
     [mail] = signing.mails_to(session, vault, [drive.rows()[-1].id])
     signature = signers.find_by_link(session, mail.path.partition("#s=")[2])
     assert signers.describe_own(session, vault, signature).name == ASA["name"]
@@ -230,7 +230,7 @@ def test_outcome_is_mailed_once_after_the_close(session: Session, drive: Petitio
         use_cases.write_outcome(*arguments, "Den blir kvar.")
     with pytest.raises(Conflict, match="already"):
         use_cases.write_outcome(*arguments, "Rösta på oss!")
-    assert published(session, "petition_outcome_written") == 1
+    assert requested_mails(session, "petition_outcome") == 1
 
 
 def test_details_are_deleted_90_days_after_the_close(drive: PetitionDrive, travel: Travel) -> None:

@@ -35,8 +35,8 @@ from tests.membership.joining.applicants import (
     Form,
     leave,
     members,
-    published,
     register,
+    requested_mails,
     show_interest,
 )
 from tests.membership.joining.prospects.mail_list import listed, recipients
@@ -115,7 +115,7 @@ def test_proof_signs_at_once_and_mails_a_receipt(
     assert [drive.send(token=token, proof=proof) for _ in range(2)] == [True, True]
     assert not drive.send(email="bo@example.se", proof=proof)
     assert drive.names() == [ASA["name"]]
-    assert published(session, "signature_submitted") == 2
+    assert requested_mails(session, "signature_code") == 2
     [mail] = signing.mails_to(session, vault, [drive.rows()[0].id])
     assert mail.code is None
 
@@ -127,7 +127,7 @@ def test_proof_is_ignored_when_no_mail_can_be_sent(
     signed = [drive.send(proof=proof) for _ in range(signing.MAX_DAILY_MAILS_PER_CLIENT + 1)]
     assert signed == [True] * 4 + [False]
     assert drive.petition.online == 1
-    assert published(session, "signature_submitted") == 4
+    assert requested_mails(session, "signature_code") == 4
     for _ in range(forms.MAX_DAILY_MAILS_PER_CLIENT):
         Form(session, vault)
     response = Form(session, vault, proof=proof).response
@@ -154,7 +154,7 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
     with pytest.raises(Conflict):
         admissions.apply_to_join(session, form.tree, vault, replace(form.request, city="Lund"), "")
     assert len(members(session)) == 1
-    assert published(session, "application_submitted") == 1
+    assert requested_mails(session, "joining") == 1
     mail = form.mail()
     assert mail.code is None
     assert mail.has_joined == (known_as == "stranger")
@@ -235,10 +235,10 @@ def test_proof_starts_mailings_without_a_link(session: Session, vault: Vault, pr
     show_interest(session, vault, proof=proof, activity_id=uuid4())
     show_interest(session, vault, proof=proof, email="bo@example.se")
     assert listed(session) == []
-    assert published(session, "subscription_requested") == 1
+    assert requested_mails(session, "subscription") == 1
     show_interest(session, vault, proof=proof)
     assert len(listed(session)) == 1
-    assert published(session, "subscription_requested") == 1
+    assert requested_mails(session, "subscription") == 1
 
 
 def correct(session: Session, vault: Vault, **changes: Any) -> None:

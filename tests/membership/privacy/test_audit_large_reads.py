@@ -36,11 +36,11 @@ def read(database: Database, people: Sequence[UUID] = PEOPLE, what: str = "list"
 def notices(database: Database) -> list[Row]:
     with database.transaction() as session:
         check_readings(session, load_tree(session))
-    return [data for name, data in published_events(database) if name == "reading_limit_passed"]
+    return [data for name, data in published_events(database) if name == "mail_requested"]
 
 
 def notified(database: Database) -> set[UUID]:
-    return set(map(UUID, notices(database)[-1]["chair_ids"]))
+    return set(map(UUID, notices(database)[-1]["to_ids"]))
 
 
 def test_limit_counts_different_people_and_is_reported_once(
@@ -56,7 +56,12 @@ def test_limit_counts_different_people_and_is_reported_once(
         assert len(notices(database)) == 1
         read(database, [uuid4()])
 
-    expected = {"unit": "1280", "day": str(clock.today()), "chair_ids": [str(chair)]}
+    expected = {
+        "kind": "large_read",
+        "unit": "1280",
+        "day": str(clock.today()),
+        "to_ids": [str(chair)],
+    }
     assert notices(database) == [expected]
     with database.read_only() as session:
         query = select(AuditEntry).where(AuditEntry.kind == "reading_limit_passed")

@@ -89,7 +89,7 @@ def test_mentorship_events_do_not_name_the_mentee(database: Database, vault: Vau
     payload = {"mentorship_id": str(request.id), "unit": "1280"}
     assert published_events(database) == [
         ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
-        ("mentor_alerted", {"member_id": str(request.mentor_id)}),
+        ("mail_requested", {"kind": "new_mentee", "to_ids": [str(request.mentor_id)]}),
         ("mentorship_ended", {**payload, "ended_on": "2024-09-01"}),
     ]
 

@@ -19,10 +19,9 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree, check_open_unit
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest
+from services.membership.events import MailRequested
 from services.membership.joining.applications.models import (
     Application,
-    ApplicationDeclined,
-    ApplicationSubmitted,
     Details,
     blind_index_of_email,
     details_of,
@@ -129,7 +128,7 @@ def submit_form(
     application.set_status("unconfirmed")
     session.add(application)
     if is_mailed:
-        outbox.append(session, ApplicationSubmitted(application_id=application.id))
+        outbox.append(session, MailRequested(kind="joining", to_ids=[application.id]))
     return application
 
 
@@ -145,7 +144,7 @@ def decline(session: Session, application: Application) -> None:
         raise Conflict("already_joined", "The applicant has joined. End the membership instead.")
     if application.status == "waiting":
         application.set_status("declined")
-        outbox.append(session, ApplicationDeclined(application_id=application.id))
+        outbox.append(session, MailRequested(kind="joining_declined", to_ids=[application.id]))
 
 
 def delete_expired(session: Session) -> None:

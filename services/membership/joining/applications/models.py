@@ -1,7 +1,5 @@
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal, TypedDict
-from uuid import UUID
 
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -11,7 +9,6 @@ from infra.database import UtcDateTime
 from infra.domain.mailed_codes import MailedCode
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
-from services.membership.events import MembershipEvent
 from services.membership.member_details.identities import (
     lock_identities,
 )
@@ -94,20 +91,3 @@ def details_of(vault: Vault, application: Application) -> Details:
 
 def blind_index_of_email(vault: Vault, details: Details) -> bytes:
     return vault.index("email", details["email"].casefold())
-
-
-@dataclass(frozen=True, kw_only=True)
-class ApplicationSubmitted(MembershipEvent, subject="application/{application_id}"):
-    """Somebody submitted the public form for joining the party.
-
-    The event only triggers a mail to the applicant. To count new members, use `member_joined`.
-    """
-
-    application_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class ApplicationDeclined(MembershipEvent, subject="application/{application_id}"):
-    """A registrar declined a confirmed application for membership."""
-
-    application_id: UUID

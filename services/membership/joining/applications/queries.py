@@ -7,7 +7,8 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import ApplicantMail, Recipient
+from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.recipients import Recipient
 from infra.core.errors import NotFound
 from infra.database.paging import page
 from infra.database.queries import get_row, subtree_condition
@@ -54,7 +55,7 @@ def _mail_kind(session: Session, application: Application) -> MailKind:
     raise NotFound("The application needs no mail any more.")
 
 
-def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantMail:
+def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> SpecialMail:
     """Return an applicant's e-mail address, and their confirmation code or their form's result."""
     application = get_row(session, Application, application_id)
     kind = _mail_kind(session, application)
@@ -71,7 +72,7 @@ def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) ->
         language=details["language"],
     )
     has_code = kind is MailKind.CODE and relation != "member"
-    return ApplicantMail(
+    return SpecialMail(
         recipient=recipient,
         code=application.code(vault.index) if has_code else None,
         is_shared=relation == "same_address",

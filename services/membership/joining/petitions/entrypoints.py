@@ -3,16 +3,15 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import GET_SIGNER_MAILS, SignerMails, SignersRequest
 from infra.database import Created
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, subtree_condition
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
-from infra.programme.tree import ROOT, Tree
+from infra.programme.tree import Tree
 from infra.security import context
-from infra.service import http, internal_rpc, timer
+from infra.service import http, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.transport.http import RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
@@ -249,14 +248,6 @@ class PetitionEntrypoints(EntrypointsBase):
         if signature := signers.find_by_link(session, body.token):
             signers.withdraw_signature(session, signature)
         return EmptyRequest()
-
-    @internal_rpc(GET_SIGNER_MAILS, "membership:mail")
-    def internal_get_signer_mails(self, body: SignersRequest) -> SignerMails:
-        """Get the e-mail addresses, codes and links that are needed to mail signers."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return SignerMails(mails=signing.mails_to(session, vault, body.signature_ids))
 
     @timer(interval=600, eager=True)
     def delete_expired_signatures(self) -> bool:

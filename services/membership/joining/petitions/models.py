@@ -114,16 +114,6 @@ SIGNED_CONDITION = Signature.signed_on.is_not(None)
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignatureSubmitted(MembershipEvent, subject="signature/{signature_id}"):
-    """Somebody submitted the form for signing a petition.
-
-    The event only triggers a mail to the signer. To count signatures, use `signatures_counted`.
-    """
-
-    signature_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
 class SignaturesCounted(MembershipEvent, subject="unit/{unit}"):
     """The number of petition signatures that a unit collected on one day went up or down.
 
@@ -134,11 +124,3 @@ class SignaturesCounted(MembershipEvent, subject="unit/{unit}"):
     unit: UnitCode
     counted_on: date
     change: Annotated[int, StrictInt(-MAX_PAPER, MAX_PAPER)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class PetitionOutcomeWritten(MembershipEvent, subject="petition/{petition_id}"):
-    """An officer published a petition's outcome. Each event lists up to 1,000 signers to mail."""
-
-    petition_id: UUID
-    signature_ids: list[UUID]

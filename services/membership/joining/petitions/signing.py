@@ -10,7 +10,8 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
-from infra.contracts.recipients import Recipient, SignerMail
+from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.recipients import Recipient
 from infra.core.errors import Conflict
 from infra.core.ids import new_id
 from infra.database import Created
@@ -22,13 +23,13 @@ from infra.localisation import clock
 from infra.localisation.texts import ADDRESSES
 from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
+from services.membership.events import MailRequested
 from services.membership.joining.personal_links import register_confirmed_prospect
 from services.membership.joining.petitions.models import (
     SIGNED_CONDITION,
     Petition,
     Signature,
     SignaturesCounted,
-    SignatureSubmitted,
     SignerData,
 )
 from services.membership.joining.petitions.schemas import (
@@ -74,7 +75,7 @@ def sign_petition(
     if created.is_new and form.is_mailed:
         if has_proof:
             form = confirm_form(session, tree, vault, form.id, request.token)
-        outbox.append(session, SignatureSubmitted(signature_id=form.id))
+        outbox.append(session, MailRequested(kind="signature_code", to_ids=[form.id]))
     return has_proof and form.signed_on is not None
 
 
@@ -279,7 +280,7 @@ def _turn_into_signature(session: Session, petition: Petition, form: Signature) 
     count_signature(session, petition, form, 1)
     if not form.is_mailed:
         # The code came in the mail for another form, whose link may be another signer's.
-        outbox.append(session, SignatureSubmitted(signature_id=form.id))
+        outbox.append(session, MailRequested(kind="signature_code", to_ids=[form.id]))
 
 
 def count_signature(session: Session, petition: Petition, row: Signature, change: int) -> None:
@@ -290,7 +291,7 @@ def count_signature(session: Session, petition: Petition, row: Signature, change
         outbox.append(session, event)
 
 
-def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerMail]:
+def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SpecialMail]:
     """Return what is needed to mail these signers, except unconfirmed ones whose code expired."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(Signature.id.in_(ids), SIGNED_CONDITION | Signature.open_condition())
@@ -306,7 +307,7 @@ def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerMail
             address_id=signature.id,
             language=known_language(details["language"]),
         )
-        mail = SignerMail(
+        mail = SpecialMail(
             recipient=recipient,
             title=petition.title,
             path=f"{ADDRESSES['petition']}/{petition.id}#s={details['link_token']}",

@@ -18,10 +18,10 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.validation.schema import from_attributes, load, provided_fields
+from services.membership.events import MailRequested
 from services.membership.joining.petitions.models import (
     SIGNED_CONDITION,
     Petition,
-    PetitionOutcomeWritten,
     Signature,
     SignaturesCounted,
     StoredUpdate,
@@ -137,9 +137,7 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
     petition.outcome = outcome
     signatures = select(Signature.id).where(Signature.petition_id == petition.id, SIGNED_CONDITION)
     for ids in in_chunks(session.scalars(signatures).all(), MAX_IDS):
-        outbox.append(
-            session, PetitionOutcomeWritten(petition_id=petition.id, signature_ids=[*ids])
-        )
+        outbox.append(session, MailRequested(kind="petition_outcome", to_ids=[*ids]))
 
 
 def write_update(petition: Petition, update_id: UUID, text: str) -> None:

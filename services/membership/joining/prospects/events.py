@@ -55,13 +55,3 @@ class ProspectErased(MembershipEvent, subject="prospect/{prospect_id}"):
     """
 
     prospect_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class SubscriptionRequested(MembershipEvent, subject="prospect/{prospect_id}"):
-    """A prospect is asked to confirm a request for mailings that was made on the public form.
-
-    Anybody can enter another person's e-mail address, so do not treat this event as consent.
-    """
-
-    prospect_id: UUID

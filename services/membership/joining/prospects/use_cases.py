@@ -18,11 +18,8 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
-from services.membership.joining.prospects.events import (
-    ProspectLinked,
-    ProspectRegistered,
-    SubscriptionRequested,
-)
+from services.membership.events import MailRequested
+from services.membership.joining.prospects.events import ProspectLinked, ProspectRegistered
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     PUBLIC_FIELDS,
@@ -251,7 +248,7 @@ def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
     reset = requests.values(confirmed_at=None, confirmed_notice_version=None)
     wants_mail = session.scalars(reset.returning(InterestToken.digest)).all()
     if wants_mail and prospect.has_unverified_email:
-        outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
+        outbox.append(session, MailRequested(kind="subscription", to_ids=[prospect.id]))
 
 
 def lock_prospects(

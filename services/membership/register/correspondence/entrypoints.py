@@ -1,14 +1,12 @@
-from dataclasses import replace
 from functools import cache, partial
 from typing import Annotated
 
 from sqlalchemy.orm import Session
 
+from infra.contracts.mail_requests import GET_SPECIAL_MAILS, SpecialMails, SpecialMailsRequest
 from infra.contracts.recipients import (
     COUNT_AUDIENCE,
     GET_AUTHORITY,
-    GET_FORMER_ADDRESS,
-    GET_NOTICE_MAILS,
     GET_RECIPIENTS,
     LIST_AUDIENCE,
     LIST_DEBTORS,
@@ -19,10 +17,6 @@ from infra.contracts.recipients import (
     Authority,
     AuthorityRequest,
     DebtorPage,
-    FormerAddress,
-    FormerAddressRequest,
-    NoticeMails,
-    NoticesRequest,
     RecipientsRequest,
     RecipientsResponse,
     Senders,
@@ -79,10 +73,13 @@ from services.membership.register.correspondence.recipients import (
     apply_withdrawals,
     clear_confirmed_bounces,
     find_owners,
-    get_former_address,
     get_identities,
     get_recipients,
-    read_notice,
+)
+from services.membership.register.correspondence.special_mails import (
+    LOGGED_RECORD_TYPES,
+    UnitContacts,
+    read_special_mails,
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
 from services.membership.register.notices import publish_notices
@@ -130,34 +127,25 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             response = get_recipients(session, vault, body, self.caller.subject)
             return add_reply_addresses(session, tree, vault, response, body.sending_unit)
 
-    @internal_rpc(GET_FORMER_ADDRESS, "membership:mail")
-    def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
-        """Read a member's previous e-mail address, to notify it that the address was changed."""
+    @internal_rpc(GET_SPECIAL_MAILS, "membership:mail")
+    def internal_get_special_mails(self, body: SpecialMailsRequest) -> SpecialMails:
+        """Read the e-mail addresses and codes of records such as applications, to mail them."""
         vault = self.open_vault()
-        with self.database.transaction() as session:
+        # Anybody can cause mail to a form, which therefore must not take SQLite's write lock.
+        is_logged = body.record_type in LOGGED_RECORD_TYPES
+        with self.database.transaction() if is_logged else self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
-            former = get_former_address(session, vault, body.change_id, self.caller.subject)
-            contact = find_contact_address(session, tree, vault, former.recipient.unit)
-            return replace(former, recipient=replace(former.recipient, reply_to=contact.email))
+            contacts = UnitContacts(
+                email_of=lambda unit: find_contact_address(session, tree, vault, unit).email,
+                describe=cache(partial(describe_contacts, session, tree, vault)),
+            )
+            mails = read_special_mails(session, tree, vault, contacts, body, self.caller.subject)
+            return SpecialMails(mails=mails)
 
     @timer(interval=5, eager=True)
     def publish_notices(self) -> bool:
         with self.database.transaction() as session:
             return publish_notices(session)
-
-    @internal_rpc(GET_NOTICE_MAILS, "membership:mail")
-    def internal_get_notice_mails(self, body: NoticesRequest) -> NoticeMails:
-        """Read the mails that tell members of changes to their memberships."""
-        vault = self.open_vault()
-        who = self.caller.subject
-        with self.database.transaction() as session:
-            tree = self.authorise_unit(session, ROOT)
-            contacts = cache(partial(describe_contacts, session, tree, vault))
-            mails = [
-                read_notice(session, vault, notice_id, contacts, who)
-                for notice_id in body.notice_ids
-            ]
-            return NoticeMails(mails=[mail for mail in mails if mail])
 
     @internal_rpc(GET_AUTHORITY, "membership:mail")
     def internal_get_authority(self, body: AuthorityRequest) -> Authority:

@@ -16,11 +16,10 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
+from infra.contracts.mail_requests import SpecialMail
 from infra.contracts.recipients import (
     MAX_IDS,
     Fee,
-    FormerAddress,
-    NoticeMail,
     Obstacle,
     Recipient,
     RecipientsRequest,
@@ -248,7 +247,7 @@ def first_name(name: str) -> str | None:
     return next(iter(after.split() or before.split()), None)
 
 
-def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> FormerAddress:
+def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> Recipient:
     """Return the e-mail address that a member had before a change, or raise NotFound.
 
     The result has the change's id instead of the member's, so that the notice to the old address is
@@ -260,7 +259,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
     former = vault.decrypt_as(FormerAddressData, change.former)
     members = [change.member_id] if change.member_id else []
     log_access(session, who=who, members=members, purpose=REPORTING, what="mail")
-    recipient = Recipient(
+    return Recipient(
         person_id=change.id,
         unit=former["unit"],
         first_name=None,
@@ -268,12 +267,11 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
         address_id=change.id,
         language=known_language(former["language"]),
     )
-    return FormerAddress(recipient=recipient, changed_at=change.at)
 
 
 def read_notice(
     session: Session, vault: Vault, notice_id: UUID, contacts_of: Callable[[str], str], who: str
-) -> NoticeMail | None:
+) -> SpecialMail | None:
     """Return the mail about a changed membership, or None if it has expired or has no recipient."""
     query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
     row = session.execute(query.join(Member, Member.id == MembershipNotice.member_id)).first()
@@ -293,7 +291,7 @@ def read_notice(
         fee=get_fee(session),
         language=known_language(personal.get("language")),
     )
-    return NoticeMail(
+    return SpecialMail(
         recipient=recipient,
         change=notice.change,
         changed_at=notice.at,

@@ -14,7 +14,6 @@ from infra.contracts.leaders import (
     OffersRequest,
     SheetRequest,
 )
-from infra.contracts.recipients import GET_ADDRESS_CODE, AddressCode, AddressCodeRequest
 from infra.core.errors import Conflict, NotFound
 from infra.database.paging import Page
 from infra.domain.mailed_codes import wrong_code
@@ -177,14 +176,6 @@ class OwnPageEntrypoints(EntrypointsBase):
             )
         end_membership(session, member, request, who_unit=member.unit)
         return details.LeftResponse(left_on=request.left_on)
-
-    @internal_rpc(GET_ADDRESS_CODE, "membership:mail")
-    def internal_get_address_code(self, body: AddressCodeRequest) -> AddressCode:
-        """Get a member's requested e-mail address, and the code that must be mailed to it."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return new_address.get_address_code(session, vault, body.request_id)
 
 
 class LeaderEntrypoints(EntrypointsBase):

@@ -11,24 +11,22 @@ from sqlalchemy import func, select, true
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
-from infra.contracts.recipients import AddressCode, Recipient
+from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.recipients import Recipient
 from infra.core.errors import NotFound, TooManyRequests, invalid
 from infra.core.ids import new_id
 from infra.domain.mailed_codes import TypedCode, try_code
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
+from services.membership.events import MailRequested
 from services.membership.member_details.attempts import count_attempt, mailbox_of
 from services.membership.member_details.contact_flags import is_flagged, remove_bounces_of_address
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import EmailData, Vault
-from services.membership.register.addresses import (
-    AddressRequest,
-    AddressRequested,
-    address_of,
-)
+from services.membership.register.addresses import AddressRequest, address_of
 from services.membership.register.updates import update_own_member
 from services.membership.roles.holders import check_may_change
 
@@ -61,7 +59,9 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
     wanted = vault.encrypt(EmailData(email=email))
     request = AddressRequest(id=new_id(), member_id=member.id, sent_at=clock.now(), wanted=wanted)
     session.add(request)
-    outbox.append(session, AddressRequested(request_id=request.id, member_id=member.id))
+    outbox.append(
+        session, MailRequested(kind="address_code", to_ids=[member.id], about_id=request.id)
+    )
 
 
 def confirm_address(session: Session, vault: Vault, member: Member, code: str) -> bool:
@@ -89,7 +89,7 @@ def _is_present(vault: Vault, member: Member, email: str) -> bool:
     return email.casefold() == address_of(vault.decrypt(member.personal))
 
 
-def get_address_code(session: Session, vault: Vault, request_id: UUID) -> AddressCode:
+def get_address_code(session: Session, vault: Vault, request_id: UUID) -> SpecialMail:
     """Return a requested e-mail address and the code to mail to it. Raises NotFound after use."""
     query = select(AddressRequest).where(
         AddressRequest.id == request_id, AddressRequest.open_condition()
@@ -107,4 +107,4 @@ def get_address_code(session: Session, vault: Vault, request_id: UUID) -> Addres
         address_id=request.id,
         language=known_language(vault.decrypt(member.personal).get("language")),
     )
-    return AddressCode(recipient=recipient, code=request.code(vault.index))
+    return SpecialMail(recipient=recipient, code=request.code(vault.index))

@@ -29,7 +29,13 @@ from services.membership.register.correspondence.recipients import (
     apply_withdrawals,
 )
 from tests.membership.factories.prospects import prospect_request
-from tests.membership.joining.applicants import ASA, Form, published, register, show_interest
+from tests.membership.joining.applicants import (
+    ASA,
+    Form,
+    register,
+    requested_mails,
+    show_interest,
+)
 from tests.membership.joining.prospects.mail_list import listed, recipients
 
 pytestmark = pytest.mark.slow
@@ -69,7 +75,7 @@ def test_guest_is_listed_only_by_own_choice(
     session: Session, vault: Vault, wants_mail: bool
 ) -> None:
     show_interest(session, vault, activity_id=uuid4(), wants_mail=wants_mail)
-    assert published(session, "subscription_requested") == wants_mail
+    assert requested_mails(session, "subscription") == wants_mail
     confirm_all(session, vault)
     assert len(listed(session)) == wants_mail
 
@@ -115,7 +121,7 @@ def test_corrected_address_needs_its_own_confirmation(session: Session, vault: V
     prospect = session.get_one(Prospect, before.person_id)
     change_prospect(session, vault, prospect, ProspectPatch(email="annan@example.se"))
     assert listed(session) == []
-    assert published(session, "subscription_requested") == 2
+    assert requested_mails(session, "subscription") == 2
     with pytest.raises(NotFound):
         confirm(session, vault, before.subscription_token)
     confirm_all(session, vault)
@@ -150,7 +156,7 @@ def test_form_lists_a_mailbox_five_times_a_day(session: Session, vault: Vault) -
     for number in range(MAX_DAILY_SIGNUPS_PER_MAILBOX):
         show_interest(session, vault, email=f"asa+{number}@example.se")
     show_interest(session, vault, unit="1280")
-    assert published(session, "subscription_requested") == MAX_DAILY_SIGNUPS_PER_MAILBOX
+    assert requested_mails(session, "subscription") == MAX_DAILY_SIGNUPS_PER_MAILBOX
     confirm_all(session, vault)
     assert listed(session, "1280") == []
 
@@ -204,7 +210,7 @@ def test_form_cannot_list_a_withdrawn_mailbox_again(session: Session, vault: Vau
     apply_withdrawals(session, vault, [withdrawal_of(enter(session, vault))])
     for email in (ASA["email"], "Asa+2@example.se"):
         show_interest(session, vault, email=email)
-    assert published(session, "subscription_requested") == 0
+    assert requested_mails(session, "subscription") == 0
     confirm_all(session, vault)
     assert listed(session) == []
     on_paper = enter(session, vault)

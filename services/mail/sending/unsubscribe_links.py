@@ -27,6 +27,7 @@ from services.mail.events import MailEvent
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import housemates_of
 from services.mail.messages.models import Message
+from services.mail.texts.kinds import choice_of
 
 URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the token exactly as it is in the link.")
 
@@ -123,7 +124,7 @@ def _find_owner(session: Session, token: str) -> TokenOwner:
     ends = follow_merges(session, MergedPerson, [delivery.person_id])
     person_id = ends[delivery.person_id].last_id
     is_prospect = message.is_to_prospects and person_id == delivery.person_id
-    return TokenOwner(person_id, delivery, message.choice, is_prospect)
+    return TokenOwner(person_id, delivery, choice_of(message), is_prospect)
 
 
 def _describe(session: Session, owner: TokenOwner) -> ChoicesResponse:

@@ -1,0 +1,269 @@
+"""What the declaration of a kind of mail consists of. The declarations are in `kinds.py`.
+
+A kind's class says whom the mail goes to, and what it is about. Every class but that of the
+sign-in code needs `is_outdated` and `read`. Both are called just before the mail is sent, because
+mail can wait for days. Any of these calls can raise Unavailable, and the mail then waits.
+"""
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection
+from dataclasses import dataclass
+from enum import Enum, auto
+from uuid import UUID
+
+from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.occasions import OccasionDetails
+from infra.contracts.recipients import Question, Recipient
+from infra.core.errors import NotFound
+from infra.localisation import clock
+from infra.validation.schema import not_none
+from services.mail.lookups import Lookups
+from services.mail.messages.models import Message
+from services.mail.texts.contents import Content, ContentReader, Contents
+from services.mail.texts.occasions import Occasions, Recipients, skip_cancelled_date
+from services.mail.texts.special_mail import Fetch
+
+DECLARED: dict[str, "Kind"] = {}
+"""Every kind that has been created, by name. Use it as `kinds.KINDS`."""
+
+
+class Retention(Enum):
+    """How long a message and its deliveries are stored."""
+
+    AS_MAIL = auto()
+    AS_FORMS = auto()
+    AS_FORMS_ONCE_SENT = auto()
+    """As briefly as a public form, but at least until no delivery is waiting."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SentByOfficers:
+    """The rules for a kind that officers order, and can list, stop and resend."""
+
+    responsibilities: tuple[str, ...]
+    """The author must have one of these for as long as the message is being sent."""
+    responsibilities_for_chosen: tuple[str, ...] = ()
+    """These also suffice for a message that goes at once, to members who were chosen by id."""
+    has_letters: bool
+    """Whether members without a working e-mail address can get it as a letter."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Topic:
+    """What an officer's invitation is for: its owner, and the route that lists such records."""
+
+    source: str
+    list_path: str
+    admits_prospects: bool = False
+    admits_unconfirmed: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Kind:
+    """What all kinds of mail declare. Creating a kind adds it to `kinds.KINDS`."""
+
+    name: str
+    """The key of its templates in `data/`, and of its word in a person's export."""
+    priority: int
+    choice: str | None = None
+    """The setting with which a recipient opts out, or None if nobody can."""
+    requested_by: str | None = None
+    """The only service that may ask for it with `mail_requested`, if any."""
+    sent_by_officers: SentByOfficers | None = None
+    topic: Topic | None = None
+    own_template_variables: tuple[str, ...] = ()
+    """The variables that the party's own template may use. Without any, it cannot have one."""
+    is_security: bool = False
+    """Whether it has no unsubscribe link or reply address, and goes even to a flagged address."""
+    flags_address: bool = True
+    """Whether bounces can get the e-mail address flagged as not working."""
+    reaches_former_members: bool = False
+    skips_waiting_list: bool = False
+    """Whether a message to all participants goes only to those with a seat."""
+    asks_question: bool = False
+    """Whether it waits until its question opens, and keeps secret who was asked."""
+    is_once_per_household: bool = False
+    """Whether members who share an e-mail address get one copy."""
+    has_reminder_limit: bool = False
+    """Whether a member gets at most one such mail in 30 days."""
+    is_screened_together: bool = False
+    """Whether its messages differ only in their recipient, so that one lookup can serve many."""
+    has_payment_link: bool = False
+    """Whether the payment link is added if the party's own template leaves it out."""
+    has_membership_links: bool = False
+    """Whether it ends with links to the member's page, and for objecting to the membership."""
+    is_in_history: bool = False
+    """Whether officers see it in the member's history."""
+    is_news: bool = False
+    """Whether members can read it on their own page, if it went to all of them."""
+    retention: Retention = Retention.AS_MAIL
+
+    def __post_init__(self) -> None:
+        if DECLARED.setdefault(self.name, self) is not self:
+            raise ValueError(f"Two kinds of mail are named {self.name}. Rename one.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonKind(Kind, ABC):
+    """Mail to the e-mail address that the register has for a member or prospect."""
+
+    @property
+    def takes_replies(self) -> bool:
+        """False if a reply would reveal a security notice or a secret link to the unit."""
+        return not self.is_security
+
+    @abstractmethod
+    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+        """Whether nobody needs the message any more."""
+
+    def find_concerned(
+        self, reader: ContentReader, message: Message, person_ids: Collection[UUID]
+    ) -> list[UUID]:
+        """Return the people who may still need the message.
+
+        Call this before fetching e-mail addresses, because each fetch is written to an access log.
+        """
+        return [] if self.is_obsolete(reader.lookups, message) else [*person_ids]
+
+    @abstractmethod
+    def read_contents(
+        self, reader: ContentReader, message: Message, recipients: Recipients
+    ) -> Contents:
+        """Return the content for each recipient who needs it. All have the reader's language."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlainKind(PersonKind):
+    """Mail that needs only its message and its recipient. `read` returns None for no mail."""
+
+    is_outdated: Callable[[Message], bool]
+    read: Callable[[ContentReader, Message, Recipient], Content | None]
+
+    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+        return self.is_outdated(message)
+
+    def read_contents(
+        self, reader: ContentReader, message: Message, recipients: Recipients
+    ) -> Contents:
+        return {
+            recipient.person_id: content
+            for recipient in recipients
+            if (content := self.read(reader, message, recipient))
+        }
+
+
+@dataclass(frozen=True, kw_only=True)
+class BatchKind(PersonKind):
+    """Mail whose `read` calls other services, and therefore serves many recipients at once."""
+
+    is_outdated: Callable[[Message], bool]
+    read: Callable[[ContentReader, Message, Recipients], Contents]
+    find_readers: Callable[[ContentReader, Message], Collection[UUID]] | None = None
+    """Returns the only people to whom the message has anything to say, if that is not everybody."""
+
+    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+        return self.is_outdated(message)
+
+    def find_concerned(
+        self, reader: ContentReader, message: Message, person_ids: Collection[UUID]
+    ) -> list[UUID]:
+        concerned = super().find_concerned(reader, message, person_ids)
+        if concerned and self.find_readers:
+            reader_ids = self.find_readers(reader, message)
+            return [person_id for person_id in concerned if person_id in reader_ids]
+        return concerned
+
+    def read_contents(
+        self, reader: ContentReader, message: Message, recipients: Recipients
+    ) -> Contents:
+        return self.read(reader, message, recipients)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionKind(PersonKind):
+    """Mail about an activity or a course session. It is not sent if that has been deleted."""
+
+    is_outdated: Callable[[OccasionDetails], bool]
+    read: Callable[[ContentReader, Message, Occasions, Recipients], Contents]
+    skips_cancelled_date: bool = False
+    """Whether the next date of a series takes the place of a cancelled first date."""
+
+    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+        return not self._find_current(lookups, message)
+
+    def read_contents(
+        self, reader: ContentReader, message: Message, recipients: Recipients
+    ) -> Contents:
+        occasions = self._find_current(reader.lookups, message)
+        return self.read(reader, message, occasions, recipients) if occasions else {}
+
+    def _find_current(self, lookups: Lookups, message: Message) -> list[OccasionDetails]:
+        if message.source is None or message.about_id is None:
+            raise ValueError(f"A {self.name} mail needs an occasion. Queue it with `about_id`.")
+        try:
+            occasions = [
+                lookups.occasion(message.source, occasion_id)
+                for occasion_id in message.occasion_ids
+            ]
+        except NotFound:
+            return []
+        if self.skips_cancelled_date:
+            occasions = [skip_cancelled_date(occasion) for occasion in occasions]
+        if message.is_to_prospects:
+            occasions = [occasion for occasion in occasions if occasion.open]
+        current = [occasion for occasion in occasions if not self.is_outdated(occasion)]
+        return sorted(current, key=lambda occasion: occasion.starts_at or clock.now())
+
+
+@dataclass(frozen=True, kw_only=True)
+class QuestionKind(PersonKind):
+    """Mail with a personal link to a consultation or survey. It is not sent if that is deleted."""
+
+    is_outdated: Callable[[Question], bool]
+    read: Callable[[ContentReader, Message, Question, Recipients], Contents]
+
+    @property
+    def takes_replies(self) -> bool:
+        return False
+
+    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+        return self._find_current(lookups, message) is None
+
+    def read_contents(
+        self, reader: ContentReader, message: Message, recipients: Recipients
+    ) -> Contents:
+        question = self._find_current(reader.lookups, message)
+        return self.read(reader, message, question, recipients) if question else {}
+
+    def _find_current(self, lookups: Lookups, message: Message) -> Question | None:
+        try:
+            question = lookups.question(not_none(message.source), not_none(message.about_id))
+        except NotFound:
+            return None
+        return None if self.is_outdated(question) else question
+
+
+@dataclass(frozen=True, kw_only=True)
+class SpecialKind(Kind):
+    """Mail to the e-mail address of a record, such as an application. It has the record's id.
+
+    It counts as outdated if the owner no longer has the record, or has no e-mail address for it.
+    """
+
+    fetch: Fetch
+    is_outdated: Callable[[SpecialMail], bool]
+    read: Callable[[ContentReader, Message, SpecialMail], Content]
+    is_security: bool = True
+    flags_address: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class CodeKind(Kind):
+    """Mail whose delivery holds both a code and its e-mail address, and expires with the code."""
+
+    read: Callable[[ContentReader, str], Content]
+
+
+def never(_: object) -> bool:
+    """The `is_outdated` of mail that is true whenever it arrives."""
+    return False

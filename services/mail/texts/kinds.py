@@ -1,0 +1,412 @@
+"""Declares each kind of mail. No other module chooses what to do by a kind's name.
+
+`kind_types.py` explains the fields, and docs/contributing/add-a-message.md has an example. The page
+on which the party rewords its mail lists the kinds in the order of this module.
+"""
+
+from collections.abc import Callable, Mapping
+
+from services.mail.choices.reminder_limit import FEE_REMINDER_CHOICE
+from services.mail.messages.models import Message
+from services.mail.messages.priorities import (
+    BULK,
+    CODE,
+    JOINING,
+    OTHER_FORM,
+    OTHER_SECRET,
+    TIMELY,
+    URGENT,
+)
+from services.mail.texts import monday_mail, occasions, plain_mail, special_mail
+from services.mail.texts.kind_types import (
+    DECLARED,
+    BatchKind,
+    CodeKind,
+    Kind,
+    OccasionKind,
+    PlainKind,
+    QuestionKind,
+    Retention,
+    SentByOfficers,
+    SpecialKind,
+    Topic,
+    never,
+)
+
+KINDS: Mapping[str, Kind] = DECLARED
+"""Every kind that this module declares, by name."""
+
+
+def names_where(test: Callable[[Kind], object]) -> tuple[str, ...]:
+    """Return the names of the kinds that pass a test, for use in an SQL condition."""
+    return tuple(name for name, kind in KINDS.items() if test(kind))
+
+
+def choice_of(message: Message) -> str | None:
+    """Return the setting with which a recipient opts out of the message, or None if nobody can."""
+    return None if message.is_summons else KINDS[message.kind].choice
+
+
+_COMMON = ("first_name", "unit", "contact_address")
+_OCCASION = (*_COMMON, "title", "when", "details")
+_SEAT = (*_OCCASION, "withdraw_link")
+
+# Automatic mail to members and participants
+
+WELCOME = BatchKind(
+    name="welcome",
+    priority=TIMELY,
+    is_outdated=never,
+    read=occasions.read_welcomes,
+    own_template_variables=(*_OCCASION, "introduction_link", "fee_text", "payment_link"),
+    is_screened_together=True,
+    has_payment_link=True,
+    # It may be the only mail about the membership, so no template can leave these out.
+    has_membership_links=True,
+    is_in_history=True,
+)
+CONFIRMATION = OccasionKind(
+    name="confirmation",
+    priority=URGENT,
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_confirmation,
+    own_template_variables=_SEAT,
+)
+WAITING_LIST = OccasionKind(
+    name="waiting_list",
+    priority=URGENT,
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_waiting_list,
+    own_template_variables=(*_SEAT, "dates"),
+)
+SEAT = OccasionKind(
+    name="seat",
+    priority=URGENT,
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_seat,
+    own_template_variables=_SEAT,
+)
+MOVED = OccasionKind(
+    name="moved",
+    priority=URGENT,
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_move,
+    own_template_variables=_SEAT,
+)
+CANCELLED = OccasionKind(
+    name="cancelled",
+    priority=URGENT,
+    is_outdated=lambda occasion: occasion.is_over or not occasion.is_cancelled,
+    read=occasions.read_cancellation,
+    own_template_variables=(*_OCCASION, "dates"),
+    reaches_former_members=True,
+)
+RELEASED = OccasionKind(
+    name="released",
+    priority=URGENT,
+    is_outdated=lambda occasion: occasion.is_over,
+    read=occasions.read_release,
+    own_template_variables=(*_OCCASION, "dates"),
+    reaches_former_members=True,
+)
+LEADER_REQUEST = OccasionKind(
+    name="leader_request",
+    priority=URGENT,
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_occasion,
+    own_template_variables=(*_OCCASION, "overview_link"),
+)
+NEW_MENTEE = PlainKind(
+    name="new_mentee",
+    priority=TIMELY,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_new_mentee,
+    own_template_variables=(*_COMMON, "overview_link"),
+)
+HOST_ACCEPTED = OccasionKind(
+    name="host_accepted",
+    priority=URGENT,
+    requested_by="campaign",
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_hosted_activity,
+    own_template_variables=(*_OCCASION, "overview_link"),
+)
+HOST_DECLINED = PlainKind(
+    name="host_declined",
+    priority=URGENT,
+    requested_by="campaign",
+    is_outdated=never,
+    read=plain_mail.read_declined_host,
+    own_template_variables=(*_COMMON, "when"),
+)
+REMINDER = OccasionKind(
+    name="reminder",
+    priority=TIMELY,
+    choice="reminders",
+    is_outdated=occasions.is_reminder_outdated,
+    read=occasions.read_reminder,
+    own_template_variables=_SEAT,
+    skips_waiting_list=True,
+)
+WEEK = BatchKind(
+    name="week",
+    priority=BULK,
+    choice="week",
+    is_outdated=monday_mail.is_too_late,
+    find_readers=monday_mail.read_for_officers,
+    read=monday_mail.read_monday_mail,
+    own_template_variables=(*_COMMON, "things", "overview_link"),
+)
+BOARD_ANSWER = QuestionKind(
+    name="board_answer",
+    priority=BULK,
+    choice="questions",
+    is_outdated=lambda question: question.board_answer is None,
+    read=plain_mail.read_question,
+)
+
+# Mail that officers send
+
+_MAY_INVITE_CHOSEN = ("activities", "welcome", "training")
+_INVITATION = SentByOfficers(
+    responsibilities=("mailings",), responsibilities_for_chosen=_MAY_INVITE_CHOSEN, has_letters=True
+)
+_QUESTION = SentByOfficers(
+    responsibilities=("mailings",),
+    responsibilities_for_chosen=_MAY_INVITE_CHOSEN,
+    has_letters=False,
+)
+
+ACTIVITY = OccasionKind(
+    name="activity",
+    priority=BULK,
+    choice="invitations",
+    sent_by_officers=_INVITATION,
+    topic=Topic(source="campaign", list_path="/campaign/activities", admits_prospects=True),
+    is_outdated=occasions.is_over_or_cancelled,
+    skips_cancelled_date=True,
+    read=occasions.read_activity_invitation,
+    own_template_variables=(*_OCCASION, "text", "signup_link", "is_formal"),
+    is_in_history=True,
+)
+COURSE = OccasionKind(
+    name="course",
+    priority=BULK,
+    choice="invitations",
+    sent_by_officers=_INVITATION,
+    topic=Topic(source="training", list_path="/training/sessions", admits_unconfirmed=True),
+    is_outdated=occasions.is_over_or_cancelled,
+    read=occasions.read_course_invitation,
+    own_template_variables=(*_OCCASION, "text", "signup_link"),
+    is_in_history=True,
+)
+CONSULTATION = QuestionKind(
+    name="consultation",
+    priority=BULK,
+    choice="questions",
+    sent_by_officers=_QUESTION,
+    topic=Topic(source="campaign", list_path="/campaign/consultations"),
+    is_outdated=lambda question: question.is_over,
+    read=plain_mail.read_question,
+    asks_question=True,
+)
+PANEL = QuestionKind(
+    name="panel",
+    priority=BULK,
+    choice="questions",
+    sent_by_officers=_QUESTION,
+    is_outdated=lambda question: question.is_over,
+    read=plain_mail.read_question,
+    asks_question=True,
+)
+MAILING = PlainKind(
+    name="mailing",
+    priority=BULK,
+    choice="mailings",
+    sent_by_officers=SentByOfficers(responsibilities=("mailings",), has_letters=True),
+    is_outdated=never,
+    read=plain_mail.read_mailing,
+    own_template_variables=(*_COMMON, "subject", "text"),
+    is_once_per_household=True,
+    is_in_history=True,
+    is_news=True,
+)
+FEE_REMINDER = BatchKind(
+    name="fee_reminder",
+    priority=BULK,
+    choice=FEE_REMINDER_CHOICE,
+    sent_by_officers=SentByOfficers(
+        responsibilities=("mailings", "fees", "register"), has_letters=True
+    ),
+    is_outdated=never,
+    read=plain_mail.read_fee_reminders,
+    own_template_variables=(*_COMMON, "fee_text", "payment_link"),
+    has_reminder_limit=True,
+    has_payment_link=True,
+)
+
+# Codes and secret links
+
+SIGN_IN_CODE = CodeKind(
+    name="sign_in_code",
+    priority=CODE,
+    read=plain_mail.read_sign_in_code,
+    is_security=True,
+    # Anyone can request a code, and a bounce flag would reveal that the address is a member's.
+    flags_address=False,
+    retention=Retention.AS_FORMS,
+)
+ROLE_INVITATION = PlainKind(
+    name="role_invitation",
+    priority=OTHER_SECRET,
+    is_outdated=never,
+    read=plain_mail.read_role_invitation,
+    is_security=True,
+)
+ADDRESS_CODE = SpecialKind(
+    name="address_code",
+    priority=OTHER_SECRET,
+    requested_by="membership",
+    fetch=special_mail.fetch_address_code,
+    is_outdated=never,
+    read=special_mail.read_address_code,
+)
+
+# Mail to people who have filled in a form
+
+APPLICATION = SpecialKind(
+    name="joining",
+    priority=JOINING,
+    requested_by="membership",
+    fetch=special_mail.fetch_from("application"),
+    # An applicant who has joined gets the welcome instead.
+    is_outdated=lambda mail: mail.has_joined,
+    read=special_mail.read_application,
+    retention=Retention.AS_FORMS,
+)
+DECLINED_APPLICATION = SpecialKind(
+    name="joining_declined",
+    priority=URGENT,
+    requested_by="membership",
+    fetch=special_mail.fetch_from("application"),
+    is_outdated=lambda mail: mail.has_joined,
+    read=special_mail.read_application,
+)
+SUBSCRIPTION = PlainKind(
+    name="subscription",
+    priority=OTHER_FORM,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_subscription,
+    is_security=True,
+    flags_address=False,
+)
+SIGNATURE_CODE = SpecialKind(
+    name="signature_code",
+    priority=OTHER_FORM,
+    requested_by="membership",
+    fetch=special_mail.fetch_from("signature"),
+    is_outdated=never,
+    read=special_mail.read_signature_code,
+    retention=Retention.AS_FORMS,
+)
+# A signer has no choices to turn off, but gets a link that deletes their e-mail address.
+PETITION_OUTCOME = SpecialKind(
+    name="petition_outcome",
+    priority=BULK,
+    requested_by="membership",
+    fetch=special_mail.fetch_from("signature"),
+    is_outdated=lambda mail: not mail.outcome,
+    read=special_mail.read_petition_outcome,
+)
+# Nothing may tie this mail to a member, so it quotes no proposal.
+PROPOSAL_OUTCOME = SpecialKind(
+    name="proposal_outcome",
+    priority=TIMELY,
+    requested_by="campaign",
+    fetch=special_mail.fetch_authors,
+    is_outdated=never,
+    read=special_mail.read_nothing,
+    # An author of several proposals gets one mail, so the deliveries hint at who shares an author.
+    retention=Retention.AS_FORMS_ONCE_SENT,
+)
+
+# Security notices
+
+
+def _notice_to_former_address(name: str) -> SpecialKind:
+    return SpecialKind(
+        name=name,
+        priority=URGENT,
+        fetch=special_mail.fetch_from("address_change"),
+        is_outdated=never,
+        read=special_mail.read_address_change,
+    )
+
+
+ADDRESS_CHANGED = _notice_to_former_address("address_changed")
+NUMBER_CHANGED = _notice_to_former_address("number_changed")
+MEMBER_MERGED = _notice_to_former_address("member_merged")
+MERGE_VOIDED = _notice_to_former_address("merge_voided")
+MEMBERSHIP_CHANGED = SpecialKind(
+    name="membership_changed",
+    # A file can end thousands of memberships, which must not delay urgent mail.
+    priority=TIMELY,
+    requested_by="membership",
+    fetch=special_mail.fetch_from("membership_notice"),
+    is_outdated=never,
+    read=special_mail.read_membership_change,
+)
+PASSKEY_REGISTERED = PlainKind(
+    name="passkey_registered",
+    priority=URGENT,
+    is_outdated=never,
+    read=plain_mail.read_notice,
+    is_security=True,
+)
+LARGE_READ = PlainKind(
+    name="large_read",
+    priority=URGENT,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_large_read,
+    is_security=True,
+)
+LIST_EXPORTED = PlainKind(
+    name="list_exported",
+    priority=URGENT,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_notice,
+    is_security=True,
+)
+PAYMENT_CHANGED = PlainKind(
+    name="payment_changed",
+    priority=URGENT,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_notice,
+    is_security=True,
+)
+CONNECTION_ADDED = PlainKind(
+    name="connection_added",
+    priority=URGENT,
+    is_outdated=never,
+    read=plain_mail.read_connection,
+    is_security=True,
+)
+CONNECTION_SUSPENDED = PlainKind(
+    name="connection_suspended",
+    priority=URGENT,
+    is_outdated=never,
+    read=plain_mail.read_connection,
+    is_security=True,
+)
+MAILINGS_PAUSED = PlainKind(
+    name="mailings_paused",
+    priority=URGENT,
+    is_outdated=never,
+    read=plain_mail.read_notice,
+    is_security=True,
+)

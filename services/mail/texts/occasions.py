@@ -1,0 +1,336 @@
+"""The variables of mail about occasions, which are activities and course sessions.
+
+The `read_` functions get the message's occasions that are not outdated, by date. There are several
+only if the message is about several dates of a series.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import cache
+from uuid import UUID
+
+from infra.contracts.occasions import OccasionDetails, public_path_of
+from infra.contracts.recipients import Recipient
+from infra.formats import ical
+from infra.localisation import clock
+from infra.validation.schema import not_none
+from services.mail.messages.models import Message
+from services.mail.texts.contents import Content, ContentReader, Contents
+from services.mail.texts.phrases import Phrases
+from services.mail.texts.plain_mail import officer_values
+
+Occasions = Sequence[OccasionDetails]
+Recipients = Sequence[Recipient]
+
+
+def is_over_or_cancelled(occasion: OccasionDetails) -> bool:
+    return occasion.is_over or occasion.is_cancelled
+
+
+def is_reminder_outdated(occasion: OccasionDetails) -> bool:
+    """Whether the occasion has begun, is cancelled, or has been moved to after tomorrow."""
+    if is_over_or_cancelled(occasion):
+        return True
+    if occasion.starts_on is None:
+        return False
+    if occasion.starts_on > clock.today() + timedelta(days=1):
+        return True
+    if occasion.starts_at is None:
+        return occasion.starts_on <= clock.today()
+    return occasion.starts_at <= clock.now()
+
+
+def skip_cancelled_date(occasion: OccasionDetails) -> OccasionDetails:
+    """For a series whose first date is cancelled, return the next date instead."""
+    coming = [later_date for later_date in occasion.later_dates if later_date.ends_at > clock.now()]
+    if not occasion.is_cancelled or not coming:
+        return occasion
+    first = replace(occasion, **vars(coming[0]), starts_on=clock.day_of(coming[0].starts_at))
+    return replace(first, is_cancelled=False, is_over=False, later_dates=coming[1:])
+
+
+def read_occasion(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    """Give everybody `unit`, `title`, `when`, `details` and `overview_link`, their own page.
+
+    `details` leaves out the link to an online meeting, which is only for participants.
+    """
+    values = _invitation_values(reader, not_none(message.source), occasions[0])
+    values = _with_dates(reader.phrases, values, occasions[0], occasions)
+    return _for_all(recipients, Content(values | {"overview_link": f"{reader.site}/me"}))
+
+
+def read_hosted_activity(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    values = _occasion_values(reader, "campaign", occasions[0])
+    return _for_all(recipients, Content(values | {"overview_link": f"{reader.site}/me"}))
+
+
+def read_activity_invitation(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    occasion = occasions[0]
+    later = [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]
+    leader = reader.lookups.byline(occasion.leader_id) if occasion.leader_id else None
+    values = _invitation_values(reader, "campaign", occasion, leader)
+    if message.is_to_prospects:
+        # The link for signing up replaces the one to the public page.
+        values = _invitation_values(reader, "campaign", replace(occasion, open=False), leader)
+        path = public_path_of(reader.tree, occasion.unit, occasion.id)
+        values["signup_link"] = reader.site + path
+    values = _with_dates(reader.phrases, values, occasion, [occasion, *later])
+    values |= officer_values(reader, message)
+    invitation = Content(values, flags={"is_formal": occasion.is_formal})
+    return {recipient.person_id: _with_token(invitation, recipient) for recipient in recipients}
+
+
+def _with_token(invitation: Content, recipient: Recipient) -> Content:
+    if recipient.invitation_token is None:
+        return invitation
+    link = f"{invitation.values['signup_link']}#i={recipient.invitation_token}"
+    return invitation.with_values(signup_link=link)
+
+
+def read_course_invitation(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    course = occasions[0]
+    source = not_none(message.source)
+    if course.starts_on or course.link is None:
+        values = _invitation_values(reader, source, course)
+    else:
+        # A course that is always open needs no seat, so its invitation keeps the link.
+        values = _occasion_values(reader, source, course) | {"signup_link": ""}
+    values |= officer_values(reader, message)
+    return _for_all(recipients, Content(values, offered_id=course.id))
+
+
+def read_welcomes(reader: ContentReader, message: Message, members: Recipients) -> Contents:
+    """Suggest a nearby activity and the digital introduction, where there are any."""
+    find = cache(reader.lookups.welcome_occasion)
+    contents = {}
+    for member in members:
+        values = {"title": "", "when": "", "details": "", "introduction_link": ""}
+        nearby = find("campaign", member.unit)
+        if nearby.occasion and member.person_id not in nearby.participant_ids:
+            values |= _invitation_values(reader, "campaign", nearby.occasion)
+        values["unit"] = reader.unit_name(member.unit)
+        offered_id = None
+        introduction = find("training", member.unit).occasion
+        if introduction and introduction.link is not None:
+            values["introduction_link"] = _with_site(reader, introduction).link or ""
+            offered_id = introduction.id
+        contents[member.person_id] = Content(values, offered_id=offered_id)
+    return contents
+
+
+@dataclass(frozen=True)
+class Signups:
+    """One person's sign-ups for a message's occasions, and the link that withdraws them."""
+
+    occasions: Occasions
+    seats: list[OccasionDetails]
+    waits: list[OccasionDetails]
+    withdraw_link: str
+
+    @property
+    def dates(self) -> list[OccasionDetails]:
+        ids = {occasion.id for occasion in (*self.seats, *self.waits)}
+        return [occasion for occasion in self.occasions if occasion.id in ids]
+
+
+def read_confirmation(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    return {
+        person_id: _describe_signups(reader, message, signups)
+        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        if signups.seats
+    }
+
+
+def read_waiting_list(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    return {
+        person_id: _describe_signups(reader, message, replace(signups, seats=[]))
+        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        if signups.waits
+    }
+
+
+def read_seat(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    return {
+        person_id: _describe_signups(reader, message, replace(signups, waits=[]))
+        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        if signups.seats
+    }
+
+
+def read_reminder(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    seats = read_seat(reader, message, occasions, recipients)
+    return {person_id: replace(content, calendars=()) for person_id, content in seats.items()}
+
+
+def read_move(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    return {
+        person_id: _describe_signups(reader, message, signups)
+        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        if signups.dates
+    }
+
+
+def read_cancellation(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    return {
+        person_id: _describe_signups(reader, message, _cancel(signups))
+        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        if signups.dates
+    }
+
+
+def read_release(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> Contents:
+    """Cancel the dates at which the person has not got a seat again."""
+    contents = {}
+    for person_id, signups in _find_signups(reader, message, occasions, recipients).items():
+        if lost := [occasion for occasion in occasions if occasion not in signups.seats]:
+            released = _cancel(replace(signups, seats=lost, waits=[]))
+            contents[person_id] = _describe_signups(reader, message, released)
+    return contents
+
+
+def _cancel(signups: Signups) -> Signups:
+    # The person may have lost the right to the link and the agenda.
+    seats = [
+        replace(occasion, is_cancelled=True, link=None, description=None)
+        for occasion in signups.seats
+    ]
+    return replace(signups, seats=seats)
+
+
+def _find_signups(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> dict[UUID, Signups]:
+    source = not_none(message.source)
+    lists = [(occasion, reader.lookups.participants(source, occasion.id)) for occasion in occasions]
+    guest_paths: dict[str, str] = {}
+    for _, people in reversed(lists):
+        guest_paths |= people.guest_paths
+    signups = {}
+    for recipient in recipients:
+        person_id = recipient.person_id
+        # A member signs in to withdraw. A guest cannot, and gets a personal link instead.
+        is_member = recipient.is_addressed_as_member
+        path = "/me/calendar" if is_member else guest_paths.get(str(person_id))
+        signups[person_id] = Signups(
+            occasions=occasions,
+            seats=[occasion for occasion, people in lists if person_id in people.seated],
+            waits=[occasion for occasion, people in lists if person_id in people.waiting],
+            withdraw_link=reader.site + path if path else "",
+        )
+    return signups
+
+
+def _describe_signups(reader: ContentReader, message: Message, signups: Signups) -> Content:
+    """Describe a person's dates, with a calendar entry for each at which they have a seat."""
+    source = not_none(message.source)
+    phrases = reader.phrases
+    if signups.seats:
+        first = signups.seats[0]
+        values = _occasion_values(reader, source, first)
+        values = _with_dates(phrases, values, first, signups.dates, signups.waits)
+    else:
+        # The link to an online meeting is only for participants with a seat.
+        first = signups.waits[0]
+        values = _occasion_values(reader, source, replace(first, link=None))
+        values["details"] += f"\n\n{phrases.is_waiting}"
+        values = _with_dates(phrases, values, first, signups.dates)
+    entries = [
+        calendar_entry(occasion, _occasion_values(reader, source, occasion)["details"], phrases)
+        for occasion in signups.seats
+    ]
+    values["withdraw_link"] = signups.withdraw_link
+    return Content(values, [entry for entry in entries if entry])
+
+
+def _for_all(recipients: Recipients, content: Content) -> Contents:
+    return {recipient.person_id: content for recipient in recipients}
+
+
+def _with_dates(
+    phrases: Phrases,
+    values: dict[str, str],
+    described: OccasionDetails,
+    dates: Occasions,
+    waits: Occasions = (),
+) -> dict[str, str]:
+    """Add the list `dates` to the template values. It is empty unless there are several dates."""
+    if len(dates) == 1:
+        return values | {"dates": ""}
+    when = f"{len(dates)} {phrases.dates}"
+    listed = phrases.format_dates(dates, described, waits)
+    facts, _, rest = values["details"].replace(values["when"], when, 1).partition("\n\n")
+    details = f"{facts}\n\n{listed}\n\n{rest}".strip()
+    return values | {"when": when, "dates": listed, "details": details}
+
+
+def _invitation_values(
+    reader: ContentReader, source: str, occasion: OccasionDetails, leader: str | None = None
+) -> dict[str, str]:
+    """Describe an activity or course for an invitation. Omit the online meeting link."""
+    values = _occasion_values(reader, source, replace(occasion, link=None), leader)
+    return values | {"signup_link": f"{reader.site}/me/calendar"}
+
+
+def _occasion_values(
+    reader: ContentReader, source: str, occasion: OccasionDetails, leader: str | None = None
+) -> dict[str, str]:
+    page = None
+    if source == "campaign" and occasion.open:
+        page = reader.site + public_path_of(reader.tree, occasion.unit, occasion.id)
+    return {
+        "unit": reader.unit_name(occasion.unit),
+        "title": occasion.title,
+        "when": reader.phrases.format_when(occasion),
+        "details": reader.phrases.format_details(_with_site(reader, occasion), page, leader),
+    }
+
+
+def _with_site(reader: ContentReader, occasion: OccasionDetails) -> OccasionDetails:
+    """Make an activity's or course's link absolute, if it is a path to a page in Samtal."""
+    link = occasion.link or ""
+    return replace(occasion, link=reader.site + link) if link.startswith("/") else occasion
+
+
+def calendar_entry(
+    occasion: OccasionDetails, details: str | None, phrases: Phrases
+) -> ical.Occasion | None:
+    """Return an activity's or course's calendar entry, or None for a self-paced course."""
+    if occasion.starts_on is None:
+        return None
+    starts = occasion.starts_on
+    ends = occasion.starts_on + timedelta(days=1)
+    if occasion.starts_at and occasion.ends_at:
+        starts, ends = ical.period(occasion.starts_at, occasion.ends_at)
+    return ical.Occasion(
+        uid=occasion.uid,
+        title=occasion.title,
+        starts=starts,
+        ends=ends,
+        sequence=occasion.version,
+        cancelled=occasion.is_cancelled,
+        about=details,
+        place=(occasion.link or phrases.online) if occasion.mode == "remote" else occasion.place,
+    )

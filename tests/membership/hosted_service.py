@@ -28,6 +28,6 @@ def test_caller_registers_members_only_in_its_unit(container_factory):
     container = container_factory(MembershipService, container_config(config.load(), "membership"))
     container.start()
     with entrypoint_hook(container, "join", context_data={"caller": CALLER}) as join:
-        assert join(ASA).body.unit == "1280"
+        assert join(ASA).value.unit == "1280"
         with pytest.raises(Forbidden):
             join(replace(ASA, unit="0180"))

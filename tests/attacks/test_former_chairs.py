@@ -42,15 +42,17 @@ def lose_role(system: System, chair: Member, way: str) -> None:
 @pytest.mark.parametrize("way", ["ending", "voiding", "exclusion", "death", "merge"])
 def test_secret_and_token_stop_working_with_the_role(embedded: System, name: str, way: str) -> None:
     chair = signed_in(embedded, "chair", "SE")
-    body = {"name": name, "unit": "SE", "scopes": ["membership:read"]}
+    body = {"name": name, "unit": "SE", "scopes": ["membership:read", "metrics:read"]}
     secret = ok(chair.call("POST", "access", "/connections", body))["secret"]
     token = ok(ask_for_token(embedded, name, secret))["access_token"]
     ok(embedded.call("GET", "membership", "/members?limit=1", token=token))
+    ok(embedded.call("GET", "metrics", "/goals?unit=SE", token=token))
 
     lose_role(embedded, chair, way)
 
     assert ask_for_token(embedded, name, secret).status_code == 401
     assert embedded.call("GET", "membership", "/members?limit=1", token=token).status_code == 401
+    assert embedded.call("GET", "metrics", "/goals?unit=SE", token=token).status_code == 401
     listed = ok(embedded.call("GET", "access", "/connections"))["items"]
     [connection] = [
         listed_connection for listed_connection in listed if listed_connection["name"] == name

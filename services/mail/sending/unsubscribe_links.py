@@ -89,6 +89,8 @@ def unsubscribe(session: Session, token: str) -> ChoicesResponse:
         # This stops the mail that waits, until membership has erased the prospect.
         save_choices(session, owner.person_id, {"invitations": False, "mailings": False})
         outbox.append(session, ConsentWithdrawn(prospect_id=owner.person_id, address_id=address_id))
+        # Forget the e-mail address, so that a repeated request publishes no second event.
+        owner.delivery.address_id = None
     elif owner.group is not None:
         save_choices(session, owner.person_id, {owner.group: False})
         unsubscribe_household(session, owner.delivery.id)

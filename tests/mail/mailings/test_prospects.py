@@ -125,3 +125,10 @@ def test_one_click_withdraws_consent_until_joining(session: Session, has_joined:
     assert choices.invitations == has_joined
     withdrawn = [event["prospect_id"] for event in published_data(session, "consent_withdrawn")]
     assert withdrawn == ([] if has_joined else [str(prospect_id)])
+
+
+def test_repeated_click_withdraws_consent_once(session: Session) -> None:
+    token = stored_token(session, uuid4(), stored_message(session, audience=AUDIENCE))
+    first_answer = unsubscribe(session, token)
+    assert unsubscribe(session, token) == first_answer
+    assert len(published_data(session, "consent_withdrawn")) == 1

@@ -25,7 +25,7 @@ class Skipped(Enum):
     """A result that leaves the delivery as it is. It keeps its lease, so other mail goes first."""
 
     POSTPONED = auto()
-    """It could not be screened, for example because a service is down."""
+    """It could not be screened or composed, for example because a service is down."""
     DECLINED = auto()
     """A last check held it back, for example because a housemate's copy is being sent."""
 

@@ -80,7 +80,12 @@ class Sender:
         """Compose, deliver and record each e-mail that screening has left in the group."""
         if not any(attempt.mail for attempt in group):
             return
-        composers = load_composers(self.settings, self.database, message_of(group))
+        try:
+            composers = load_composers(self.settings, self.database, message_of(group))
+        except Exception:
+            # Without its lease, the broken message would be first in every batch, and stop each.
+            postpone(group)
+            raise
         deadline = time.monotonic() + BATCH_SECONDS
         for attempt in group:
             if attempt.mail is None or not _may_continue(batch, deadline):

@@ -86,6 +86,7 @@ def screen_group(settings: Config, reader: ContentReader, group: Group) -> None:
 
 
 def postpone(group: Group) -> None:
+    """Let the attempts without a result keep their lease, so that other mail goes first."""
     for attempt in group:
         attempt.result = attempt.result or Skipped.POSTPONED
 

@@ -10,7 +10,7 @@ from structlog.testing import capture_logs
 from infra.contracts.recipients import Recipient, RecipientsRequest, RecipientsResponse
 from infra.localisation import clock
 from services.mail.messages.models import new_message
-from services.mail.sending import claiming, sender
+from services.mail.sending import claiming, sender, stages
 from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.smtp import Outcome, open_transport
 from tests.mail.harness import PRIORITIES, MailHarness
@@ -95,6 +95,28 @@ def test_failing_welcomes_do_not_block_the_others(
         queue(mail_harness, person)
     assert run_job(lambda: not mail_harness.send()) == [ValueError, ValueError]
     assert [mail_harness.state_of(person) for person in people] == [("waiting", None), SENT] * 2
+
+
+def test_message_whose_template_fails_does_not_block_later_mail(
+    mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    mentor = mail_harness.person()
+    new_member = mail_harness.person()
+    queue(mail_harness, mentor, "new_mentee", due_at=clock.now() - timedelta(minutes=1))
+    queue(mail_harness, new_member)
+    load = stages.template_for
+
+    def load_or_fail(session, kind: str, language):
+        if kind == "new_mentee":
+            raise ValueError("broken template")
+        return load(session, kind, language)
+
+    monkeypatch.setattr(stages, "template_for", load_or_fail)
+    with pytest.raises(ValueError, match="broken template"):
+        mail_harness.send()
+    mail_harness.send()
+    assert mail_harness.state_of(new_member) == SENT
+    assert mail_harness.state_of(mentor) == ("waiting", None)
 
 
 @pytest.mark.parametrize(("waiting", "connections"), [(1, 1), (9, 4)])

@@ -27,6 +27,7 @@ def next_priority(session: Session, quota: Quota | None, priorities: Collection[
 
 def claim_batch(session: Session, mail: MailSettings, priorities: Collection[int]) -> Batch | None:
     """Lease the next deliveries of these priorities. Returns None if none may be sent now."""
+    # The row exists only while the SMTP relay has refused mail since it last accepted any.
     relay_row = relay.read_relay(session)
     if mail.quota or relay_row:
         # All replicas share the quota and the pause, so only one of them may decide at a time.
@@ -48,10 +49,13 @@ def claim_batch(session: Session, mail: MailSettings, priorities: Collection[int
     if not claimed:
         return None
 
+    reservation_id = None
+    if mail.quota:
+        reservation_id = reserve(session, len(claimed), claimed[0].priority)
     return Batch(
         attempts=_new_attempts(session, claimed),
         relay=RelayState.REFUSING if relay_row else RelayState.ACCEPTING,
-        reservation_id=reserve(session, len(claimed), claimed[0].priority) if mail.quota else None,
+        reservation_id=reservation_id,
     )
 
 

@@ -36,7 +36,7 @@ def record_reply(settings: Config, database: Database, batch: Batch, attempt: At
     """Store the mail server's reply to one e-mail, and what the reply says about the relay."""
     result = attempt.result
     if result is None or isinstance(result, Skipped):
-        return
+        return  # The e-mail was held back, so there is no reply.
     if isinstance(result, Outcome) and result.state == "sent":
         _record_sent(settings, database, attempt, result)
         _record_relay_accepts(database, batch, attempt)

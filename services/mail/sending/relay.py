@@ -109,10 +109,11 @@ def sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
 
 def claim_probe(session: Session, relay: SmtpRelay, priorities: Collection[int]) -> list[Delivery]:
     """Reserve one delivery with which to test whether the SMTP relay accepts mail again."""
-    # Alternate untried deliveries, to get past dead addresses, with retries, for greylisting.
-    is_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2
-    attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
-    order = (attempts, Delivery.due_at.desc())
+    # An untried delivery gets past a row of dead addresses, but a greylisting server accepts only a
+    # retry. After a long streak of refusals, the two therefore take turns.
+    is_turn_of_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2 == 1
+    by_attempts = Delivery.attempts.desc() if is_turn_of_retry else Delivery.attempts.asc()
+    order = (by_attempts, Delivery.due_at.desc())
     claimed = deliveries.claim(session, priorities, 1, sendable_condition(relay), order=order)
     if any(delivery.priority not in NEVER_IN_RUN for delivery in claimed):
         relay.tried_at = clock.now()
@@ -131,8 +132,8 @@ def record_refusal(
     if _may_be_relays_fault(relay, delivery, refusal):
         relay = _extend_run(session, relay, delivery, refusal)
     is_paused = relay is not None and relay.paused_until is not None
-    retries = 1 if refusal.blames_address else 2
-    if refusal.is_permanent and delivery.attempts >= retries and not is_paused:
+    max_retries = 1 if refusal.blames_address else 2
+    if refusal.is_permanent and delivery.attempts >= max_retries and not is_paused:
         _blame_address(session, delivery, refusal)
     else:
         deliveries.settle(session, delivery, "waiting", "deferred")
@@ -150,15 +151,21 @@ def _may_be_relays_fault(relay: SmtpRelay | None, delivery: Delivery, refusal: R
 
 def record_acceptance(session: Session, message_id: UUID) -> None:
     """Record that the SMTP relay accepted `message_id`. After a long pause, retry refused mail."""
-    if relay := lock_relay(session):
-        if relay.paused_until and relay.refusals > LONG_REFUSAL_STREAK:
-            refused = update(Delivery).where(relay.in_run_condition(), Delivery.state == "waiting")
-            restarts = Delivery.restarts + case((Delivery.message_id == message_id, 0), else_=1)
-            attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
-            session.execute(
-                refused.values(attempts=attempts, restarts=restarts, due_at=clock.now())
-            )
-        session.delete(relay)
+    relay = lock_relay(session)
+    if relay is None:
+        return
+    if relay.paused_until and relay.refusals > LONG_REFUSAL_STREAK:
+        _restart_run(session, relay, message_id)
+    session.delete(relay)
+
+
+def _restart_run(session: Session, relay: SmtpRelay, accepted_id: UUID) -> None:
+    """Make the run's waiting deliveries due now, with fresh attempts up to MAX_RESTARTS times."""
+    # The accepted message cannot be at fault, so its other deliveries do not use up a restart.
+    restarts = Delivery.restarts + case((Delivery.message_id == accepted_id, 0), else_=1)
+    attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
+    refused = update(Delivery).where(relay.in_run_condition(), Delivery.state == "waiting")
+    session.execute(refused.values(attempts=attempts, restarts=restarts, due_at=clock.now()))
 
 
 def _extend_run(
@@ -178,8 +185,8 @@ def _extend_run(
     relay.tried_at = now
     relay.paused_until = None
     session.add(relay)
-    needed = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
-    if refusal.is_of_sender or _count_recipients(session, relay) >= needed:
+    pausing_streak = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
+    if refusal.is_of_sender or _count_recipients(session, relay) >= pausing_streak:
         # The first ten pauses are shorter than a second, since they may be for dead addresses.
         seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
         relay.paused_until = now + timedelta(seconds=seconds)

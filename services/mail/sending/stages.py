@@ -98,8 +98,8 @@ def _find_obstacle(settings: Config, attempt: Attempt, restored: datetime | None
         # A large mailing can take weeks within a quota, so waiting for room is no reason to expire.
         # Mail from public forms does expire, or a robot's backlog would never end.
         is_from_visitor = attempt.delivery.priority in VISITOR_PRIORITIES
-        if not (attempt.delivery.was_refused or is_from_visitor):
-            return None
+        may_expire = attempt.delivery.was_refused or is_from_visitor
+        return EXPIRED if may_expire else None
     return obstacle
 
 

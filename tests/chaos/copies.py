@@ -28,7 +28,7 @@ ERASED = {
 REMEMBERED = {
     "access": "SELECT member_id FROM known_role",
     "campaign": "SELECT member_id FROM board_seat",
-    "mail": "SELECT person_id FROM delivery",
+    "mail": "SELECT addressee_id FROM delivery",
 }
 """The queries that must not return an erased member."""
 

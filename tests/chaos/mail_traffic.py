@@ -32,7 +32,7 @@ CLOCK_LAG = timedelta(seconds=5)
 """How far a service's clock may lag the stage's."""
 
 DELIVERIES = """
-    SELECT concat_ws('|', person_id, coalesce(subject, kind), state)
+    SELECT concat_ws('|', addressee_id, coalesce(subject, kind), state)
     FROM delivery JOIN message ON message.id = message_id"""
 UNFINISHED = """
     SELECT (SELECT count(*) FROM delivery WHERE state IN ('waiting', 'sending'))

@@ -35,7 +35,7 @@ def stored_message(session: Session, kind: str = "mailing", **fields: Any) -> Me
 
 def stored_delivery(session: Session, message: Message, person_id: UUID, **fields: Any) -> Delivery:
     defaults = {"state": "sent", "sent_at": clock.now(), "address_id": uuid4(), "attempts": 1}
-    ids = {"id": uuid4(), "message_id": message.id, "person_id": person_id}
+    ids = {"id": uuid4(), "message_id": message.id, "addressee_id": person_id}
     delivery = Delivery(**ids, priority=BULK, due_at=clock.now(), **(defaults | fields))
     session.add(delivery)
     session.flush()

@@ -201,7 +201,7 @@ class MailHarness:
     def state_of(self, recipient: Recipient) -> Outcome:
         query = select(Delivery.state, Delivery.reason)
         with self.database.read_only() as session:
-            row = session.execute(query.where(Delivery.person_id == recipient.person_id)).one()
+            row = session.execute(query.where(Delivery.addressee_id == recipient.person_id)).one()
         return Outcome(row.state, row.reason)
 
     def published(self) -> list[str]:

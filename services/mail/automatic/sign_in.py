@@ -15,7 +15,7 @@ from services.mail.sending.queueing import add_deliveries
 def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
     """Queue a sign-in code or an invitation to create a passkey, once per request id.
 
-    A code is stored under a random person id, so that no member's access log or export shows it.
+    A code is stored under a random addressee id, so that no member's access log or export shows it.
     """
     owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
     stored = StoredSecret(

@@ -127,12 +127,16 @@ def _occasion_message(event: Event[OccasionData], kind: Kind) -> Message | None:
 
 
 def queue_notice(
-    session: Session, event: Event[object], kind: Kind, person_ids: Sequence[UUID], **columns: Any
+    session: Session,
+    event: Event[object],
+    kind: Kind,
+    addressee_ids: Sequence[UUID],
+    **columns: Any,
 ) -> None:
-    """Queue a message to members or applicants, dated at the time of the event."""
+    """Queue a message to each addressee, dated at the time of the event."""
     happened_at = datetime.fromisoformat(event.time)
     message = _message_for(event, kind=kind.name, created_at=happened_at, **columns)
-    _queue(session, {message: person_ids})
+    _queue(session, {message: addressee_ids})
 
 
 def queue_requested_mail(session: Session, event: Event[MailRequest]) -> None:

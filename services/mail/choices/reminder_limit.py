@@ -29,9 +29,9 @@ def last_reminded(
 ) -> dict[UUID, datetime]:
     """Return the time of each member's last reminder, including those to merged duplicates."""
     ends = follow_merges(session, MergedPerson, with_duplicates(session, MergedPerson, ids))
-    query = select(Delivery.person_id, _AT).join(Message).where(TO_DEBTORS_CONDITION)
+    query = select(Delivery.addressee_id, _AT).join(Message).where(TO_DEBTORS_CONDITION)
     rows = session.execute(
-        query.where(Delivery.person_id.in_(ends), counted_condition).order_by(_AT)
+        query.where(Delivery.addressee_id.in_(ends), counted_condition).order_by(_AT)
     )
     return {ends[person_id].last_id: time for person_id, time in rows if person_id}
 

@@ -62,11 +62,13 @@ def list_missed(
     query = select(Delivery).where(
         Delivery.message_id == message.id,
         Delivery.state.in_((*MISSED, "unknown")),
-        Delivery.person_id.is_not(None),
+        Delivery.addressee_id.is_not(None),
     )
     with database.read_only() as session:
-        deliveries = page(session, query, (Delivery.person_id,), paging)
-    by_id = {delivery.person_id: delivery for delivery in deliveries.items if delivery.person_id}
+        deliveries = page(session, query, (Delivery.addressee_id,), paging)
+    by_id = {
+        delivery.addressee_id: delivery for delivery in deliveries.items if delivery.addressee_id
+    }
     remaining = lookups.remaining(message.audience, by_id)
     members = [
         MissedMember(id=member_id, state=delivery.state, reason=delivery.reason)
@@ -99,8 +101,8 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             if kind.has_reminder_limit:
                 willing -= lock_reminded(session, chunk)
             # A new delivery has a new return address, so a late bounce notice cannot affect it.
-            replaced = delete(Delivery).where(missed_condition, Delivery.person_id.in_(willing))
-            ids += filter(None, session.scalars(replaced.returning(Delivery.person_id)))
+            replaced = delete(Delivery).where(missed_condition, Delivery.addressee_id.in_(willing))
+            ids += filter(None, session.scalars(replaced.returning(Delivery.addressee_id)))
         if ids:
             _reopen(session, message)
             add_deliveries(session, message, {*ids} - bounced)
@@ -171,6 +173,6 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
 def _person_ids(session: Session, where: ColumnElement[bool]) -> list[UUID]:
     return [
         person_id
-        for person_id in session.scalars(select(Delivery.person_id).where(where))
+        for person_id in session.scalars(select(Delivery.addressee_id).where(where))
         if person_id
     ]

@@ -74,12 +74,12 @@ def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
 
 def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
     """Readdress unsent notices about activities and courses, given {old person id: new id}."""
-    query = select(Delivery, Message).join(Message).where(Delivery.person_id.in_(new_ids))
+    query = select(Delivery, Message).join(Message).where(Delivery.addressee_id.in_(new_ids))
     notices = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
     for delivery, message in session.execute(notices.with_for_update(of=Delivery)).all():
-        if delivery.state == "waiting" and delivery.person_id:
+        if delivery.state == "waiting" and delivery.addressee_id:
             settle_waiting(session, Delivery.id == delivery.id, "suppressed", "not_member")
-            add_deliveries(session, message, [new_ids[delivery.person_id]])
+            add_deliveries(session, message, [new_ids[delivery.addressee_id]])
 
 
 def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
@@ -100,17 +100,17 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
     session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))
-    settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
-    statement = update(Delivery).where(Delivery.person_id.in_(ids))
+    settle_waiting(session, Delivery.addressee_id.in_(ids), "suppressed", "not_member")
+    statement = update(Delivery).where(Delivery.addressee_id.in_(ids))
     session.execute(
-        statement.values(person_id=None, address_id=None, token_digest=None, secret=None)
+        statement.values(addressee_id=None, address_id=None, token_digest=None, secret=None)
     )
 
 
 def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:
     ids = with_duplicates(session, MergedPerson, [member_id])
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
-    recipient_condition = Delivery.person_id.in_(ids)
+    recipient_condition = Delivery.addressee_id.in_(ids)
     earlier_condition = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
     with_token = update(Delivery).where(
         recipient_condition, earlier_condition, Delivery.token_digest.is_not(None)

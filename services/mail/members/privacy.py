@@ -33,8 +33,8 @@ _DELIVERIES = select(
 _NOTICE_CONDITION = Message.kind.in_(names_where(lambda kind: kind.is_security))
 
 SECTIONS = {
-    "deliveries": Section(_DELIVERIES.where(~_NOTICE_CONDITION), Delivery.person_id),
-    "notices": Section(_DELIVERIES.where(_NOTICE_CONDITION), Delivery.person_id, is_secret=True),
+    "deliveries": Section(_DELIVERIES.where(~_NOTICE_CONDITION), Delivery.addressee_id),
+    "notices": Section(_DELIVERIES.where(_NOTICE_CONDITION), Delivery.addressee_id, is_secret=True),
     # Secret, or an officer could invent a member to learn whether an e-mail address is in use.
     "shared_copies": Section(
         select(Delivery.sent_at).join_from(SharedCopy, Delivery),
@@ -60,7 +60,7 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
     query = (
         select(Delivery.sent_at, Message.kind, Message.subject, Message.unit)
         .join_from(Delivery, Message)
-        .where(Delivery.person_id.in_(ids), _IN_HISTORY_CONDITION, ~Message.board_only)
+        .where(Delivery.addressee_id.in_(ids), _IN_HISTORY_CONDITION, ~Message.board_only)
         .order_by(Delivery.sent_at, Delivery.id)
     )
     return [

@@ -68,7 +68,7 @@ def record_bounce(session: Session, delivery: Delivery, reason: str) -> None:
 
 def _judge_address(session: Session, delivery: Delivery) -> None:
     """Publish `AddressBounced` if the delivery's e-mail address has now bounced often enough."""
-    if not (delivery.person_id and delivery.address_id) or delivery.reason == "blocked":
+    if not (delivery.addressee_id and delivery.address_id) or delivery.reason == "blocked":
         return
     run = _find_run(session, delivery)
     if len(run) < BOUNCES_TO_FLAG_ADDRESS:
@@ -80,7 +80,7 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
             occasions.append(at)
     if len(occasions) >= BOUNCES_TO_FLAG_ADDRESS:
         bounced = AddressBounced(
-            person_id=delivery.person_id,
+            person_id=delivery.addressee_id,
             address_id=delivery.address_id,
             since=occasions[BOUNCES_TO_FLAG_ADDRESS - 1],
         )
@@ -106,7 +106,7 @@ def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime
     # A delivery that the relay refused was never sent.
     tried_at = func.coalesce(Delivery.sent_at, Delivery.due_at)
     query = select(Delivery.message_id, Delivery.state, Delivery.reason, tried_at).where(
-        Delivery.person_id == delivery.person_id,
+        Delivery.addressee_id == delivery.addressee_id,
         Delivery.address_id == delivery.address_id,
         Delivery.state.in_(("sent", "bounced")),
         tried_at > clock.now() - EVIDENCE_RETENTION,

@@ -76,11 +76,14 @@ class StoredSecret(TypedDict):
 
 
 class Delivery(Base):
-    """One message to one member or prospect.
+    """One message to one addressee.
 
     The id is part of the e-mail's return address, and is random so that bounces cannot be forged.
-    For some kinds of mail, `person_id` is the id of an application, signature, proposal or change
-    of details. It is None after an erasure. `due_at` is the earliest time of the next attempt.
+
+    `addressee_id` is the record through which the e-mail address is found, such as a member, a
+    prospect or an application. It is None after an erasure.
+
+    `due_at` is the earliest time of the next attempt.
     `offered_id` is the course session that the message invited to. `token_digest` is the hash of
     the unsubscribe token. `restarts` counts the retries from scratch after a mail server outage.
 
@@ -92,7 +95,7 @@ class Delivery(Base):
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     message_id: Mapped[UUID] = mapped_column(ForeignKey("message.id"))
-    person_id: Mapped[UUID | None]
+    addressee_id: Mapped[UUID | None]
     priority: Mapped[int]
     state: Mapped[str] = mapped_column(String(20))
     reason: Mapped[str | None] = mapped_column(String(20))
@@ -267,11 +270,11 @@ def interrupted_ids(session: Session) -> list[UUID]:
 
 
 def publish_offer(session: Session, event_class: type[CourseOffered], delivery: Delivery) -> None:
-    if delivery.offered_id and delivery.person_id and delivery.sent_at:
+    if delivery.offered_id and delivery.addressee_id and delivery.sent_at:
         offer = event_class(
             # The delivery's own id stays secret, since it can be used to forge a bounce.
             offer_id=uuid5(delivery.id, "offer"),
-            member_id=delivery.person_id,
+            member_id=delivery.addressee_id,
             session_id=delivery.offered_id,
             offered_on=clock.day_of(delivery.sent_at),
         )

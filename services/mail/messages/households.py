@@ -37,9 +37,9 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
     message_id = select(Delivery.message_id).filter_by(id=delivery_id).scalar_subquery()
     query = select(Delivery).where(
         Delivery.message_id == message_id,
-        Delivery.person_id.in_([recipient.person_id, *recipient.housemate_ids]),
+        Delivery.addressee_id.in_([recipient.person_id, *recipient.housemate_ids]),
     )
-    household = session.scalars(query.order_by(Delivery.person_id).with_for_update()).all()
+    household = session.scalars(query.order_by(Delivery.addressee_id).with_for_update()).all()
     own = next((delivery for delivery in household if delivery.id == delivery_id), None)
     first = next((delivery for delivery in household if _may_have_left(delivery)), None)
     if own is None or own.state != "waiting":
@@ -78,7 +78,7 @@ def share_bounce(session: Session, delivery: Delivery) -> list[Delivery]:
     """Copy a bounce to the deliveries of members who shared that e-mail, and return those."""
     shared = update(Delivery).where(
         Delivery.message_id == delivery.message_id,
-        Delivery.person_id.in_(housemates_of(session, delivery.id)),
+        Delivery.addressee_id.in_(housemates_of(session, delivery.id)),
         Delivery.state.in_(("sent", "unknown")),
         Delivery.token_digest.is_(None),
     )

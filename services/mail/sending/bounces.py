@@ -90,12 +90,12 @@ def record_complaint(session: Session, delivery_id: UUID) -> None:
     """
     lock_choices(session)
     delivery = session.get(Delivery, delivery_id)
-    if delivery is None or delivery.person_id is None or delivery.sent_at is None:
+    if delivery is None or delivery.addressee_id is None or delivery.sent_at is None:
         return
     # Without these, the message went to an address that is not, or no longer, the person's own.
     if delivery.address_id is None or delivery.token_digest is None:
         return
-    person_ids = [delivery.person_id, *housemates_of(session, delivery.id)]
+    person_ids = [delivery.addressee_id, *housemates_of(session, delivery.id)]
     group = choice_of(session.get_one(Message, delivery.message_id))
     for merged in follow_merges(session, MergedPerson, person_ids).values():
         for name in {"mailings", group or "mailings"}:

@@ -17,7 +17,7 @@ def group_attempts(attempts: list[Attempt]) -> list[Group]:
     for attempt in attempts:
         kind_name = attempt.message.kind
         # Screening has one result for each person, so a person's second welcome is kept apart.
-        is_repeat = _has_person(groups.get(kind_name, []), attempt.delivery.person_id)
+        is_repeat = _has_addressee(groups.get(kind_name, []), attempt.delivery.addressee_id)
         if attempt.kind.is_screened_together and not is_repeat:
             groups[kind_name].append(attempt)
         else:
@@ -37,5 +37,5 @@ def message_of(group: Group) -> Message:
     return max((attempt.message for attempt in group), key=lambda message: message.due_at)
 
 
-def _has_person(group: Group, person_id: UUID | None) -> bool:
-    return any(attempt.delivery.person_id == person_id for attempt in group)
+def _has_addressee(group: Group, addressee_id: UUID | None) -> bool:
+    return any(attempt.delivery.addressee_id == addressee_id for attempt in group)

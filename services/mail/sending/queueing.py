@@ -15,19 +15,23 @@ from services.mail.texts.kinds import KINDS
 def add_deliveries(
     session: Session,
     message: Message,
-    person_ids: Collection[UUID],
+    addressee_ids: Collection[UUID],
     obstacle: str | None = None,
     **columns: Any,
 ) -> None:
-    """Add the message's delivery for each person. `obstacle` is a reason not to send it, if any."""
-    rows = [new_delivery(message, person_id, obstacle) | columns for person_id in person_ids]
+    """Add a delivery for each addressee. `obstacle` is a reason not to send it, if any."""
+    rows = [
+        new_delivery(message, addressee_id, obstacle) | columns for addressee_id in addressee_ids
+    ]
     insert_ignore(session, Delivery, rows)
 
 
-def new_delivery(message: Message, person_id: UUID, obstacle: str | None = None) -> dict[str, Any]:
+def new_delivery(
+    message: Message, addressee_id: UUID, obstacle: str | None = None
+) -> dict[str, Any]:
     return {
         "id": uuid4(),
-        "person_id": person_id,
+        "addressee_id": addressee_id,
         "message_id": message.id,
         "priority": KINDS[message.kind].priority,
         "state": "suppressed" if obstacle else "waiting",

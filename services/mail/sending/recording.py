@@ -72,7 +72,7 @@ def _record_failure(
         if delivery.state not in expected_states:
             # A bounce or an erasure has settled the delivery meanwhile.
             return
-        delivery.address_id = attempt.address_id if delivery.person_id else None
+        delivery.address_id = attempt.address_id if delivery.addressee_id else None
         if isinstance(failure, Refusal):
             is_paused = relay.record_refusal(session, relay_row, delivery, failure)
             batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING

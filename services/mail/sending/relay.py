@@ -197,7 +197,7 @@ def _extend_run(
 
 
 def _count_recipients(session: Session, relay: SmtpRelay) -> int:
-    query = select(func.count(Delivery.person_id.distinct())).where(relay.in_run_condition())
+    query = select(func.count(Delivery.addressee_id.distinct())).where(relay.in_run_condition())
     return session.scalar(query) or 0
 
 

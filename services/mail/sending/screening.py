@@ -37,8 +37,8 @@ class Screening:
     mails: dict[UUID, tuple[Recipient, Content]] = field(default_factory=dict)
     dropped: dict[Outcome, list[UUID]] = field(default_factory=lambda: defaultdict(list))
 
-    def suppress(self, person_id: UUID, reason: str) -> None:
-        self.dropped[Outcome("suppressed", reason)].append(person_id)
+    def suppress(self, addressee_id: UUID, reason: str) -> None:
+        self.dropped[Outcome("suppressed", reason)].append(addressee_id)
 
     def suppress_opt_outs(self, message: Message, opted_in_at: Mapping[UUID, datetime]) -> None:
         """Leave out those who have opted out according to the membership service.
@@ -71,7 +71,6 @@ def screen(
 ) -> Screening:
     """Decide who still gets the message, and fetch their e-mail addresses and contents.
 
-    An addressee is a person or, for some kinds of mail, an application, a signature or a proposal.
     Raises Unavailable if a service is down.
     """
     kind = KINDS[message.kind]

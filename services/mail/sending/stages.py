@@ -54,35 +54,37 @@ def screen_group(settings: Config, reader: ContentReader, group: Group) -> None:
     Raises Unavailable if a service is down.
     """
     message = message_of(group)
-    person_ids = [attempt.delivery.person_id for attempt in group if attempt.delivery.person_id]
+    addressee_ids = [
+        attempt.delivery.addressee_id for attempt in group if attempt.delivery.addressee_id
+    ]
     with reader.database.read_only() as session:
         restored = restored_at(session)
-        opted_out = unsubscribed(session, choice_of(message), person_ids)
-        opted_in_at = resubscribed(session, choice_of(message), person_ids)
+        opted_out = unsubscribed(session, choice_of(message), addressee_ids)
+        opted_in_at = resubscribed(session, choice_of(message), addressee_ids)
 
-    by_person: dict[UUID, Attempt] = {}
+    by_addressee: dict[UUID, Attempt] = {}
     for attempt in group:
         if obstacle := _find_obstacle(settings, attempt, restored):
             attempt.result = obstacle
-        elif attempt.delivery.person_id is None:
+        elif attempt.delivery.addressee_id is None:
             attempt.result = Outcome("suppressed", "not_member")
         else:
-            by_person[attempt.delivery.person_id] = attempt
-    if not by_person:
+            by_addressee[attempt.delivery.addressee_id] = attempt
+    if not by_addressee:
         return
 
     if pause_if_unauthorised(reader.database, reader.lookups, message):
-        for attempt in by_person.values():
+        for attempt in by_addressee.values():
             attempt.result = Skipped.DECLINED
         return
 
-    screening = _screen_recipients(settings, reader, message, by_person, opted_out)
+    screening = _screen_recipients(settings, reader, message, by_addressee, opted_out)
     screening.suppress_opt_outs(message, opted_in_at)
     for outcome, dropped_ids in screening.dropped.items():
-        for person_id in dropped_ids:
-            by_person[person_id].result = outcome
-    for person_id, (recipient, content) in screening.mails.items():
-        by_person[person_id].mail = Mail(recipient, content)
+        for addressee_id in dropped_ids:
+            by_addressee[addressee_id].result = outcome
+    for addressee_id, (recipient, content) in screening.mails.items():
+        by_addressee[addressee_id].mail = Mail(recipient, content)
 
 
 def postpone(group: Group) -> None:
@@ -107,15 +109,15 @@ def _screen_recipients(
     settings: Config,
     reader: ContentReader,
     message: Message,
-    by_person: dict[UUID, Attempt],
+    by_addressee: dict[UUID, Attempt],
     opted_out: set[UUID],
 ) -> Screening:
-    person_id, attempt = next(iter(by_person.items()))
+    addressee_id, attempt = next(iter(by_addressee.items()))
     # A message with a secret has only one delivery.
     if attempt.delivery.is_for_secret:
         cipher = Cipher(settings.secrets.data_keys)
-        return screen_secret(reader, cipher, message, person_id, attempt.delivery.secret or b"")
-    return screen(reader, message, list(by_person), opted_out & by_person.keys())
+        return screen_secret(reader, cipher, message, addressee_id, attempt.delivery.secret or b"")
+    return screen(reader, message, list(by_addressee), opted_out & by_addressee.keys())
 
 
 def load_composers(settings: Config, database: Database, message: Message) -> Composers:

@@ -120,12 +120,12 @@ def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
 
 def _find_owner(session: Session, token: str) -> TokenOwner:
     delivery = session.scalar(select(Delivery).filter_by(token_digest=link_tokens.digest(token)))
-    if delivery is None or delivery.person_id is None:
+    if delivery is None or delivery.addressee_id is None:
         raise NotFound("`token` is wrong or too old. Use the whole link of a newer message.")
     message = session.get_one(Message, delivery.message_id)
-    ends = follow_merges(session, MergedPerson, [delivery.person_id])
-    person_id = ends[delivery.person_id].last_id
-    is_prospect = message.is_to_prospects and person_id == delivery.person_id
+    ends = follow_merges(session, MergedPerson, [delivery.addressee_id])
+    person_id = ends[delivery.addressee_id].last_id
+    is_prospect = message.is_to_prospects and person_id == delivery.addressee_id
     return TokenOwner(person_id, delivery, choice_of(message), is_prospect)
 
 

@@ -36,7 +36,7 @@ SERIES = f"FROM generate_series(1, {QUEUED}) n"
 EARLIER_SERIES = f"FROM generate_series({QUEUED + 1}, {2 * QUEUED}) n"
 
 DELIVERIES = f"""
-    INSERT INTO delivery (id, message_id, person_id, priority, state, due_at, attempts)
+    INSERT INTO delivery (id, message_id, addressee_id, priority, state, due_at, attempts)
     SELECT {NUMBERED_ID}, {{}}, {NUMBERED_ID}, {BULK}, '{{}}', now() - interval '1 hour', 0 """
 MESSAGE = f"""
     INSERT INTO message (id, kind, is_prepared, created_at, due_at)

@@ -37,7 +37,9 @@ def test_missed_mail_is_sent_once_except_to_erased_members(
         mail_harness.send()
 
     with mail_harness.database.read_only() as session:
-        assert session.execute(select(Delivery.person_id, Delivery.state)).all() == [(kept, "sent")]
+        assert session.execute(select(Delivery.addressee_id, Delivery.state)).all() == [
+            (kept, "sent")
+        ]
 
 
 @pytest.mark.slow

@@ -46,4 +46,4 @@ def test_requested_mail_follows_a_merge(database: Database) -> None:
     handle(database, history)
 
     with database.read_only() as session:
-        assert session.scalars(select(Delivery.person_id)).all() == [survivor_id]
+        assert session.scalars(select(Delivery.addressee_id)).all() == [survivor_id]

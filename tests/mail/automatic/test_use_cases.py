@@ -21,7 +21,7 @@ def joined(days_ago: int = 0, **changes) -> Event[JoinedData]:
 
 
 def welcomed(session: Session) -> list:
-    return list(session.scalars(select(Delivery.person_id)))
+    return list(session.scalars(select(Delivery.addressee_id)))
 
 
 def test_only_recent_first_memberships_are_welcomed(session: Session) -> None:

@@ -115,7 +115,7 @@ def test_waiting_participant_mail_moves_to_new_id(session: Session) -> None:
     stored_delivery(session, sent, DUPLICATE)
     handle(session, merged(DUPLICATE, ASA))
     merge_joined_prospects(session, {PROSPECT: BO})
-    waiting = select(Delivery.message_id, Delivery.person_id).where(Delivery.state == "waiting")
+    waiting = select(Delivery.message_id, Delivery.addressee_id).where(Delivery.state == "waiting")
     expected = {(news.id, ASA), (news.id, BO), (invitation.id, DUPLICATE)}
     assert set(map(tuple, session.execute(waiting))) == expected
 
@@ -131,10 +131,12 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
     handle(session, erased(ASA), merged(DUPLICATE, ASA))
     assert session.scalars(select(Choice.person_id)).all() == [BO]
     assert session.scalars(select(MergedPerson)).all() == []
-    others = session.scalars(select(Delivery).where(Delivery.person_id.is_distinct_from(BO))).all()
+    others = session.scalars(
+        select(Delivery).where(Delivery.addressee_id.is_distinct_from(BO))
+    ).all()
     assert sorted(delivery.state for delivery in others) == ["sent", "sent", "sent", "suppressed"]
     assert {
-        (delivery.person_id, delivery.address_id, delivery.token_digest) for delivery in others
+        (delivery.addressee_id, delivery.address_id, delivery.token_digest) for delivery in others
     } == {(None,) * 3}
     assert not get_choices(session, tokens[BO]).mailings
     with pytest.raises(NotFound):

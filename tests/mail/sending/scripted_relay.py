@@ -66,6 +66,6 @@ def write_as(mail_harness: MailHarness, count: int, kind: str, prefix: str = "")
     """Write mail that is queued like `kind`, but needs none of that kind's lookups."""
     earlier_ids = list(mail_harness.lookups.people)
     write(mail_harness, count, prefix)
-    new_deliveries = update(Delivery).where(Delivery.person_id.not_in(earlier_ids))
+    new_deliveries = update(Delivery).where(Delivery.addressee_id.not_in(earlier_ids))
     with mail_harness.database.transaction() as session:
         session.execute(new_deliveries.values(priority=KINDS[kind].priority))

@@ -86,7 +86,7 @@ def upgrade() -> None:
         "delivery",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("message_id", sa.Uuid, sa.ForeignKey("message.id"), nullable=False),
-        sa.Column("person_id", sa.Uuid),
+        sa.Column("addressee_id", sa.Uuid),
         sa.Column("priority", sa.Integer, nullable=False),
         sa.Column("state", sa.String(20), nullable=False),
         sa.Column("reason", sa.String(20)),
@@ -100,10 +100,10 @@ def upgrade() -> None:
         sa.Column("secret", sa.LargeBinary),
         sa.Column("expires_at", INSTANT),
     )
-    op.create_index("delivery_once", "delivery", ["message_id", "person_id"], unique=True)
+    op.create_index("delivery_once", "delivery", ["message_id", "addressee_id"], unique=True)
     op.create_index("delivery_queue", "delivery", ["state", "priority", "due_at"])
     op.create_index("delivery_by_state", "delivery", ["message_id", "state", "reason"])
-    op.create_index("delivery_by_person", "delivery", ["person_id"])
+    op.create_index("delivery_by_addressee", "delivery", ["addressee_id"])
     op.create_index("delivery_by_token", "delivery", ["token_digest"], unique=True)
     if op.get_bind().dialect.name == "postgresql":
         # Statistics gathered between mailings say that nothing waits. The planner would then find

@@ -149,7 +149,8 @@ def queue_requested_mail(session: Session, event: Event[MailRequest]) -> None:
             event.type,
         )
     to_ids = request.to_ids
-    if isinstance(kind, PersonKind):
+    # A merge may have been voided since, and must not divert a warning to another person.
+    if isinstance(kind, PersonKind) and not kind.is_security:
         lock_choices(session)
         to_ids = [end.last_id for end in follow_merges(session, MergedPerson, to_ids).values()]
     about = {"source": event.source, "about_id": request.about_id}

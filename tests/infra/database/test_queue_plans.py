@@ -13,6 +13,7 @@ from infra.domain.organisation.units import load_tree
 from infra.events import dead_letters, feed_table, outbox
 from infra.programme.tree import ROOT, Tree
 from services.access.webhooks.deliverer import PAGE_SIZE
+from services.mail.choices.reminder_limit import last_reminded
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import BULK, CODE, OTHER_SECRET, TIMELY
@@ -95,6 +96,7 @@ SENDING_STEPS: dict[str, Callable[[Session], object]] = {
     "drop": partial(deliveries.settle_waiting, where=CHOSEN_CONDITION, state="failed", reason=None),
     "find expired": deliveries.expired_ids,
     "find interrupted": deliveries.interrupted_ids,
+    "find last reminder": partial(last_reminded, ids=[ID]),
 }
 
 

@@ -47,3 +47,15 @@ def test_requested_mail_follows_a_merge(database: Database) -> None:
 
     with database.read_only() as session:
         assert session.scalars(select(Delivery.addressee_id)).all() == [survivor_id]
+
+
+def test_security_notice_goes_only_to_the_id_that_was_named(database: Database) -> None:
+    chair_id = uuid4()
+    history = History(clock.now())
+    history.merge(chair_id, uuid4())
+    history.add("mail_requested", kind="list_exported", to_ids=[chair_id])
+
+    handle(database, history)
+
+    with database.read_only() as session:
+        assert session.scalars(select(Delivery.addressee_id)).all() == [chair_id]

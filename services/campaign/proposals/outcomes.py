@@ -253,9 +253,6 @@ def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
 
 def _alert_authors(session: Session, proposals: Sequence[Proposal]) -> None:
     # Proposals whose authors were erased are included, or the event would show which they are.
-    written = [proposal for proposal in proposals if proposal.source == "member"]
-    for unit in sorted({proposal.to_unit for proposal in written}):
-        for ids in in_chunks(
-            [proposal.id for proposal in written if proposal.to_unit == unit], MAX_IDS
-        ):
-            outbox.append(session, MailRequested(kind="proposal_outcome", to_ids=[*ids]))
+    written_ids = [proposal.id for proposal in proposals if proposal.source == "member"]
+    for ids in in_chunks(written_ids, MAX_IDS):
+        outbox.append(session, MailRequested(kind="proposal_outcome", to_ids=[*ids]))

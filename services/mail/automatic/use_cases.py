@@ -22,6 +22,7 @@ from infra.programme.tree import ROOT
 from services.mail.automatic.schemas import (
     ActivityData,
     ActivityReleaseData,
+    ActivitySeatData,
     BoardAnswerData,
     DrawData,
     JoinedData,
@@ -38,6 +39,7 @@ from services.mail.messages.models import (
     new_message,
     restored_at,
 )
+from services.mail.messages.priorities import OTHER_FORM
 from services.mail.sending.queueing import new_delivery
 from services.mail.texts import kinds
 from services.mail.texts.kind_types import Kind, PersonKind
@@ -101,7 +103,9 @@ def notify_participant(
         # Only a release names a merged member on purpose, which is when the merge is voided.
         lock_choices(session)
         person_id = follow_merges(session, MergedPerson, [person_id])[person_id].last_id
-    _queue(session, {message: [person_id]})
+    # Anybody can sign up a guest with any e-mail address, so that is mail from a public form.
+    is_guest = isinstance(data, ActivitySeatData) and data.member_id is None
+    _queue(session, {message: [person_id]}, priority=OTHER_FORM if is_guest else kind.priority)
 
 
 def notify_participants(session: Session, event: Event[OccasionData], kind: Kind) -> None:
@@ -246,7 +250,9 @@ def _message_for(event: Event[object], **columns: Any) -> Message:
     return new_message(correlation_id=event.correlation_id, **{"id": event.id} | columns)
 
 
-def _queue(session: Session, recipients: Mapping[Message, Collection[UUID]]) -> None:
+def _queue(
+    session: Session, recipients: Mapping[Message, Collection[UUID]], **delivery_columns: Any
+) -> None:
     """Store the messages that are new, with a delivery to each recipient who is not erased."""
     if not recipients:
         return
@@ -258,7 +264,7 @@ def _queue(session: Session, recipients: Mapping[Message, Collection[UUID]]) -> 
     new = [messages[key] for key in insert_ignore(session, Message, [*messages.values()])]
     erased = find_erased(session, {person for message in new for person in recipients[message]})
     rows = [
-        new_delivery(message, person)
+        new_delivery(message, person) | delivery_columns
         for message in new
         for person in {*recipients[message]} - erased
     ]

@@ -1,6 +1,7 @@
 from datetime import timedelta
 from uuid import uuid4
 
+import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -8,10 +9,16 @@ from infra.events.event import Event
 from infra.localisation import clock
 from samtal.backup.finish_restore import mark_restored
 from services.mail.automatic import use_cases
-from services.mail.automatic.schemas import JoinedData, SessionMemberData, SessionReleaseData
+from services.mail.automatic.schemas import (
+    ActivitySeatData,
+    JoinedData,
+    SessionMemberData,
+    SessionReleaseData,
+)
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
-from services.mail.texts.kinds import RELEASED, SEAT
+from services.mail.messages.priorities import OTHER_FORM, URGENT
+from services.mail.texts.kinds import CONFIRMATION, RELEASED, SEAT
 from tests.mail.factories import membership_event
 
 
@@ -46,6 +53,19 @@ def test_redelivered_event_creates_one_delivery(session: Session) -> None:
         use_cases.queue_welcomes(session, [event, event._replace(id=uuid4())])
         use_cases.notify_participant(session, event._replace(data=seat), SEAT, seat.member_id)
     assert len(welcomed(session)) == 2
+
+
+@pytest.mark.parametrize(
+    ("id_field", "priority"), [("member_id", URGENT), ("prospect_id", OTHER_FORM)]
+)
+def test_only_a_guests_confirmation_uses_the_public_forms_share(
+    session: Session, id_field: str, priority: int
+) -> None:
+    person_id = uuid4()
+    seat = ActivitySeatData(activity_id=uuid4(), **{id_field: person_id})
+    event = membership_event("signup_recorded", seat)
+    use_cases.notify_participant(session, event, CONFIRMATION, person_id)
+    assert session.scalar(select(Delivery.priority)) == priority
 
 
 def test_release_published_again_creates_one_delivery(session: Session) -> None:

@@ -116,10 +116,12 @@ def test_public_pages_are_limited_and_two_slashes_are_refused(tmp_path: Path) ->
 
 def test_form_limit_does_not_apply_to_unsubscribing_or_withdrawing(tmp_path: Path) -> None:
     def statuses(path: str) -> set[int]:
-        return {requests.post(url + path, timeout=60).status_code for _ in range(20)}
+        return {requests.post(url + path, timeout=60).status_code for _ in range(100)}
 
     with gateway(tmp_path) as (url, _):
-        assert statuses("/membership/interest") == {503, 429}
+        # A meeting's first hundred forms pass, and get 503 because no service is running.
+        assert statuses("/membership/interest") == {503}
+        assert 429 in statuses("/membership/interest")
         assert 429 in statuses("/membership/joining")
         assert 429 in statuses("/membership/signatures")
         assert statuses("/mail/unsubscribe?token=k") == {503}
@@ -135,7 +137,7 @@ def test_no_spelling_of_a_path_avoids_the_form_limit(tmp_path: Path) -> None:
         return Response()
 
     def allow_one_form(text: str) -> str:
-        return text.replace("rate=10r/m", "rate=1r/m").replace(" burst=10 nodelay", "")
+        return text.replace("rate=10r/m", "rate=1r/m").replace(" burst=100 nodelay", "")
 
     endings = ("", "%0A", "%0D", "%0D%0A", "%09", "%20", "%3F", "%23", "%250A", "#", "/.", ";")
     starts = ("", "/", "%2F", "./", "%2E/", "a/../", "a%2F..%2F", "%252E/")

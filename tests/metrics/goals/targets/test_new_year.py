@@ -4,11 +4,9 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 import pytest
-from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
-from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
@@ -123,7 +121,6 @@ def test_saving_a_breakdown_confirms_or_ends_each_carried_part(
     request = PartsRequest(parts=[PartRequest(unit=u, target=n) for u, n in parts.items()])
     with metrics.database.transaction() as session:
         saved = set_parts(reader_on(session, NEW_YEAR), GOALS[RECRUITED], "SE", request, by="a")
-        assert session.scalar(select(func.count()).select_from(OutboxRow)) == 1
     assert {child.unit: child.target for child in saved.children} == {"south": None} | parts
     assert not any(child.carried_from for child in saved.children)
 

@@ -32,10 +32,13 @@ def start(
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     log = home / f"{'-'.join(services)}.log"
     variables = process.environment(home, ports, env)
+    # Without this port, `settle()` could not run the jobs, and would return before their work.
+    (jobs_port,) = free_ports(1)
+    with_jobs_port = variables | {process.JOBS_PORT_VARIABLE: str(jobs_port)}
     with log.open("ab") as output:
         files = output.fileno(), output.fileno()
-        forked = fork_server.fork([*script, "run", *services], variables, *files)
-    running = ServiceProcess(forked, services, ports, variables, log)  # type: ignore[arg-type]
+        forked = fork_server.fork([*script, "run", *services], with_jobs_port, *files)
+    running = ServiceProcess(forked, services, ports, variables, log, jobs_port)  # type: ignore[arg-type]
     try:
         running.wait_ready(probe)
     except BaseException:

@@ -19,6 +19,7 @@ from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.changes import differences
 from services.membership.member_details.fee_status import payment_recorded_condition
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import select_merge_targets
 from services.membership.register.fee_system.changes import (
     FORMER_IDENTITY,
     UnsentChange,
@@ -62,9 +63,7 @@ def absent_condition(upload: Import) -> ColumnElement[bool]:
         select(other.id).join(
             rejected, other.personal_number_index == rejected.c.personal_number_index
         ),
-        select(other.merged_into)
-        .join(rejected, other.id == rejected.c.member_id)
-        .where(other.merged_into.is_not(None)),
+        select_merge_targets(_matched_condition(upload)),
     )
     return ~_matched_condition(upload) & Member.id.not_in(named)
 
@@ -166,6 +165,7 @@ def _settle_rows(chunk: Chunk, fields: Collection[str]) -> bool:
         .where(
             upload.current_row_condition(),
             ImportRow.position > upload.rows_settled,
+            Member.status != "merged",
             ImportRow.member_id.in_(select(UnsentChange.member_id)),
         )
     )

@@ -5,13 +5,14 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import Any
 
-from sqlalchemy import select, true
+from sqlalchemy import select
 
 from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.member_details.formats import other_paddings, typed_words
 from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
 
 ERASED = b""
 """Stands for the details of an erased person, who may be any row's."""
@@ -48,15 +49,16 @@ def _find_holders(chunk: Chunk, numbers: list[str]) -> dict[str, list[bytes]]:
     by_index = {chunk.vault.index("member_number", number): number for number in numbers}
     holders = defaultdict(list)
     uploader = chunk.upload.uploader
-    members = select(Member.member_number_index, Member.personal, Member.unit).where(
-        among_condition(chunk.session, Member.member_number_index, by_index),
-        Member.current_condition() | (Member.departure_reason == "unpaid")
-        if chunk.upload.is_fees_only
-        else true(),
-    )
-    for blind_index, personal, unit in chunk.session.execute(members):
-        if uploader.can_access(chunk.tree, unit):
-            holders[by_index[blind_index or b""]].append(personal)
+    number_condition = among_condition(chunk.session, Member.member_number_index, by_index)
+    members = select(Member.member_number_index, Member).where(number_condition)
+    for blind_index, member in chunk.session.execute(members).all():
+        holder = remaining_record(chunk.session, member)
+        if chunk.upload.is_fees_only:
+            units = [holder.unit] if holder.may_pay else []
+        else:
+            units = [holder.unit, member.unit]
+        if any(uploader.can_access(chunk.tree, unit) for unit in units):
+            holders[by_index[blind_index or b""]].append(member.personal)
     # Without this, a file that has lost its zeros would bring back a person who was erased.
     unused = [index for index, number in by_index.items() if number not in holders]
     if unused and not chunk.upload.is_fees_only:

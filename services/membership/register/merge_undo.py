@@ -179,6 +179,8 @@ def _restore_columns(
 ) -> None:
     """Restore both members' unencrypted values, except those that changed after the merge."""
     member.once_paid_until = target.once_paid_until
+    if own_paid_until := snapshot["member_own_paid_until"]:
+        member.own_paid_until = date.fromisoformat(own_paid_until)
     paid_until = target.paid_until
     before = _columns_of(snapshot["target"])
     own = _columns_of(snapshot["member"])

@@ -122,6 +122,7 @@ class MergeSnapshot(TypedDict):
 
     moved_ids: dict[str, list[str]]
     rejoined_after: str | None
+    member_own_paid_until: str | None
     courses: list[tuple[str, str, int]]
     member: MemberSnapshot
     target: MemberSnapshot
@@ -297,6 +298,7 @@ def _store_snapshot(
     snapshot = MergeSnapshot(
         moved_ids=moved_ids,
         rejoined_after=str(rejoined_after) if rejoined_after else None,
+        member_own_paid_until=str(member.own_paid_until) if member.own_paid_until else None,
         courses=courses_of(session, member.id),
         member=_snapshot_of(vault, member),
         target=_snapshot_of(vault, target),

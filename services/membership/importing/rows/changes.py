@@ -75,9 +75,6 @@ def find_changes(run: Run, member: Member, row: RegisterRow) -> list[str]:
     if member.status == "erased":
         text = "This member was erased. Remove the row. A new join needs a new id."
         raise Rejected("removed", "id", text)
-    if member.status == "merged":
-        text = "This member was merged into another one. Remove the row."
-        raise Rejected("removed", "body", text)
     if not run.can_access(member.unit):
         # This only happens when the caller replays their own earlier request.
         text = "The member has moved to another unit. Remove the row."

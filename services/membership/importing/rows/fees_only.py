@@ -15,6 +15,7 @@ from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
 from services.membership.register.lists.search import possible_name_conditions
 
 
@@ -28,22 +29,29 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
         .where(Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids))
     )
     members: dict[object, Member] = {}
-    # Sort current members last, so that they replace former members with the same number.
-    for candidate in run.session.scalars(query.order_by(Member.current_condition())):
-        if run.can_access(candidate.unit):
+    # With the same number, a current member replaces a former one, who replaces a merged one.
+    query = query.order_by(Member.current_condition(), Member.status != "merged")
+    for candidate in run.session.scalars(query).all():
+        if run.can_access(remaining_record(run.session, candidate).unit):
             members[candidate.id] = candidate
             members[candidate.member_number_index] = candidate
     for row, blind_index in zip(rows, blind_indexes, strict=True):
         values = row.values
         member = members.get(blind_index) or (values.id and members.get(values.id))
         member = member or _find_by_name(run, values)
-        may_pay = member and member.may_pay and (values.paid_until or not member.left_on)
-        if member is None or not may_pay or member.has_code_name:
+        if member is None or not _may_pay(remaining_record(run.session, member), values):
             text = "No current member matches this row. Ask a registrar to import it."
             row.reject(Rejected("no_current_member", "member_number", text))
         else:
             row.link(member)
-            _keep_only_fee(run, row)
+            if member.status != "merged":
+                _keep_only_fee(run, row)
+
+
+def _may_pay(member: Member, row: RegisterRow) -> bool:
+    if member.has_code_name or not member.may_pay:
+        return False
+    return bool(row.paid_until) or member.left_on is None
 
 
 def _find_by_name(run: Run, row: RegisterRow) -> Member | None:

@@ -27,6 +27,7 @@ from services.membership.member_details.identities import (
     identity_indexes_of,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import FORMER_IDENTITY, UnsentChange
@@ -53,10 +54,10 @@ def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
     by_id = rows_by_id(run.session, Member, set(filter(None, ids)))
     for row, member_id in zip(rows, ids, strict=True):
         candidates = matches.of(row.indexes) or renamed.get(row.indexes[FORMER_IDENTITY], [])
-        visible = [(index, member) for index, member in candidates if run.can_access(member.unit)]
-        if member_id in by_id and run.can_access(by_id[member_id].unit):
+        visible = [(index, member) for index, member in candidates if _is_visible(run, member)]
+        if member_id in by_id and _is_visible(run, by_id[member_id]):
             row.link(by_id[member_id])
-        elif best := _choose(run.tree, row.values, visible):
+        elif best := _choose(run, row.values, visible):
             if len(members := {member.id for _, member in best}) > 1:
                 _reject_as_ambiguous(row, [ERROR_TEXTS[index][0] for index, _ in best], members)
             else:
@@ -68,6 +69,11 @@ def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
         elif member_id:
             row.values = replace(row.values, id=member_id)
     return matches
+
+
+def _is_visible(run: Run, member: Member) -> bool:
+    """Return whether the caller reaches the record, or the one that it was merged into."""
+    return run.can_access(member.unit) or run.can_access(remaining_record(run.session, member).unit)
 
 
 def _reject_as_ambiguous(row: WorkingRow, fields: list[str], member_ids: set[UUID]) -> None:
@@ -111,21 +117,31 @@ def _find_namesakes(run: Run, row: RegisterRow) -> set[UUID]:
     return namesakes
 
 
-def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> list[Match]:
+def _choose(run: Run, row: RegisterRow, matches: list[Match]) -> list[Match]:
     """Return the best of the row's matches, which may be about several members.
 
     Trusted member records are preferred, such as those created with a party-wide token. Among
     equally trusted records, a match on personal number or member number is preferred to a match on
-    name. A record that was merged into another can be returned, so that the row is rejected.
+    name. A record that was merged into another can be returned, for `import_retired_row`.
     """
     # Each match is the name of the index that matched, such as the member number's, and a member.
     unmerged = [(index, member) for index, member in matches if member.status != "merged"]
-    trusted = [(index, member) for index, member in matches if _is_trusted(tree, member, row.unit)]
+    trusted = [
+        (index, member) for index, member in matches if _is_trusted(run.tree, member, row.unit)
+    ]
     # An untrusted record matches unless the row has another joining date, which means a new
     # membership. A row without a date contradicts nothing.
     uncontradicted = [(index, m) for index, m in matches if agree(row.joined_on, m.joined)]
     unmerged_indexes = {index for index, _ in unmerged}
-    for index, member in trusted + uncontradicted:
+    # A retired number also counts if the row matches the remaining record, such as by name and
+    # e-mail address. The duplicate's departure would otherwise end that record's membership.
+    unmerged_members = {member for _, member in unmerged}
+    corroborated = [
+        (index, member)
+        for index, member in matches
+        if remaining_record(run.session, member) in unmerged_members
+    ]
+    for index, member in corroborated + trusted + uncontradicted:
         is_retired_number = index in NUMBER_INDEXES and index not in unmerged_indexes
         if member.status == "merged" and (is_retired_number or not unmerged):
             return [(index, member)]

@@ -5,6 +5,7 @@ from services.membership.importing.rows.appointments import start_roles
 from services.membership.importing.rows.fees_only import match_payers
 from services.membership.importing.rows.matching import match_members
 from services.membership.importing.rows.new_members import check_newcomers, create_members
+from services.membership.importing.rows.retired_rows import import_retired_row
 from services.membership.importing.rows.updates import compare_members, flush_renewals, write_row
 from services.membership.importing.rows.wishes import grant_exemption, store_wishes
 from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
@@ -19,6 +20,8 @@ def import_rows(run: Run, rows: list[WorkingRow]) -> None:
     else:
         matches = match_members(run, accepted(rows))
         check_newcomers(run, [row for row in accepted(rows) if not row.member_id], matches)
+    retired_rows = [row for row in accepted(rows) if _is_retired(row)]
+    rows = [row for row in rows if not _is_retired(row)]
     compare_members(run, [row for row in accepted(rows) if row.member_id])
     _reject_repeats(run, accepted(rows))
 
@@ -31,6 +34,12 @@ def import_rows(run: Run, rows: list[WorkingRow]) -> None:
     for row in accepted(rows):
         grant_exemption(run, row)
     store_wishes(run, accepted(rows))
+    for row in retired_rows:
+        import_retired_row(run, row)
+
+
+def _is_retired(row: WorkingRow) -> bool:
+    return row.member_id is not None and row.member.status == "merged"
 
 
 def _reject_repeats(run: Run, rows: list[WorkingRow]) -> None:

@@ -21,6 +21,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
     EXPORT_SCOPE,
@@ -328,18 +329,20 @@ class ListEntrypoints(EntrypointsBase):
         self,
         session: Session,
         vault: Vault,
-        member: Member,
+        member: Annotated[Member, fees.check_payer],
         body: fees.FeeRequest,
         headers: RequiredPurpose,
     ) -> fees.RecordedFee:
         """Record a member's payment, which also marks them as verified. The change is logged.
 
         The response has the stored fee, which an earlier day lowers only if you send `revision`.
+        A payment for a merged duplicate goes to the remaining record, whose id the response has.
         """
-        before = member.paid_until
+        payer = remaining_record(session, member)
+        before = payer.paid_until
         fee = fees.set_fee(session, vault, member, body)
-        if member.paid_until != before:
-            self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
+        if payer.paid_until != before:
+            self.member_view(session, headers.purpose, FEES_SCOPE).log([payer.id], "patch")
         return fee
 
     @http("PUT", "/members/<uuid:member_id>/fee-exemption", FEES_SCOPE)

@@ -8,16 +8,17 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, Select, func, select
-from sqlalchemy.orm import Session
+from sqlalchemy.orm import Session, object_session
 
 from infra.core.errors import Conflict
 from infra.database.paging import Page
 from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
+from infra.security.caller import Caller
 from infra.validation.fields import ChoiceField, Text, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.fee_status import (
     fee_owed_condition,
@@ -27,6 +28,7 @@ from services.membership.member_details.fee_status import (
 )
 from services.membership.member_details.formats import PersonalNumber
 from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.merged_records import remaining_record, select_merge_targets
 from services.membership.member_details.schemas import (
     Revised,
     RevisedMemberPatch,
@@ -34,8 +36,10 @@ from services.membership.member_details.schemas import (
     revision_of,
 )
 from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.changes import note_update
 from services.membership.register.fee_system.outgoing import count_unsent_changes
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
+from services.membership.register.retired_payments import record_retired_payment
 from services.membership.register.updates import update_member
 from services.membership.roles.holders import ROLE_HOLDER_CONDITION
 
@@ -195,7 +199,8 @@ def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> P
         query.fee_list or "", Member.current_condition()
     )
     if query.member_id:
-        listed_condition &= Member.id == query.member_id
+        id_condition = Member.id == query.member_id
+        listed_condition &= id_condition | Member.id.in_(select_merge_targets(id_condition))
     paging = MemberListQuery(
         unit=query.unit,
         limit=query.limit,
@@ -228,15 +233,36 @@ def set_exemption(member: Member, exemption: Exemption) -> None:
     member.is_fee_exempt = exemption.is_fee_exempt
 
 
+def check_payer(caller: Caller, tree: Tree, member: Member) -> None:
+    """Lock the record that gets the member's payments. Raise Forbidden if it is out of reach."""
+    payer = remaining_record(not_none(object_session(member)), member, lock=True)
+    caller.require_access(tree, payer.unit)
+
+
 def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> RecordedFee:
-    """Record a fee payment, which also confirms a member who joined online. Lock them first."""
-    if not member.may_pay:
+    """Record a fee payment, which also confirms a member who joined online. Lock them first.
+
+    A merged duplicate's payment goes to the remaining record, which the result then describes.
+    """
+    payer = remaining_record(session, member, lock=True)
+    if not payer.may_pay:
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."
         )
-    check_revision(member, fee.revision)
-    was_confirmed = member.confirmed_at is not None
-    update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
-    if member.confirmed_at is not None and not was_confirmed:
-        record(session, "member_confirmed", member.unit, [member.id])
-    return from_attributes(RecordedFee, member, revision=revision_of(member))
+    was_confirmed = payer.confirmed_at is not None
+    if payer is member:
+        check_revision(member, fee.revision)
+        update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
+    elif fee.paid_until and not fee.revision:
+        payer.check_no_code_name()
+        with note_update(session, vault, payer):
+            record_retired_payment(session, vault, member, payer, fee.paid_until)
+    else:
+        raise Conflict(
+            "member_erased_or_merged",
+            "The member has been merged. To correct the fee, search for the member number, "
+            "and use the id of the record that remains.",
+        )
+    if payer.confirmed_at is not None and not was_confirmed:
+        record(session, "member_confirmed", payer.unit, [payer.id])
+    return from_attributes(RecordedFee, payer, revision=revision_of(payer))

@@ -5,10 +5,12 @@ total is returned, because it would reveal facts about people who are not shown,
 logs therefore do not record the search.
 """
 
+from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass
 from itertools import islice
 from typing import Annotated, TypeVar
+from uuid import UUID
 
 from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, select
@@ -34,6 +36,7 @@ from services.membership.member_details.identities import (
     ProspectNameWord,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.queries import shown_to_caller_condition
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, ShownMemberResponse
@@ -101,7 +104,7 @@ def search_members(
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_index == number)
     if request.member_number:
-        conditions.append(_number_condition(session, vault, request.member_number, conditions[0]))
+        conditions.append(_number_condition(session, tree, vault, unit, request.member_number))
     members = _search(session, vault, Member, request, Member.status == "member", *conditions)
     if len(members) <= MAX_FOUND:
         members += _search(session, vault, Member, request, Member.status == "left", *conditions)
@@ -109,17 +112,30 @@ def search_members(
 
 
 def _number_condition(
-    session: Session, vault: Vault, number: str, searched_condition: ColumnElement[bool]
+    session: Session, tree: Tree, vault: Vault, unit: str, number: str
 ) -> ColumnElement[bool]:
-    """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous."""
+    """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous.
+
+    A merged duplicate's number finds the remaining record, unless a searched member has it now.
+    """
     exact = vault.index("member_number", number)
     spellings = [
         exact,
         *(vault.index("member_number", padded_number) for padded_number in other_paddings(number)),
     ]
-    query = select(Member.member_number_index).where(Member.member_number_index.in_(spellings))
-    in_use = set(session.scalars(query.where(searched_condition, Member.status != "merged")))
-    return Member.member_number_index == (in_use.pop() if len(in_use) == 1 else exact)
+    query = select(Member.member_number_index, Member).where(
+        Member.member_number_index.in_(spellings)
+    )
+    own_ids: dict[bytes | None, list[UUID]] = defaultdict(list)
+    remaining_ids: dict[bytes | None, list[UUID]] = defaultdict(list)
+    for spelling, member in session.execute(query).all():
+        holder = remaining_record(session, member)
+        if tree.within(holder.unit, unit):
+            ids = own_ids if holder is member else remaining_ids
+            ids[spelling].append(holder.id)
+    holder_ids = remaining_ids | own_ids
+    chosen = next(iter(holder_ids)) if len(holder_ids) == 1 else exact
+    return Member.id.in_(holder_ids.get(chosen, []))
 
 
 def search_prospects(

@@ -311,7 +311,7 @@ def test_merged_duplicate_is_rejected_before_and_after_erasure(register: Registe
     member = register.add(person(**DEPARTURE))
     register.merge(register.add(duplicate), member)
 
-    assert "was merged" in str(register.errors({**duplicate, "paid_until": "2030-12-31"}))
+    assert "was merged" in str(register.errors({**duplicate, "city": "Lund"}))
     register.erase(member)
     assert "was erased" in str(register.errors(duplicate))
 

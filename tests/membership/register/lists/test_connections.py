@@ -31,6 +31,22 @@ def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) 
         assert membership.with_purpose(path, token=token).status_code == 403
 
 
+def test_payment_for_a_duplicate_needs_the_remaining_records_unit(membership: Client) -> None:
+    kept_id = membership.post_member()["id"]
+    path = f"/members/{membership.post_member(unit='1281')['id']}"
+    membership.post(f"{path}/merge", {"into": kept_id})
+    fee = {"paid_until": str(clock.today())}
+    inside = membership.token("membership:fees", "1280", subject="fees")
+    outside = membership.token("membership:fees", "1281")
+
+    refused = membership.send("PUT", f"{path}/fee", fee, outside, "A payment")
+    paid = membership.send("PUT", f"{path}/fee", fee, inside, "A payment")
+
+    assert refused.status_code == 403
+    assert paid.json()["id"] == kept_id
+    assert ("fees", "patch") in membership.readers(kept_id)
+
+
 def test_only_a_payments_response_reveals_a_departure_as_unpaid(membership: Client) -> None:
     path = f"/members/{membership.post_member()['id']}"
     today = str(clock.today())

@@ -1,0 +1,28 @@
+"""Follows merges of duplicates, also in a chain such as A into B, and then B into C."""
+
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Select, select
+from sqlalchemy.orm import Session, aliased
+
+from services.membership.member_details.member import Member
+
+
+def remaining_record(session: Session, member: Member, *, lock: bool = False) -> Member:
+    """Return the record at the end of the member's merges, which may be the member's own."""
+    while member.merged_into:
+        member = session.get_one(
+            Member, member.merged_into, with_for_update=lock or None, populate_existing=lock
+        )
+    return member
+
+
+def select_merge_targets(duplicate_condition: ColumnElement[bool]) -> Select[UUID]:
+    """Select the ids of all records that the matching members were merged into, in any step."""
+    direct = select(Member.merged_into.label("id")).where(
+        Member.merged_into.is_not(None), duplicate_condition
+    )
+    targets = direct.correlate(None).cte(recursive=True)
+    target = aliased(Member)
+    further = select(target.merged_into).join(targets, target.id == targets.c.id)
+    return select(targets.union(further.where(target.merged_into.is_not(None))).c.id)

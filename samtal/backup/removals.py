@@ -257,8 +257,8 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
                 count += 1
                 continue
             left_on = date.fromisoformat(day)
-            # The backup may lack a later correction of the day on which the member joined or moved.
-            if left_on <= max(member.joined_on, member.moved_on or date.min):
+            # The backup may lack a later correction of the day on which the member joined.
+            if left_on <= member.joined_on:
                 left_on = clock.today()
             with without_notice(member):
                 end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))

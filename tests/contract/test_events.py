@@ -266,6 +266,7 @@ EVENTS: dict[str, Body] = {
         "unit": "unit",
         "month": "day",
         "unrenewed": int,
+        "lapsed_moved": int,
         "lapsed": int,
     },
     "membership.segment_counted.v1": {

@@ -68,7 +68,7 @@ class Person:
         """Return the person as they will be recorded if they never pay again."""
         if self.last_paid is None:
             return self
-        return replace(self, left_on=max(self.last_paid, self.homes[-1][0]), reason="unpaid")
+        return replace(self, left_on=self.last_paid, reason="unpaid")
 
     def is_erased(self, today: date) -> bool:
         if not (self.left_on and self.recorded_on):
@@ -111,7 +111,11 @@ def count_last_years_members(people: list[Person], unit: str, day: date) -> int:
 
 
 def count_departures(people: list[Person], unit: str, day: date) -> int:
-    left = [(p.left_on, p.branch, 1) for p in people if p.left_on and p.reason != "death"]
+    left = []
+    for person in people:
+        if person.left_on and person.reason != "death":
+            branches = [branch for since, branch in person.homes if since <= person.left_on]
+            left.append((person.left_on, branches[-1], 1))
     return sum_of_year(left, unit, day)
 
 

@@ -288,7 +288,7 @@ class Register(RuleBasedStateMachine):
         person = self.someone(data, "member")
         day = self.some_day(data, person.since)
         home = self.some_home(data)
-        # The service would treat a transfer with the same date and unit as a replay, so skip it.
+        # The service refuses a repeated date and unit without `revision`, so skip it.
         earlier_moves = [
             place for membership in person.memberships for place in membership.places[1:]
         ]

@@ -109,11 +109,6 @@ def last_paid_day(*, includes_former: bool = False) -> ColumnElement[date]:
     )
 
 
-def departure_day(last_paid: Any, moved_on: Any) -> ColumnElement[date]:
-    """SQL expression: the day on which the membership ends if the member does not pay again."""
-    return _not_before(last_paid, moved_on)
-
-
 def unpaid_for_condition(day: date) -> ColumnElement[bool]:
     """SQL condition: the member's last paid day is known, and is before `day`."""
     # The first condition is redundant, but quickly rules out most members.

@@ -87,8 +87,9 @@ class Joining:
 class Member(Joining, Base):
     """A current or former member, with their latest membership. See also FIELDS.
 
-    `joined_unit` is the unit they joined. `unit` is their current unit, and `moved_on` is the day
-    of their latest transfer. `previous_left_on` is the end of the previous membership.
+    `joined_unit` is the unit they joined. `unit` is their current unit, or the unit that keeps a
+    former member's record (see `transfers.py`). `moved_on` is the day of their latest transfer,
+    other than by a merge of units. `previous_left_on` is the end of the previous membership.
     `departure_recorded_on` is the day on which `left_on` was entered or last corrected.
     `unlisted_on` is the day on which it was first entered, which took them off the voting roll.
     `erasure_unit` is the unit of the officer whose request to erase the member is waiting.
@@ -255,16 +256,14 @@ class Member(Joining, Base):
         self.unlisted_on = clock.today()
         return True
 
-    def move(self, tree: Tree, unit: str, on: date) -> None:
+    def check_transfer(self, tree: Tree, unit: str, on: date) -> None:
         if self.status != "member":
             raise Conflict("not_current_member", "Former members cannot be transferred.")
-        if self.unit == unit:
-            raise Conflict("already_in_unit", "The member already belongs to this unit.")
         check_not_future("on", on)
-        self._check_not_too_early("on", on)
+        check_not_before("on", on, self.joined_on, "the member joined")
+        if self.moved_on is not None:
+            check_not_before("on", on, self.moved_on, "the member's last transfer")
         check_open_unit(tree, unit, HOME_KINDS)
-        self.unit = unit
-        self.moved_on = on
 
     def rejoin(self, tree: Tree, unit: str, joined: PartialDate, source: str) -> None:
         """Start a new membership for a former member.
@@ -299,14 +298,9 @@ class Member(Joining, Base):
 
     def check_departure_day(self, left_on: date) -> None:
         check_departure_not_future(left_on)
-        self._check_not_too_early("left_on", left_on)
+        check_not_before("left_on", left_on, self.joined_on, "the member joined")
         if left_on == self.previous_left_on:
             raise invalid("left_on", "The previous membership ended on this day. Use a later one.")
-
-    def _check_not_too_early(self, field: str, day: date) -> None:
-        check_not_before(field, day, self.joined_on, "the member joined")
-        if self.moved_on is not None:
-            check_not_before(field, day, self.moved_on, "the member's last transfer")
 
 
 class PastMembership(Joining, Base):

@@ -90,7 +90,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
         if tree.check_known(child).open:
             update_unit(session, get_unit(session, child), today, parent=into)
     for part in in_chunks(members, MEMBERS_PER_PART):
-        _transfer(session, tree, part, into, today)
+        _transfer(session, part, into, today)
     for holder in holders:
         held = lock_open_roles(session, holder.id)
         end_roles(
@@ -118,11 +118,11 @@ def _lock_members(session: Session, unit: str, *, only_holders: bool = False) ->
     return session.scalars(query.order_by(Member.id).with_for_update()).all()
 
 
-def _transfer(session: Session, tree: Tree, members: Sequence[Member], into: str, on: date) -> None:
+def _transfer(session: Session, members: Sequence[Member], into: str, on: date) -> None:
     events = []
     for member in members:
         move = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
-        member.move(tree, into, on)
+        member.unit = into
         session.add(move)
         events.append(from_attributes(MemberTransferred, move, revision=member.revision))
     outbox.append(session, *events)

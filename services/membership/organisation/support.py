@@ -427,6 +427,9 @@ def _member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[Any]:
         # Skip merged members, because they are duplicates and would be counted twice.
         return query.where(Member.status != "merged").group_by(unit)
 
+    # For somebody who left after `since`, later transfers carry the loss to the unit that they
+    # left. For somebody who had left by then, they must not count.
+    counted_condition = Member.left_on.is_(None) | (Member.left_on > since)
     now = select(Member.unit, func.count(), literal(0), NO_DAY).group_by(Member.unit)
     return union_all(
         now.where(subtree_condition(Member.unit, tree, top), Member.status == "member"),
@@ -434,6 +437,6 @@ def _member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[Any]:
         changes(-1, Member.unit, Member.left_on).where(Member.status.in_(("left", "erased"))),
         changes(1, PastMembership.unit, PastMembership.joined_on),
         changes(-1, PastMembership.left_unit, PastMembership.left_on),
-        changes(1, Transfer.to_unit, Transfer.on),
-        changes(-1, Transfer.from_unit, Transfer.on),
+        changes(1, Transfer.to_unit, Transfer.on).where(counted_condition),
+        changes(-1, Transfer.from_unit, Transfer.on).where(counted_condition),
     )

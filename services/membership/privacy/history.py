@@ -46,6 +46,8 @@ def membership_history(session: Session, tree: Tree, member: Member) -> Iterator
         yield HistoryEntry(on=past.left_on, kind="left")
     yield HistoryEntry(on=member.joined, kind="joined", word=member.source)
     moves = select(Transfer).filter_by(member_id=member.id).order_by(Transfer.id)
+    if member.left_on:
+        moves = moves.where(Transfer.on <= member.left_on)
     for move in session.scalars(moves):
         yield HistoryEntry(on=move.on, kind="moved", title=tree.check_known(move.to_unit).name)
     if member.left_on:

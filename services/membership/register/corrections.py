@@ -36,7 +36,13 @@ from services.membership.member_details.schemas import (
     check_any_field,
     check_not_erased_or_merged,
 )
+from services.membership.member_details.transfers import (
+    is_unit_merge,
+    transfers_since_joining,
+    update_moved_on,
+)
 from services.membership.member_details.vault import PersonalData
+from services.membership.register.late_ends import restore_ends
 from services.membership.register.memberships import (
     DepartureRequest,
     end_membership,
@@ -62,6 +68,9 @@ COLUMNS = {
     "reason": "departure_reason",
 }
 """Maps each field of a correction request to its `Member` attribute."""
+
+START_FIELDS = frozenset({"unit", "joined_on", "source"})
+"""The fields that only a caller with access to the unit that the member joined may correct."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -138,7 +147,7 @@ def void_departure(
             member.left_on = None
             member.departure_reason = None
         else:
-            _combine_memberships(session, member, require_access)
+            _combine_memberships(session, tree, member, require_access)
         if member.unpublished_until == left_on:
             member.unpublished_until = None
     if member.joined != joined:
@@ -165,8 +174,7 @@ def void_rejoin(session: Session, member: Member) -> None:
         member.departure_reason = earlier.reason
         member.unlisted_on = earlier.unlisted_on
         member.is_fee_exempt = earlier.is_fee_exempt
-        moves = _transfers_since_joining(session, member)
-        member.moved_on = moves[-1].on if moves else None
+        update_moved_on(session, member)
 
 
 def _restore_start(session: Session, member: Member, past: Sequence[PastMembership]) -> None:
@@ -179,8 +187,8 @@ def _restore_start(session: Session, member: Member, past: Sequence[PastMembersh
     session.delete(earlier)
 
 
-def _delete_transfers_after(session: Session, earlier: PastMembership) -> None:
-    """Delete the transfers made since a membership ended, including those on its last day."""
+def _delete_transfers_after(session: Session, earlier: PastMembership) -> list[Transfer]:
+    """Delete and return the transfers made since a membership ended, even on its last day."""
     own = select(Transfer).filter_by(member_id=earlier.member_id).order_by(Transfer.on, Transfer.id)
     moves = session.scalars(own.where(Transfer.on >= first_day(earlier.joined))).all()
     # The membership's own transfers form a chain from its first unit to the one that it ended in.
@@ -191,9 +199,12 @@ def _delete_transfers_after(session: Session, earlier: PastMembership) -> None:
         units.append(move.to_unit)
     ends = (count for count, unit in enumerate(units) if unit == earlier.left_unit)
     kept = moves[: max(ends, default=len(moves))]
+    deleted = []
     for move in moves:
         if move.on > earlier.left_on or (move.on == earlier.left_on and move not in kept):
             session.delete(move)
+            deleted.append(move)
+    return deleted
 
 
 def correct_membership(
@@ -214,7 +225,7 @@ def correct_membership(
         born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
         check_born_first("joined_on", born, changes.joined_on)
         check_not_backdated_into_erasure(session, tree, member, changes.joined_on)
-    if wrong & {"unit", "joined_on", "source"}:
+    if wrong & START_FIELDS:
         member.check_no_code_name()
         _correct_membership_start(session, tree, member, changes)
     if wrong & {"left_on", "reason"}:
@@ -225,26 +236,40 @@ def _resume_roles_and_mentorships(
     session: Session, tree: Tree, member: Member, left_on: date
 ) -> Refusals:
     held_roles = resume_roles(session, tree, member.id, member.unit, left_on)
+    restore_ends(session, member.id, left_on)
     return held_roles | resume_mentorships(session, member.id, left_on)
 
 
-def _combine_memberships(session: Session, member: Member, require_access: RequireUnit) -> None:
+def _combine_memberships(
+    session: Session, tree: Tree, member: Member, require_access: RequireUnit
+) -> None:
     """Combine the member's two latest memberships into one."""
     past = past_memberships(session, member)
     earlier = past[-1]
     for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
         require_access(unit)
     if earlier.left_unit != member.joined_unit:
-        transfer = Transfer(
-            member_id=member.id,
-            from_unit=earlier.left_unit,
-            to_unit=member.joined_unit,
-            on=member.joined_on,
-        )
-        session.add(transfer)
-        member.moved_on = member.moved_on or member.joined_on
+        _connect_memberships(session, tree, member, earlier)
     member.is_fee_exempt |= earlier.is_fee_exempt
     _restore_start(session, member, past)
+    update_moved_on(session, member)
+
+
+def _connect_memberships(
+    session: Session, tree: Tree, member: Member, earlier: PastMembership
+) -> None:
+    """Store a transfer from the unit that the member left to the unit that they rejoined."""
+    day = member.joined_on
+    left_unit = tree.check_known(earlier.left_unit)
+    if not left_unit.open and earlier.left_on <= left_unit.valid_from < day:
+        # A unit has no members after it has closed.
+        day = left_unit.valid_from
+    moves = [(earlier.left_unit, member.joined_unit, day)]
+    # The later transfers are stored again, because ids give the order within a day.
+    later = _delete_transfers_after(session, earlier)
+    moves += [(move.from_unit, move.to_unit, move.on) for move in later]
+    for from_unit, to_unit, on in moves:
+        session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=to_unit, on=on))
 
 
 def _correct_departure(
@@ -277,7 +302,7 @@ def _correct_membership_start(
 ) -> None:
     before = member.joined_on
     joined_on = first_day(changes.joined_on)
-    transfers = _transfers_since_joining(session, member)
+    transfers = transfers_since_joining(session, member)
     if joined_on != before:
         _check_joined_on(session, member, joined_on, transfers)
     with republishing_history(session, member):
@@ -292,13 +317,6 @@ def _correct_membership_start(
             session.execute(of_member.values(joined_on=joined_on))
             erase_owed_training(session, member.id, before)
     update_days_since_joined(session, member)
-
-
-def _transfers_since_joining(session: Session, member: Member) -> Sequence[Transfer]:
-    query = select(Transfer).where(Transfer.member_id == member.id, Transfer.on >= member.joined_on)
-    if member.previous_left_on is not None:
-        query = query.where(Transfer.on > member.previous_left_on)
-    return session.scalars(query.order_by(Transfer.id)).all()
 
 
 def _check_joined_on(
@@ -342,6 +360,10 @@ def _correct_unit(
             "The member left, rejoined and moved on one day. The unit must stay.",
         )
     member.joined_unit = unit
+    # The member never belonged to the wrong unit, and so took no part in its merge.
+    while transfers and is_unit_merge(session, transfers[0]):
+        session.delete(transfers[0])
+        transfers = transfers[1:]
     if not transfers:
         member.unit = unit
         held_roles = lock_open_roles(session, member.id)
@@ -354,5 +376,4 @@ def _correct_unit(
         transfers[0].from_unit = unit
     else:
         session.delete(transfers[0])
-        if len(transfers) == 1:
-            member.moved_on = None
+        update_moved_on(session, member)

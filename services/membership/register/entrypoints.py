@@ -150,7 +150,11 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @http("POST", "/members/<uuid:member_id>/leave", "membership:write", stable=True)
     def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
-        """End a membership. Record a departure on its day or later: a future day is refused."""
+        """End a membership. Record a departure on its day or later: a future day is refused.
+
+        The departure counts for the unit that the member belonged to on that day. If the member was
+        transferred afterwards, the record stays in the new `unit`.
+        """
         check_revision(member, body.revision)
         end_membership(session, member, body)
         return describe_member(member)
@@ -189,7 +193,8 @@ class RegisterEntrypoints(EntrypointsBase):
         if "joined_on" in changed_fields(body):
             self.caller.require(PERSONAL_SCOPE)
         check_revision(member, body.revision)
-        self.caller.require_access(tree, member.joined_unit)
+        if corrections.START_FIELDS.intersection(changed_fields(body)):
+            self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)
         corrections.correct_membership(session, tree, member, body, vault.decrypt(member.personal))
         if before != (member.unit, member.left_on, member.departure_reason):
@@ -200,7 +205,10 @@ class RegisterEntrypoints(EntrypointsBase):
     def transfer_member(
         self, session: Session, tree: LockedTree, member: Member, body: TransferRequest
     ) -> MemberResponse:
-        """Move a member to another unit. This does not count as joining or leaving the party."""
+        """Move a member to another unit. This does not count as joining or leaving the party.
+
+        To undo a transfer, move the member back with the same day.
+        """
         check_revision(member, body.revision)
         transfer_member(session, tree, member, body)
         return describe_member(member)

@@ -1,5 +1,6 @@
 """Leaving, transfers and rejoining, with their effects on roles, mentors and consents."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
@@ -8,6 +9,7 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database import Updated
 from infra.events import outbox
 from infra.programme.tree import Tree
@@ -23,8 +25,16 @@ from services.membership.member_details.events import (
 )
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.schemas import Revised
+from services.membership.member_details.transfers import (
+    find_unit_on,
+    transfers_after,
+    transfers_since_joining,
+    update_moved_on,
+)
 from services.membership.register.fee_system.changes import note_membership
+from services.membership.register.late_ends import backdate_ends, backdate_roles_left_behind
 from services.membership.register.notices import with_notice
+from services.membership.register.published_history import republishing_history
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import check_may_change
@@ -65,6 +75,7 @@ def end_membership(
 ) -> Updated[Member]:
     """End a membership, along with the member's roles and mentorships.
 
+    The departure counts for the unit that the member belonged to on its day.
     `has_changed` is False for a replayed request. The member must be locked. In the audit log,
     `who_unit` replaces the unit of the caller's token.
     """
@@ -80,23 +91,21 @@ def end_membership(
         )
         if session.scalar(select(replay_condition)):
             return Updated(member, has_changed=False)
-    if member.status == "member":
-        check_may_change(session, member)
-    with note_membership(session, member), with_notice(session, member):
-        has_changed = member.leave(left_on, reason)
-    if has_changed:
+    if member.status != "member":
+        return Updated(member, has_changed=member.leave(left_on, reason))
+    check_may_change(session, member)
+    if transfers_after(session, member, left_on):
+        # Subscribers have counted those transfers, and must take them back.
+        with republishing_history(session, member):
+            member.leave(left_on, reason)
+    else:
+        with note_membership(session, member), with_notice(session, member):
+            member.leave(left_on, reason)
         outbox.append(
-            session,
-            MemberLeft(
-                member_id=member.id,
-                unit=member.unit,
-                left_on=left_on,
-                reason=reason,
-                revision=member.revision,
-            ),
+            session, from_attributes(MemberLeft, member, member_id=member.id, rejoined=None)
         )
-        end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
-    return Updated(member, has_changed=has_changed)
+    end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
+    return Updated(member, has_changed=True)
 
 
 def end_roles_and_mentorships(
@@ -109,6 +118,7 @@ def end_roles_and_mentorships(
     """
     held_roles = lock_open_roles(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
+    backdate_ends(session, member_id, left_on)
     end_roles(session, held_roles, left_on, who_unit=who_unit)
     end_mentorships(session, mentorships, left_on)
     periods: list[Period] = [*held_roles, *mentorships]
@@ -128,22 +138,17 @@ def transfer_member(
     """
     unit = request.unit
     on = request.on
-    replay_condition = exists().where(
-        Transfer.member_id == member.id, Transfer.to_unit == unit, Transfer.on == on
-    )
-    if session.scalar(select(replay_condition)):
+    if _is_transfer_replay(session, member, request):
         return Updated(member, has_changed=False)
     check_may_change(session, member)
-    from_unit = member.unit
-    with note_membership(session, member), with_notice(session, member):
-        member.move(tree, unit, on)
-    session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))
-    outbox.append(
-        session,
-        MemberTransferred(
-            member_id=member.id, from_unit=from_unit, to_unit=unit, on=on, revision=member.revision
-        ),
-    )
+    member.check_transfer(tree, unit, on)
+    if find_unit_on(session, member, on) == unit:
+        raise Conflict("already_in_unit", "The member already belongs to this unit.")
+    backdate_roles_left_behind(session, tree, member.id, unit, on)
+    if replaced := _find_replaced_transfers(session, member, request):
+        _replace_transfers(session, member, request, replaced)
+    else:
+        _add_transfer(session, member, request)
     held_roles = lock_open_roles(session, member.id)
     end_roles(
         session,
@@ -151,6 +156,70 @@ def transfer_member(
         on,
     )
     return Updated(member, has_changed=True)
+
+
+def _is_transfer_replay(session: Session, member: Member, request: TransferRequest) -> bool:
+    """Return whether the transfer is stored, and the member is still in its unit.
+
+    Raises Conflict if the member has moved on, unless `revision` shows that the caller knows that.
+    Otherwise a delayed retry would move the member back.
+    """
+    stored_condition = exists().where(
+        Transfer.member_id == member.id, Transfer.to_unit == request.unit, Transfer.on == request.on
+    )
+    if not session.scalar(select(stored_condition)):
+        return False
+    if member.unit != request.unit and request.revision is None:
+        raise Conflict(
+            "stale_revision",
+            "This transfer is already recorded, and the member has moved on since. "
+            "To move the member back, send their current `revision`.",
+        )
+    return member.unit == request.unit
+
+
+def _find_replaced_transfers(
+    session: Session, member: Member, request: TransferRequest
+) -> Sequence[Transfer]:
+    """Return the stored transfers that the requested one shows to be wrong, oldest first.
+
+    A move back to A on 5 May undoes the move from A on 5 May. A move from A on 5 May also means
+    that the member took no part in the merge of A on 1 June.
+    """
+    transfers = transfers_since_joining(session, member)
+    for position, transfer in enumerate(transfers):
+        is_undone = transfer.on == request.on and transfer.from_unit == request.unit
+        if is_undone or transfer.on > request.on:
+            return transfers[position:]
+    return []
+
+
+def _replace_transfers(
+    session: Session, member: Member, request: TransferRequest, replaced: Sequence[Transfer]
+) -> None:
+    from_unit = replaced[0].from_unit
+    with republishing_history(session, member):
+        for transfer in replaced:
+            session.delete(transfer)
+        if from_unit != request.unit:
+            session.add(
+                Transfer(
+                    member_id=member.id, from_unit=from_unit, to_unit=request.unit, on=request.on
+                )
+            )
+        member.unit = request.unit
+        update_moved_on(session, member)
+
+
+def _add_transfer(session: Session, member: Member, request: TransferRequest) -> None:
+    transfer = Transfer(
+        member_id=member.id, from_unit=member.unit, to_unit=request.unit, on=request.on
+    )
+    with note_membership(session, member), with_notice(session, member):
+        member.unit = request.unit
+        member.moved_on = request.on
+    session.add(transfer)
+    outbox.append(session, from_attributes(MemberTransferred, transfer, revision=member.revision))
 
 
 def rejoin_member(
@@ -177,6 +246,9 @@ def rejoin_member(
     ):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         session.add(past)
+    # Transfers after the departure never counted, and must not pass as the new membership's.
+    for transfer in transfers_after(session, member, past.left_on):
+        session.delete(transfer)
     # Consents ended when the member left. They were kept only in case the departure was voided.
     erase_consents(session, member.id)
     erase_union_consent(session, member.id)
@@ -205,7 +277,7 @@ def _past_membership(session: Session, member: Member) -> PastMembership:
         unit=member.joined_unit,
         source=member.source,
         joined=member.joined,
-        left_unit=member.unit,
+        left_unit=find_unit_on(session, member, member.left_on or date.max),
         left_on=member.left_on,
         reason=member.departure_reason,
         unlisted_on=member.unlisted_on,

@@ -24,6 +24,7 @@ from services.membership.member_details.events import (
     UndoneTransfer,
 )
 from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.transfers import OLDEST_FIRST, find_unit_on
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.notices import with_notice
 from services.membership.welcome.calls import publish_welcomes
@@ -57,9 +58,9 @@ def published_memberships(session: Session, member: Member) -> list[MembershipVo
     """Build one event for each of the member's memberships, oldest first.
 
     Each event tells subscribers to undo that membership. Memberships whose events were never
-    published are skipped.
+    published are skipped, and so are transfers after the last departure.
     """
-    query = select(Transfer).where(Transfer.member_id == member.id).order_by(Transfer.id)
+    query = select(Transfer).where(Transfer.member_id == member.id).order_by(*OLDEST_FIRST)
     transfers = list(session.scalars(query))
     previous_left_on = None
     events = []
@@ -111,7 +112,7 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
         unit=member.joined_unit,
         joined=member.joined,
         source=member.source,
-        left_unit=None if member.left_on is None else member.unit,
+        left_unit=None if member.left_on is None else find_unit_on(session, member, member.left_on),
         left_on=member.left_on,
         reason=member.departure_reason,
     )

@@ -25,11 +25,13 @@ class Period:
     """Mixin for rows with a start date and an optional end date.
 
     If the row ended because the member left the party, `ended_by_departure` is the date they left.
+    `original_ended_on` is an end that a departure, reported late, has replaced with an earlier one.
     """
 
     started_on: Mapped[date]
     ended_on: Mapped[date | None]
     ended_by_departure: Mapped[date | None]
+    original_ended_on: Mapped[date | None]
 
     def end(self, on: date) -> bool:
         """End the period on the given day. Returns False if it already ended on that day."""

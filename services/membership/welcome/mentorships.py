@@ -103,7 +103,7 @@ class MentorshipEnded(MembershipEvent, subject="mentorship/{mentorship_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class MentorshipVoided(MembershipEvent, subject="mentorship/{mentorship_id}"):
-    """A mentorship was ended by mistake on `ended_on`, and has been reopened.
+    """A mentorship was ended by mistake on `ended_on`, and is reopened or gets another end.
 
     Subscribers should undo the mentorship's start and end events. New events with the mentorship's
     current state follow.
@@ -204,16 +204,23 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
         elif _has_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."
         else:
-            voided = from_attributes(
-                MentorshipVoided,
-                mentorship,
-                mentorship_id=mentorship.id,
-                ended_on=not_none(mentorship.ended_on),
-            )
-            mentorship.ended_on = None
             mentorship.ended_by_departure = None
-            outbox.append(session, voided, _started(mentorship))
+            correct_mentorship_end(session, mentorship, None)
     return refusals
+
+
+def correct_mentorship_end(session: Session, mentorship: Mentorship, ended_on: date | None) -> None:
+    """Change the last day of a locked mentorship that has ended. None reopens it."""
+    voided = from_attributes(
+        MentorshipVoided,
+        mentorship,
+        mentorship_id=mentorship.id,
+        ended_on=not_none(mentorship.ended_on),
+    )
+    mentorship.ended_on = ended_on
+    outbox.append(session, voided, _started(mentorship))
+    if ended_on is not None:
+        outbox.append(session, _ended(mentorship))
 
 
 def export_mentorships(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:

@@ -24,7 +24,7 @@ from services.metrics.counting.schemas import (
 PROSPECTS = MeasureFamily("prospects.")
 SIGNATURES = claim_measure("signatures")
 LAPSED = claim_measure("lapsed")
-"""A running total: the lapsed members whose departure would be dated in the year or before it."""
+"""A running total: the members who would not be counted if lapsed memberships were ended."""
 LAPSED_IN_YEAR = claim_measure("lapsed_in_year")
 UNRENEWED = claim_measure("unrenewed")
 MENTORSHIPS = claim_measure("mentorships")
@@ -53,7 +53,7 @@ def lapses_counted(event: Event[LapsesData]) -> Iterator[Increment]:
     """Count lapsed and unrenewed members from the month in which they would leave."""
     data = event.data
     day = event.data.month
-    yield Increment(data.unit, LAPSED, day, data.lapsed)
+    yield Increment(data.unit, LAPSED, day, data.lapsed + data.lapsed_moved)
     yield Increment(data.unit, LAPSED_IN_YEAR, day, data.lapsed)
     yield Increment(data.unit, UNRENEWED, day, data.unrenewed)
 

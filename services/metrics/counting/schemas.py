@@ -154,6 +154,7 @@ class LapsesData(UnitEventData):
     month: date
     unrenewed: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
     lapsed: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
+    lapsed_moved: Annotated[int, StrictInt(-1_000_000, 1_000_000)] = 0
 
 
 @dataclass(frozen=True, kw_only=True)

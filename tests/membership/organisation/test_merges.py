@@ -109,7 +109,7 @@ def test_member_who_moved_today_is_merged_too(small_database: Database, vault: V
     assert stored_member(small_database, member_id).unit == "0002"
     with small_database.read_only() as session:
         moves = session.scalars(select(Transfer.to_unit).order_by(Transfer.id))
-        assert list(moves) == ["0002", "0001", "0002"]
+        assert list(moves) == ["0002"]
 
 
 def test_successor_gets_population_once(database: Database) -> None:

@@ -357,3 +357,18 @@ def test_invalid_patch_returns_422_and_changes_nothing(
     assert answer.status_code == 422
     assert set(answer.json()["errors"]) == {field}
     assert membership.get(f"/members/{member['id']}") == member
+
+
+def test_only_the_new_unit_handles_a_departure_before_a_transfer(membership: Client) -> None:
+    member = membership.post_member(unit="1280", joined_on="2024-05-06")
+    path = f"/members/{member['id']}"
+    membership.post(f"{path}/transfer", {"unit": "1281", "on": "2025-01-03"})
+    old_unit = membership.token("membership:write", "1280")
+    new_unit = membership.token("membership:write", "1281")
+    death = {"left_on": "2024-12-10", "reason": "death"}
+
+    assert membership.post(f"{path}/leave", death, old_unit)[0] == 403
+    assert membership.post(f"{path}/leave", death, new_unit)[0] == 200
+    assert membership.post(f"{path}/correct", {"source": "union"}, new_unit)[0] == 403
+    assert membership.post(f"{path}/correct", {"left_on": "2024-12-09"}, new_unit)[0] == 200
+    assert membership.post(f"{path}/leave/void", {"left_on": "2024-12-09"}, new_unit)[0] == 200

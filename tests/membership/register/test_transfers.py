@@ -57,13 +57,23 @@ def test_replayed_old_transfer_does_not_move_member_back(
 ) -> None:
     transfer(database, member.id, "0114", DAY)
     transfer(database, member.id, "0115", DAY)
-    leave(database, member.id, DAY, "unpaid")
 
-    repeated = transfer(database, member.id, "0114", DAY)
+    with pytest.raises(Conflict, match="moved on since"):
+        transfer(database, member.id, "0114", DAY)
 
-    assert repeated.value.unit == "0115"
-    assert repeated.value.status == "left"
-    assert repeated.has_changed is False
+
+def test_undone_transfer_can_be_made_again(database: Database, member: Member) -> None:
+    transfer(database, member.id, "0114", DAY)
+    transfer(database, member.id, "1280", DAY)
+
+    assert transfer(database, member.id, "0114", DAY).value.unit == "0114"
+
+
+def test_undone_transfer_allows_an_earlier_one(database: Database, member: Member) -> None:
+    transfer(database, member.id, "0114", DAY)
+    transfer(database, member.id, "1280", DAY)
+
+    assert transfer(database, member.id, "0115", DAY - timedelta(days=1)).value.unit == "0115"
 
 
 def test_every_transfer_is_stored(database: Database, member: Member) -> None:
@@ -133,18 +143,13 @@ def test_transfer_date_must_be_between_join_date_and_today(
     assert published_events(database) == []
 
 
-def test_transfer_or_departure_cannot_predate_last_transfer(
-    database: Database, member: Member
-) -> None:
+def test_transfer_cannot_predate_last_transfer(database: Database, member: Member) -> None:
     transfer(database, member.id, "0114", DAY)
 
     with pytest.raises(Invalid) as moving:
         transfer(database, member.id, "0115", DAY - timedelta(days=1))
-    with pytest.raises(Invalid) as leaving:
-        leave(database, member.id, DAY - timedelta(days=1), "unpaid")
 
     assert set(moving.value.errors) == {"on"}
-    assert set(leaving.value.errors) == {"left_on"}
 
 
 def test_departure_after_transfer_is_published_with_new_unit(

@@ -56,6 +56,15 @@ def test_status_treats_lapsed_members_as_having_left(
         assert reader.goals(["north"], MEMBERS)["north"] == [members]
 
 
+def test_lapsed_members_who_moved_in_lower_members_but_are_no_departures(metrics: Metrics) -> None:
+    changes = {"unit": "1001", "month": f"{TODAY.year}-01-01", "unrenewed": 0, "lapsed": 0}
+    deliver(metrics, ("lapses_counted", {**changes, "lapsed_moved": 4}))
+
+    goals = board(metrics, "north")
+    assert goals[MEMBERS.key].lapsed == 4
+    assert goals[LEFT.key].lapsed == 0
+
+
 def test_departures_are_provisional_until_the_year_is_settled(metrics: Metrics) -> None:
     def provisional() -> list[bool]:
         years = (LAST_YEAR - 1, LAST_YEAR, TODAY.year)

@@ -12,9 +12,13 @@ from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
-from services.membership.member_details.schemas import MemberPatch, personal_part
+from services.membership.member_details.schemas import MemberPatch, personal_part, revision_of
 from services.membership.member_details.vault import PersonalData
-from services.membership.register.corrections import CorrectionRequest, correct_membership
+from services.membership.register.corrections import (
+    START_FIELDS,
+    CorrectionRequest,
+    correct_membership,
+)
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
@@ -166,14 +170,15 @@ def apply_row(run: Run, member: Member, row: RegisterRow) -> None:
 
 def _correct(run: Run, member: Member, row: RegisterRow) -> None:
     names = ["joined_on", "source"]
+    has_moved = member.moved_on is not None or member.unit != member.joined_unit
     if is_first_row(run.vault, member, row):
         member.recruited_by = None
-        if not member.moved_on:
+        if not has_moved:
             names.append("unit")
     if member.status == "left":
         # A correction changes the member's original unit, so correct `unit` only if the member was
         # never transferred.
-        names += ["left_on", "reason"] if member.moved_on else ["left_on", "reason", "unit"]
+        names += ["left_on", "reason"] if has_moved else ["left_on", "reason", "unit"]
     wrong = {
         name: value
         for name, value in row.member_fields.items()
@@ -181,9 +186,10 @@ def _correct(run: Run, member: Member, row: RegisterRow) -> None:
     }
     if not wrong:
         return
-    if not run.can_access(member.joined_unit):
+    start_fields = [name for name in wrong if name in START_FIELDS]
+    if start_fields and not run.can_access(member.joined_unit):
         text = "The token does not reach the unit that the member joined. Use one of a unit above."
-        raise invalid(next(iter(wrong)), text)
+        raise invalid(start_fields[0], text)
     # The row may correct the birth date too, which is written afterwards.
     personal = run.vault.decrypt(member.personal) | personal_part(row)
     correct_membership(run.session, run.tree, member, CorrectionRequest(**wrong), personal)
@@ -198,10 +204,11 @@ def _move_and_leave(run: Run, member: Member, row: RegisterRow) -> None:
     if row.left_on:
         member.check_departure_day(row.left_on)
     if row.unit and row.unit != member.unit:
-        transfer = TransferRequest(unit=row.unit, on=row.left_on or clock.today())
-        updated = transfer_member(run.session, run.tree, member, transfer)
-        if not updated.has_changed:
-            raise invalid("unit", "The member moved there and back today. Try again tomorrow.")
+        day = row.left_on or clock.today()
+        if member.moved_on and day < member.moved_on:
+            raise invalid("unit", "The member was in another unit on leaving. Correct the row.")
+        transfer = TransferRequest(unit=row.unit, on=day, revision=revision_of(member))
+        transfer_member(run.session, run.tree, member, transfer)
     if row.left_on and row.reason:
         end_membership(
             run.session, member, DepartureRequest(left_on=row.left_on, reason=row.reason)

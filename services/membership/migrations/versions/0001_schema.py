@@ -273,6 +273,7 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("ended_by_departure", sa.Date),
+        sa.Column("original_ended_on", sa.Date),
         sa.Column("is_start_known", sa.Boolean, nullable=False, server_default=sa.true()),
         sa.Column("veteran", sa.Boolean),
     )
@@ -314,6 +315,7 @@ def upgrade() -> None:
         sa.Column("month", sa.Date, primary_key=True),
         sa.Column("unrenewed", sa.Integer, nullable=False),
         sa.Column("lapsed", sa.Integer, nullable=False),
+        sa.Column("lapsed_moved", sa.Integer, nullable=False),
     )
     op.create_table(
         "lapse_ending",
@@ -579,6 +581,7 @@ def upgrade() -> None:
         sa.Column("ended_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("ended_by_departure", sa.Date),
+        sa.Column("original_ended_on", sa.Date),
     )
     op.create_index("mentorship_by_day", "mentorship", ["started_on", "id"])
     op.create_index("mentorship_by_mentor", "mentorship", ["mentor_id"])

@@ -34,7 +34,6 @@ from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.fee_status import (
-    departure_day,
     fees_recorded_on,
     lapsed_condition,
     last_paid_day,
@@ -161,8 +160,7 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     fees = count_fees(session, tree, unit, ())
     recorded_on = fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
-    left_on = departure_day(last_paid_day(), Member.moved_on)
-    mailed_condition = WITH_ADDRESS_CONDITION & ~old_lapse_condition(left_on)
+    mailed_condition = WITH_ADDRESS_CONDITION & ~old_lapse_condition(last_paid_day())
     return LapsesPreview(
         lapse_months=PROGRAMME.fees.lapse_months,
         to_end=years.total(),
@@ -273,7 +271,7 @@ def _end(
     rows: Mapping[UUID, EndedLapse],
 ) -> None:
     # The members are locked, so this check sees every payment that has arrived since the preview.
-    query = select(Member.id, departure_day(last_paid_day(), Member.moved_on))
+    query = select(Member.id, last_paid_day())
     days = dict(
         session.execute(
             query.where(Member.id.in_(rows), _endable_condition(tree, ending.unit))

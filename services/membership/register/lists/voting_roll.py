@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, case, func, null, or_, select, union_all
+from sqlalchemy import ColumnElement, Select, func, null, or_, select, union_all
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -17,6 +17,7 @@ from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.permissions import UnitAccessCheck
+from services.membership.member_details.transfers import unit_on
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
 
@@ -101,10 +102,7 @@ def read_roll(
 
 def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
     """Select (member id, unit on `day`, paid until, exempt) for latest memberships on `day`."""
-    moved_from = case(
-        (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))
-    )
-    unit_on_day = func.coalesce(moved_from, Member.unit).label("home")
+    unit_on_day = unit_on(day).label("home")
     backdated_condition = Member.left_on.is_not(None) & (Member.unlisted_on > day)
     return select(Member.id, unit_on_day, Member.paid_until, Member.is_fee_exempt).where(
         Member.joined_on <= day,

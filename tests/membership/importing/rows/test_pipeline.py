@@ -206,11 +206,11 @@ def test_member_stays_in_association_when_row_specifies_parent_branch(register: 
     assert register.read(member).unit == "1266-by"
 
 
-def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
+def test_undone_move_can_be_made_again_on_one_day(register: Register) -> None:
     register.add(person())
     statuses = [register.status(person(unit=unit)) for unit in ("0180", "1266", "0180")]
-    assert statuses == ["changed", "changed", "unchanged"]
-    assert register.findings == ["impossible:unit"]
+    assert statuses == ["changed", "changed", "changed"]
+    assert register.findings == []
 
 
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])

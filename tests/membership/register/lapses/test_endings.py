@@ -118,8 +118,8 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
     assert preview.officers == 1
     assert preview.unknown == 1
     assert {lapse_year.year: lapse_year.count for lapse_year in preview.years} == {
-        2024: 2,
-        2025: 3,
+        2024: 3,
+        2025: 2,
         2026: 1,
     }
     assert week.chores["end_lapses"].count == 7
@@ -128,7 +128,7 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
 
     assert do.departures() == {
         stopped: LAST_PAID,
-        moved: LATER,
+        moved: LAST_PAID,
         returned: LATER + timedelta(days=1),
         never_paid: JOINED,
         filed: filed_on,

@@ -5,7 +5,6 @@
 import { post } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
 import { redraw } from "../../../parts/drawing.js";
-import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
@@ -61,12 +60,7 @@ export async function move(member, session) {
   if (![home.code, ...home.ancestors].includes(session.unit.code)) return askForMove(member, home);
   const ending = openRoles(member).filter(({ unit }) => unit !== home.code && !home.ancestors.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
-  const send = async (body) => {
-    const moved = await post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
-    // The service takes a second move to the same unit on the same day for a repeated request.
-    if (moved.unit !== body.unit) throw new Invalid({ on: t("person.moved_that_day") });
-    return moved;
-  };
+  const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
   return openForm({
     title: t("person.move_to", { name: nameOf(member), unit: home.name }),
     submit: t("person.move"),
@@ -95,7 +89,7 @@ export const end = (member) =>
       ${fields.input("left_on", t("person.left_on"), {
         type: "date",
         value: today(),
-        min: member.moved_on ?? firstDay(member.joined_on),
+        min: firstDay(member.joined_on),
         max: today(),
         hint: t("person.left_on_hint"),
       })}

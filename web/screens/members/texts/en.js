@@ -552,7 +552,6 @@ export default {
   "person.home_none": "Nothing matches in {unit}.",
   "person.move_to": "Move {name} to {unit}",
   "person.moved_on": "Day of the move",
-  "person.moved_that_day": "The member has already moved there on that day. Choose a later day.",
   "person.ending": "These roles end: {list}.",
   "person.move_ends": "Moving the member back does not restore them.",
   "person.moved": "The member has moved to {unit}.",

@@ -558,7 +558,6 @@ export default {
   "person.home_none": "Inget passar i {unit}.",
   "person.move_to": "Flytta {name} till {unit}",
   "person.moved_on": "Flyttdag",
-  "person.moved_that_day": "Medlemmen har redan flyttats dit den dagen. Välj en senare dag.",
   "person.ending": "De här uppdragen avslutas: {list}.",
   "person.move_ends": "Uppdragen kommer inte tillbaka om du flyttar tillbaka medlemmen.",
   "person.moved": "Medlemmen är flyttad till {unit}.",

@@ -1,0 +1,61 @@
+"""Reads a member's transfers, to find the unit that the member belonged to on a given day.
+
+A transfer that is dated after the member's departure is stored, but does not count. For example,
+branch A merges into B on 3 January, and B then learns that Eva died on 10 December. The departure
+counts for A, and B never counts her as a member. `Member.unit` is still B, so B's officers keep
+the record, and the transfer counts again if they void the departure.
+"""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.unit_versions import UnitVersion
+
+OLDEST_FIRST = (Transfer.on, Transfer.id)
+
+
+def transfers_since_joining(session: Session, member: Member) -> Sequence[Transfer]:
+    """Return the transfers since the member last joined, oldest first."""
+    query = select(Transfer).where(Transfer.member_id == member.id, Transfer.on >= member.joined_on)
+    if member.previous_left_on is not None:
+        query = query.where(Transfer.on > member.previous_left_on)
+    return session.scalars(query.order_by(*OLDEST_FIRST)).all()
+
+
+def transfers_after(session: Session, member: Member, day: date) -> Sequence[Transfer]:
+    """Return the member's transfers that are dated after `day`, oldest first."""
+    query = select(Transfer).where(Transfer.member_id == member.id, Transfer.on > day)
+    return session.scalars(query.order_by(*OLDEST_FIRST)).all()
+
+
+def find_unit_on(session: Session, member: Member, day: date) -> str:
+    """Return the member's unit at the end of a day of their latest membership."""
+    later = transfers_after(session, member, day)
+    return later[0].from_unit if later else member.unit
+
+
+def unit_on(day: Any, member: Any = Member) -> ColumnElement[str]:
+    """SQL expression for `find_unit_on`. `member` needs the columns `id` and `unit`."""
+    later = select(Transfer.from_unit).where(Transfer.member_id == member.id, Transfer.on > day)
+    first = later.order_by(*OLDEST_FIRST).limit(1).correlate_except(Transfer)
+    return func.coalesce(first.scalar_subquery(), member.unit)
+
+
+def is_unit_merge(session: Session, transfer: Transfer) -> bool:
+    """Return whether the transfer moved the member because their unit was merged."""
+    merge = select(UnitVersion.unit).filter_by(
+        unit=transfer.from_unit, merged_into=transfer.to_unit, valid_from=transfer.on
+    )
+    return session.scalar(merge) is not None
+
+
+def update_moved_on(session: Session, member: Member) -> None:
+    """Set `Member.moved_on` from the stored transfers, after some were added or deleted."""
+    transfers = transfers_since_joining(session, member)
+    days = [transfer.on for transfer in transfers if not is_unit_merge(session, transfer)]
+    member.moved_on = max(days, default=None)

@@ -1,0 +1,174 @@
+"""Departures, lapses and transfers that are reported after a later merge of units."""
+
+from datetime import date
+from uuid import UUID
+
+import pytest
+from sqlalchemy import select
+
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.organisation.merges import merge_on_request
+from services.membership.organisation.units import lock_tree
+from services.membership.register.lapses.counts import publish_lapses
+from services.membership.register.lapses.endings import preview_lapses
+from services.membership.roles.models import HeldRole
+from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, start_mentorship
+from tests.membership.factories.changes import LATER, LEFT, Changes
+from tests.membership.factories.held_roles import create_role, role_request
+from tests.membership.factories.members import JOINED, published_events, stored_member, transfer
+
+CLOSED = "1281"
+SUCCESSOR = "1280"
+OTHER = "0114"
+
+
+class Register(Changes):
+    def merge_units(self) -> None:
+        with self.database.transaction() as session:
+            merge_on_request(session, lock_tree(session), CLOSED, SUCCESSOR)
+
+    def history(self) -> list[tuple[str, str, date]]:
+        """Return the transfers and departures that were published and not voided."""
+        entries: list[tuple[str, str, date]] = []
+        for name, data in published_events(self.database):
+            if name == "membership_voided":
+                entries.clear()
+            elif name == "member_transferred":
+                entries.append((data["from_unit"], data["to_unit"], date.fromisoformat(data["on"])))
+            elif name == "member_left":
+                entries.append((data["unit"], "left", date.fromisoformat(data["left_on"])))
+        return entries
+
+    def end_of(self, model: type[HeldRole | Mentorship]) -> date | None:
+        with self.database.read_only() as session:
+            return session.scalars(select(model.ended_on)).one()
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Register:
+    return Register(database, vault)
+
+
+@pytest.fixture
+def eva(do: Register) -> UUID:
+    """The secretary of a branch that was merged today. She has lapsed."""
+    member_id = do.join(unit=CLOSED, paid_until=LEFT)
+    create_role(
+        do.database, role_request(member_id, role="secretary", unit=CLOSED, started_on=JOINED)
+    )
+    do.merge_units()
+    return member_id
+
+
+def test_departure_counts_for_the_unit_of_its_day(do: Register, eva: UUID) -> None:
+    do.leave(eva)
+
+    assert do.history() == [(CLOSED, "left", LEFT)]
+    assert do.end_of(HeldRole) == LEFT
+
+
+def test_successor_keeps_the_record(do: Register, eva: UUID) -> None:
+    do.leave(eva)
+
+    assert stored_member(do.database, eva).unit == SUCCESSOR
+
+
+def test_voided_departure_lets_the_merge_count_again(do: Register, eva: UUID) -> None:
+    do.leave(eva)
+
+    do.void_departure(eva)
+
+    assert do.history() == [(CLOSED, SUCCESSOR, clock.today())]
+    assert do.end_of(HeldRole) == clock.today()
+
+
+def test_departure_can_be_corrected_across_the_merge(do: Register, eva: UUID) -> None:
+    today = clock.today()
+    do.leave(eva)
+
+    do.correct(eva, left_on=today)
+    assert do.history() == [(CLOSED, SUCCESSOR, today), (SUCCESSOR, "left", today)]
+
+    do.correct(eva, left_on=LATER)
+    assert do.history() == [(CLOSED, "left", LATER)]
+    assert do.end_of(HeldRole) == LATER
+
+
+def test_new_membership_does_not_inherit_the_merge(do: Register, eva: UUID) -> None:
+    do.leave(eva)
+    do.rejoin(eva)
+
+    do.correct(eva, source="recruiter")
+
+    assert do.history() == [(CLOSED, "left", LEFT)]
+
+
+def test_mentorship_ends_with_the_departure(do: Register) -> None:
+    mentor_id = do.join(unit=CLOSED)
+    create_role(do.database, role_request(mentor_id, role="mentor", unit=CLOSED, started_on=JOINED))
+    mentee_id = do.join(unit=CLOSED)
+    request = MentorshipRequest(
+        mentor_id=mentor_id, mentee_id=mentee_id, unit=CLOSED, started_on=JOINED
+    )
+    with do.database.transaction() as session:
+        start_mentorship(session, load_tree(session), request)
+    do.merge_units()
+
+    do.leave(mentor_id)
+
+    assert do.end_of(Mentorship) == LEFT
+
+
+@pytest.mark.parametrize("unit", [OTHER, SUCCESSOR])
+def test_earlier_transfer_replaces_the_merge(do: Register, eva: UUID, unit: str) -> None:
+    transfer(do.database, eva, unit, LATER)
+
+    assert do.history() == [(CLOSED, unit, LATER)]
+    assert do.end_of(HeldRole) == LATER
+
+
+def test_member_who_joined_another_unit_was_never_merged(do: Register, eva: UUID) -> None:
+    do.correct(eva, unit=OTHER)
+
+    assert do.history() == []
+    assert stored_member(do.database, eva).unit == OTHER
+
+
+@pytest.mark.parametrize("cells", [{}, {"unit": CLOSED}, {"unit": SUCCESSOR}])
+def test_file_reports_a_death_before_the_merge(
+    do: Register, eva: UUID, cells: dict[str, str]
+) -> None:
+    row = {"left_on": str(LEFT), "reason": "death", **cells}
+
+    assert do.apply_row(eva, **row) == "ended"
+    assert do.apply_row(eva, **row) == "unchanged"
+    assert do.history() == [(CLOSED, "left", LEFT)]
+
+
+@pytest.mark.usefixtures("eva")
+def test_lapse_is_counted_before_the_merge_and_follows_the_member(do: Register) -> None:
+    with do.database.transaction() as session:
+        publish_lapses(session)
+
+    month = str(clock.today().replace(day=1))
+    assert [data for name, data in published_events(do.database) if name == "lapses_counted"] == [
+        {"unit": SUCCESSOR, "month": month, "unrenewed": 0, "lapsed": 0, "lapsed_moved": 1},
+        {"unit": CLOSED, "month": str(LEFT), "unrenewed": 1, "lapsed": 1, "lapsed_moved": 0},
+        {"unit": CLOSED, "month": month, "unrenewed": 0, "lapsed": 0, "lapsed_moved": -1},
+    ]
+
+
+def test_member_who_never_paid_stays_lapsed_after_a_merge(do: Register) -> None:
+    do.join(unit=CLOSED)
+    payer_id = do.join(unit=CLOSED, paid_until=clock.today())
+    with do.database.transaction() as session:
+        session.get_one(Member, payer_id).fee_recorded_on = LEFT
+
+    do.merge_units()
+
+    with do.database.read_only() as session:
+        assert preview_lapses(session, load_tree(session), SUCCESSOR).never_paid == 1

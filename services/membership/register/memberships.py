@@ -269,6 +269,25 @@ def rejoin_member(
     return Updated(member, has_changed=True)
 
 
+def copy_transfers(session: Session, duplicate: Member, member: Member) -> None:
+    """Copy a duplicate's transfers to the locked member who has just rejoined in its place.
+
+    The return then counts for the unit that the duplicate joined, even if that has since merged.
+    """
+    transfers = transfers_after(session, duplicate, member.joined_on)
+    if not transfers:
+        return
+    with republishing_history(session, member):
+        member.joined_unit = transfers[0].from_unit
+        for move in transfers:
+            session.add(
+                Transfer(
+                    member_id=member.id, from_unit=move.from_unit, to_unit=move.to_unit, on=move.on
+                )
+            )
+        update_moved_on(session, member)
+
+
 def _past_membership(session: Session, member: Member) -> PastMembership:
     query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
     return PastMembership(

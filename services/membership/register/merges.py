@@ -58,6 +58,7 @@ from services.membership.register.duplicates import copy_matches
 from services.membership.register.fee_system.changes import details_of, note_details, note_merge
 from services.membership.register.memberships import (
     RejoinRequest,
+    copy_transfers,
     end_roles_and_mentorships,
     rejoin_member,
 )
@@ -249,6 +250,7 @@ def merge_as_rejoin(
     rejoin = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
     with without_notice(target):
         rejoin_member(session, tree, target, rejoin)
+        copy_transfers(session, member, target)
     merge_members(session, vault, member.id, target.id, require_access, rejoined_after=left_on)
     changes = filled_in_fields(values, "email", "phone", "language")
     if changes:

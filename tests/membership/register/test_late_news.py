@@ -15,6 +15,7 @@ from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import preview_lapses
+from services.membership.register.merges import MergeRequest, merge_as_rejoin
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from tests.membership.factories.changes import LATER, LEFT, Changes
@@ -105,6 +106,22 @@ def test_new_membership_does_not_inherit_the_merge(do: Register, eva: UUID) -> N
     do.correct(eva, source="recruiter")
 
     assert do.history() == [(CLOSED, "left", LEFT)]
+
+
+def test_return_under_a_new_record_counts_for_the_unit_of_its_day(do: Register) -> None:
+    former_id = do.join(unit=OTHER)
+    do.leave(former_id)
+    duplicate_id = do.join(unit=CLOSED, joined_on=LATER)
+    do.merge_units()
+
+    request = MergeRequest(into=former_id, rejoins=True)
+    with do.database.transaction() as session:
+        merge_as_rejoin(
+            session, load_tree(session), do.vault, duplicate_id, request, lambda _: None
+        )
+
+    assert stored_member(do.database, former_id).joined_unit == CLOSED
+    assert do.history() == [(OTHER, "left", LEFT), (CLOSED, SUCCESSOR, clock.today())]
 
 
 def test_mentorship_ends_with_the_departure(do: Register) -> None:

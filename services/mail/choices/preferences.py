@@ -7,12 +7,12 @@ from itertools import product
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import String, select
+from sqlalchemy import String, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.database.attempts import count_own_action
-from infra.domain.organisation.merges import Merge, follow_merges
+from infra.domain.organisation.merges import Merge, follow_merges, with_duplicates
 from infra.events import outbox
 from infra.localisation import clock
 from infra.validation.fields import Text, Version
@@ -26,13 +26,17 @@ CHOICES = (*MAIL_CHOICES, "calls")
 
 
 class Choice(Base):
-    """Whether a person accepts calls, or a kind of mail such as reminders. No row means yes."""
+    """Whether a person accepts calls, or a kind of mail such as reminders. No row means yes.
+
+    `is_from_merge` means that a merge or its undoing set the value, and not the person.
+    """
 
     __tablename__ = "choice"
 
     person_id: Mapped[UUID] = mapped_column(primary_key=True)
     name: Mapped[str] = mapped_column(String(20), primary_key=True)
     wanted: Mapped[bool]
+    is_from_merge: Mapped[bool] = mapped_column(server_default=false())
     version: Mapped[int]
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
@@ -130,6 +134,27 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
         if wanted and not row.wanted:
             count_own_action(session, "opt_in", person_id)
         _change(session, row, wanted)
+        row.is_from_merge = False
+    session.flush()
+
+
+def inherit_opt_out(session: Session, person_id: UUID, name: str) -> None:
+    """Turn off what a merged duplicate had declined. The caller holds `lock_choices`."""
+    row = session.get(Choice, (person_id, name))
+    row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
+    if row.wanted:
+        _change(session, row, wanted=False)
+        row.is_from_merge = True
+    session.flush()
+
+
+def remove_inherited_opt_outs(session: Session, person_id: UUID) -> None:
+    """Turn on what only a duplicate had declined, if that duplicate's merge has been undone."""
+    duplicate_ids = with_duplicates(session, MergedPerson, [person_id]) - {person_id}
+    inherited = select(Choice).filter_by(person_id=person_id, is_from_merge=True)
+    for row in session.scalars(inherited).all():
+        if not unsubscribed(session, row.name, duplicate_ids):
+            _change(session, row, wanted=True)
     session.flush()
 
 
@@ -145,9 +170,11 @@ def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
         # A merged member keeps the opt-out too, because the merge can be voided.
         for person_id, name in product((opt_out.member_id, ends[opt_out.member_id].last_id), names):
             row = rows.get((person_id, name))
-            if row is None or row.changed_at <= opt_out.recorded_at:
+            if row is None or row.is_from_merge or row.changed_at <= opt_out.recorded_at:
                 row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
                 rows[person_id, name] = row
+                is_own = person_id == opt_out.member_id
+                row.is_from_merge = not is_own and (row.wanted or row.is_from_merge)
                 _change(session, row, wanted=False)
     session.flush()
 

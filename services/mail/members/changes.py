@@ -12,7 +12,14 @@ from infra.database import insert_ignore
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import MergeData, follow_merges, store_merges, with_duplicates
 from infra.events.event import Event
-from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
+from services.mail.choices.preferences import (
+    Choice,
+    MergedPerson,
+    inherit_opt_out,
+    lock_choices,
+    remove_inherited_opt_outs,
+    save_choices,
+)
 from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.households import SharedCopy
 from services.mail.messages.models import Message
@@ -35,7 +42,7 @@ class LinkedData(ProspectData):
 
 
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
-    """Copy opt-outs and move unsent notices to a merge's survivor. Voiding it undoes neither."""
+    """Copy opt-outs and move unsent notices to a merge's survivor. A void removes the copies."""
     lock_choices(session)
     member_ids = {
         member_id for event in events for member_id in (event.data.member_id, event.data.into_id)
@@ -44,9 +51,10 @@ def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
     store_merges(session, MergedPerson, events)
     after = follow_merges(session, MergedPerson, member_ids)
     # One merge can have several events. A late one must not undo what the survivor chose since.
-    _transfer(
-        session, {member_id for member_id in member_ids if after[member_id] != before[member_id]}
-    )
+    moved_ids = {member_id for member_id in member_ids if after[member_id] != before[member_id]}
+    _transfer(session, moved_ids, can_be_undone=True)
+    for former_survivor_id in sorted({before[member_id].last_id for member_id in moved_ids}):
+        remove_inherited_opt_outs(session, former_survivor_id)
     forget_erased(session, member_ids)
 
 
@@ -55,21 +63,26 @@ def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) ->
     if member_ids:
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
-        _transfer(session, insert_ignore(session, MergedPerson, rows, "member_id"))
+        _transfer(
+            session, insert_ignore(session, MergedPerson, rows, "member_id"), can_be_undone=False
+        )
         forget_erased(session, set(member_ids.values()))
 
 
-def _transfer(session: Session, old_ids: set[UUID]) -> None:
+def _transfer(session: Session, old_ids: set[UUID], *, can_be_undone: bool) -> None:
     ends = follow_merges(session, MergedPerson, old_ids)
     new_ids = {old_id: ends[old_id].last_id for old_id in old_ids if ends[old_id].last_id != old_id}
-    _transfer_choices(session, new_ids)
+    _transfer_choices(session, new_ids, can_be_undone)
     _transfer_waiting_mail(session, new_ids)
 
 
-def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
+def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID], can_be_undone: bool) -> None:
     query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
     for old_id, name in session.execute(query.where(~Choice.wanted)).all():
-        save_choices(session, new_ids[old_id], {name: False})
+        if can_be_undone:
+            inherit_opt_out(session, new_ids[old_id], name)
+        else:
+            save_choices(session, new_ids[old_id], {name: False})
 
 
 def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:

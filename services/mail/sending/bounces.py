@@ -100,5 +100,5 @@ def record_complaint(session: Session, delivery_id: UUID) -> None:
     for merged in follow_merges(session, MergedPerson, person_ids).values():
         for name in {"mailings", group or "mailings"}:
             choice = session.get(Choice, (merged.last_id, name))
-            if choice is None or choice.changed_at < delivery.sent_at:
+            if choice is None or choice.is_from_merge or choice.changed_at < delivery.sent_at:
                 save_choices(session, merged.last_id, {name: False})

@@ -40,6 +40,11 @@ class Screening:
     def suppress(self, addressee_id: UUID, reason: str) -> None:
         self.dropped[Outcome("suppressed", reason)].append(addressee_id)
 
+    def suppress_repeats(self, already_mailed: set[UUID]) -> None:
+        for person_id in already_mailed & self.mails.keys():
+            del self.mails[person_id]
+            self.suppress(person_id, "outdated")
+
     def suppress_opt_outs(self, message: Message, opted_in_at: Mapping[UUID, datetime]) -> None:
         """Leave out those who have opted out according to the membership service.
 

@@ -6,16 +6,20 @@ from typing import NamedTuple
 from uuid import UUID
 
 import structlog
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from infra.config import Config
 from infra.contracts.languages import LANGUAGES, Language
 from infra.contracts.recipients import Recipient
 from infra.database import Database
+from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.security.encryption import Cipher
 from infra.security.link_tokens import digest, new_token
-from services.mail.choices.preferences import resubscribed, unsubscribed
+from services.mail.choices.preferences import MergedPerson, resubscribed, unsubscribed
 from services.mail.choices.reminder_limit import claim_reminder
 from services.mail.messages import deliveries
+from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import claim_copy
 from services.mail.messages.models import Message, restored_at
 from services.mail.messages.priorities import VISITOR_PRIORITIES
@@ -61,6 +65,7 @@ def screen_group(settings: Config, reader: ContentReader, group: Group) -> None:
         restored = restored_at(session)
         opted_out = unsubscribed(session, choice_of(message), addressee_ids)
         opted_in_at = resubscribed(session, choice_of(message), addressee_ids)
+        already_mailed = _find_mailed_as_duplicate(session, message, addressee_ids)
 
     by_addressee: dict[UUID, Attempt] = {}
     for attempt in group:
@@ -80,11 +85,26 @@ def screen_group(settings: Config, reader: ContentReader, group: Group) -> None:
 
     screening = _screen_recipients(settings, reader, message, by_addressee, opted_out)
     screening.suppress_opt_outs(message, opted_in_at)
+    screening.suppress_repeats(already_mailed)
     for outcome, dropped_ids in screening.dropped.items():
         for addressee_id in dropped_ids:
             by_addressee[addressee_id].result = outcome
     for addressee_id, (recipient, content) in screening.mails.items():
         by_addressee[addressee_id].mail = Mail(recipient, content)
+
+
+def _find_mailed_as_duplicate(session: Session, message: Message, ids: list[UUID]) -> set[UUID]:
+    """Return the members of an audience whose merged duplicate has been sent this message."""
+    if message.audience is None:
+        return set()
+    duplicate_ids = with_duplicates(session, MergedPerson, ids) - set(ids)
+    if not duplicate_ids:
+        return set()
+    query = select(Delivery.addressee_id).filter_by(message_id=message.id, state="sent")
+    mailed_ids = duplicate_ids.intersection(
+        session.scalars(query.where(Delivery.addressee_id.in_(duplicate_ids)))
+    )
+    return {end.last_id for end in follow_merges(session, MergedPerson, mailed_ids).values()}
 
 
 def postpone(group: Group) -> None:

@@ -10,14 +10,17 @@ from zipfile import ZipFile
 
 import pytest
 import xlsxwriter
+from sqlalchemy import update
 
 from infra.contracts.occasions import SeriesDate
 from infra.core.errors import Invalid
 from infra.domain.organisation.units import UnitMergeData
 from infra.localisation import clock
+from services.mail.choices.preferences import MergedPerson
 from services.mail.mailings.files import MAX_BYTES, TYPES, read_files
 from services.mail.mailings.schemas import FileRequest, MailingRequest
 from services.mail.mailings.use_cases import hand_over, new_mailing
+from services.mail.messages.deliveries import Delivery
 from services.mail.sending.composing import Composer, File, encode_files
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.smtp import Outcome
@@ -236,3 +239,16 @@ def test_invitation_takes_five_megabytes_and_refusals_store_nothing(mail: MailSy
     assert invite()["files"] == invite()["files"] == [{"name": "a.pdf", "size": MAX_BYTES}]
     [part] = mail.wait_for_mail(reader, "Skolan").email.iter_attachments()
     assert part.get_content() == content
+
+
+def test_mailing_skips_a_member_whose_merged_duplicate_got_it(mail_harness: MailHarness) -> None:
+    duplicate = mail_harness.person()
+    survivor = mail_harness.person()
+    mail_harness.write()
+    with mail_harness.database.transaction() as session:
+        session.execute(
+            update(Delivery).filter_by(addressee_id=duplicate.person_id).values(state="sent")
+        )
+        session.add(MergedPerson(member_id=duplicate.person_id, into_id=survivor.person_id))
+    mail_harness.send()
+    assert mail_harness.state_of(survivor) == Outcome("suppressed", "outdated")

@@ -36,6 +36,12 @@ def merged(member_id: UUID, into_id: UUID) -> Event[Any]:
     return membership_event("member_merged", MergeData(member_id=member_id, into_id=into_id))
 
 
+def unmerged(member_id: UUID, into_id: UUID) -> Event[Any]:
+    return membership_event(
+        "merge_voided", MergeData(member_id=member_id, into_id=into_id, revision=1)
+    )
+
+
 def erased(member_id: UUID) -> Event[Any]:
     return membership_event("member_erased", ErasedData(member_id=member_id))
 
@@ -56,6 +62,31 @@ def test_merge_keeps_opt_outs_of_both_members(session: Session) -> None:
     assert turned_off(session, ASA) == {"questions", "calls"}
     change = {"person_id": str(ASA), "do_not_call": True, "version": 1}
     assert published_data(session, "call_choice_changed")[-1] == change
+
+
+def test_voided_merge_removes_only_the_opt_outs_that_it_copied(session: Session) -> None:
+    save_choices(session, ASA, {"questions": False})
+    save_choices(session, BO, {"week": False})
+    save_choices(
+        session, DUPLICATE, dict.fromkeys(("questions", "calls", "week", "mailings"), False)
+    )
+    handle(session, merged(DUPLICATE, ASA), merged(BO, ASA))
+    save_choices(session, ASA, {"mailings": False})
+
+    handle(session, unmerged(DUPLICATE, ASA))
+
+    assert turned_off(session, ASA) == {"questions", "week", "mailings"}
+    assert not published_data(session, "call_choice_changed")[-1]["do_not_call"]
+
+
+def test_voided_merge_does_not_override_a_late_opt_out(session: Session) -> None:
+    opt_out = OptOutData(member_id=ASA, channel="calls", recorded_at=clock.now())
+    save_choices(session, DUPLICATE, {"calls": False})
+    handle(session, merged(DUPLICATE, ASA))
+
+    handle(session, membership_event("opt_out_recorded", opt_out), unmerged(DUPLICATE, ASA))
+
+    assert turned_off(session, ASA) == {"calls"}
 
 
 def test_recorded_opt_out_follows_merge_and_keeps_later_choice(session: Session) -> None:

@@ -15,6 +15,7 @@ def upgrade() -> None:
         sa.Column("person_id", sa.Uuid, primary_key=True),
         sa.Column("name", sa.String(20), primary_key=True),
         sa.Column("wanted", sa.Boolean, nullable=False),
+        sa.Column("is_from_merge", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("changed_at", INSTANT, nullable=False),
     )

@@ -20,6 +20,7 @@ from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from services.membership.member_details.contact_flags import bounced_condition
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import select_merge_targets
 from services.membership.panel.events import PanelSampleDrawn
 from services.membership.panel.models import SampledMember, Tally, Wave
 from services.membership.panel.schemas import InvitationsRequest
@@ -108,6 +109,7 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
         Member.status == "member",
         Member.confirmed_at.is_not(None),
         ~drawn_condition,
+        Member.id.not_in(select_merge_targets(drawn_condition)),
         Member.email_index.is_not(None),
         ~bounced_condition(Member.id, Member.email_index),
     )

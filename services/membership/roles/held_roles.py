@@ -464,14 +464,14 @@ def resume_roles(
 
 
 def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Move a member's roles to another in a merge, keeping the flags that mark a first role."""
+    """Move a member's roles to another in a merge. Raises Conflict if both hold the same one."""
     moved, own = (lock_open_roles(session, member_id) for member_id in (from_id, into_id))
     # A merge does not move passkeys, so a chair whose record is the duplicate cannot sign in.
     check_chair_remains(session, moved)
     own_roles = {
-        (own_role.unit, own_role.role) for own_role in own if own_role.role in OFFICER_ROLES
+        (own_role.unit, _programme_role(own_role)) for own_role in own if _programme_role(own_role)
     }
-    if any((moved_role.unit, moved_role.role) in own_roles for moved_role in moved):
+    if any((moved_role.unit, _programme_role(moved_role)) in own_roles for moved_role in moved):
         raise Conflict(
             "role_held_by_both",
             "Both members hold the same role. End or void one of the two first.",
@@ -484,6 +484,7 @@ def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
     held_roles = update(HeldRole).where(HeldRole.member_id == from_id)
     session.execute(held_roles.values(member_id=into_id))
     record_roles(session, "role_started", *moved)
+    flag_first_role(session, into_id)
 
 
 @contextmanager
@@ -506,10 +507,14 @@ def correcting_role(session: Session, held_role: HeldRole) -> Iterator[None]:
 
 
 def flag_first_role(session: Session, member_id: UUID) -> None:
-    """Set the `first` flag on the member's earliest role, unless one of their roles has it."""
+    """Give one of the member's roles the `first` flag: the earliest, if none or several have it."""
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     ordered = query.order_by(HeldRole.started_on, HeldRole.id)
     held_roles = session.scalars(ordered.with_for_update()).all()
-    if held_roles and not any(held_role.first for held_role in held_roles):
+    flagged = [held_role for held_role in held_roles if held_role.first]
+    for later_role in flagged[1:]:
+        with correcting_role(session, later_role):
+            later_role.first = False
+    if held_roles and not flagged:
         with correcting_role(session, held_roles[0]):
             held_roles[0].first = True

@@ -20,6 +20,7 @@ from services.membership.panel.sampling import draw_members, invite_sample
 from services.membership.panel.schemas import InvitationsRequest
 from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.mail import bounce
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.panel import (
@@ -236,3 +237,19 @@ def test_unconfirmed_member_is_not_drawn(database: Database, vault: Vault) -> No
     invitations = invite(database, create_wave(database).id, 11)
 
     assert {member_id for member_id, _ in invitations or ()} == set(confirmed)
+
+
+def test_member_whose_duplicate_was_invited_is_drawn_only_after_the_undo(
+    any_database: Database, vault: Vault
+) -> None:
+    do = Changes(any_database, vault)
+    duplicate = do.join()
+    wave = create_wave(any_database)
+    invite(any_database, wave.id, 1)
+    middle, kept, other = seed_members(any_database, vault, 3, "1280")
+    do.merge(duplicate, middle)
+    do.merge(middle, kept)
+
+    assert list(dict(invite(any_database, wave.id, 5, seed=2) or [])) == [other]
+    do.void_merge(middle)
+    assert list(dict(invite(any_database, wave.id, 5, seed=3) or [])) == [kept]

@@ -335,3 +335,24 @@ def test_voiding_merge_reopens_the_mentorship_it_ended(database: Database, vault
             anna,
             bo,
         }
+
+
+def test_merged_members_have_one_first_role_until_the_undo(
+    database: Database, vault: Vault
+) -> None:
+    def is_first(role: HeldRole) -> bool:
+        with database.read_only() as session:
+            return get_row(session, HeldRole, role.id).first
+
+    anna = seed_member(database, vault)
+    bo = seed_member(database, vault, phone=None)
+    earlier = create_role(database, role_request(anna)).value
+    next_day = earlier.started_on + timedelta(days=1)
+    later = create_role(database, role_request(bo, role="mentor", started_on=next_day)).value
+
+    merge(database, vault, anna, bo)
+    assert is_first(earlier)
+    assert not is_first(later)
+
+    void(database, vault, anna)
+    assert is_first(later)

@@ -350,3 +350,15 @@ def test_merge_moves_roles_to_surviving_member(database: Database, vault: Vault)
         assert len(export_roles(session, vault, target)) == 1
         assert first_role_day(session, target) == STARTED
         assert first_role_day(session, gone) is None
+
+
+def test_merge_is_refused_if_one_has_a_role_and_the_other_its_title(
+    database: Database, vault: Vault
+) -> None:
+    gone = seed_member(database, vault)
+    target = seed_member(database, vault)
+    create_role(database, role_request(gone, role="elected_office", sphere="party", title="Kassör"))
+    create_role(database, role_request(target, role="treasurer"))
+
+    with pytest.raises(Conflict, match="same role"), database.transaction() as session:
+        reassign_roles(session, gone, target)

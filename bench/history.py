@@ -227,7 +227,14 @@ class History:
         insert("journey_owed", new, **owed, offered_on=offered_on)
         came = f"{new} AND n % 3 = 0"
         insert("journey", came, first_activity_on="day")
-        insert("journey_completion", came, kind="'activity'", completed_on="day", count="1")
+        insert(
+            "journey_completion",
+            came,
+            recorded_for="id",
+            kind="'activity'",
+            completed_on="day",
+            count="1",
+        )
         willing = f"{self.people} WHERE status = 'member' AND n % 21 = 0"
         insert("willingness", willing, tasks="true", offices="false", consent_at=NOON)
 

@@ -2840,7 +2840,7 @@ components:
     training.course_completion_voided.v1:
       name: training.course_completion_voided.v1
       title: course_completion_voided
-      summary: A completion was voided as a mistake.
+      summary: A completion was voided as a mistake, or because two merged members both had it.
       contentType: application/json
       payload:
         title: CourseCompletionVoidedV1Event
@@ -3311,7 +3311,7 @@ components:
     campaign.attendance_voided.v1:
       title: AttendanceVoidedV1
       description: A member's attendance at an activity was voided, because it was a mistake or a duplicate.
-        This reverses one `activity_attended` event, which may have the member's id from before a merge.
+        This reverses one `activity_attended` event with the same `member_id`, even after a merge.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -4445,7 +4445,8 @@ components:
       title: CourseCompletedV1
       description: A member completed a course. If a completion is voided, the member can complete the
         course again, even on the same day. The new completion has another `completion_id`, so do not
-        deduplicate by member and course.
+        deduplicate by member and course. If a merge of two members voided a completion, undoing the merge
+        publishes it again.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -4500,8 +4501,8 @@ components:
       - completion_id
     training.course_completion_voided.v1:
       title: CourseCompletionVoidedV1
-      description: A completion was voided as a mistake. This reverses the `course_completed` event with
-        the same `completion_id`.
+      description: A completion was voided as a mistake, or because two merged members both had it. This
+        reverses the `course_completed` event with the same `completion_id` and `member_id`.
       x-subject: session/{session_id}
       type: object
       properties:

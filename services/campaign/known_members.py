@@ -146,8 +146,7 @@ def is_merge_outdated(session: Session, member_id: UUID, revision: int) -> bool:
 def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
     """Undo a merge, so that the member's id no longer resolves to the surviving member.
 
-    Records that were moved to the surviving member are not moved back. Returns False, and does
-    nothing, if the member was erased or `revision` is outdated.
+    Returns False, and does nothing, if the member was erased or `revision` is outdated.
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)

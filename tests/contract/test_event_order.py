@@ -1,8 +1,8 @@
 """Each service stores the same data, in whatever order and batches its events arrive.
 
 Some effects are final by design, so the history gives no seat to the members concerned: a member
-who rejoins does not get seats back, campaign does not return records when a merge is voided, and
-a void cannot restore what was erased with the surviving member while the void was missing.
+who rejoins does not get seats back, and a void cannot restore what was erased with the
+surviving member while the void was missing.
 """
 
 import json

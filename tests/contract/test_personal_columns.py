@@ -86,7 +86,12 @@ NO_PERSON = {
 MERGES = "it links two ids of one person, and the export follows it"
 LINKS = "anybody can send a stranger's details by their own link, and would see them join"
 RESEMBLES = "it would tell that somebody similar is or was a member"
+EARLIER_ID = "the id from before a merge, in a row that is handled by its `member_id`"
 NOT_EXPORTED = {
+    "campaign attendance.recorded_for": EARLIER_ID,
+    "membership journey_completion.recorded_for": EARLIER_ID,
+    "training completion.merged_from": EARLIER_ID,
+    "training enrolment.merged_from": "a note for undoing a merge",
     "access erased_member.member_id": "only the id",
     "mail erased_member.member_id": "only the id",
     "campaign former_member.into_id": MERGES,
@@ -141,7 +146,10 @@ NOT_ERASED = {
     "metrics metrics_merged_member.into_id": COUNTS,
     "metrics metrics_merged_member.member_id": COUNTS,
     "metrics counted_offer.member_id": COUNTS,
+    "campaign attendance.recorded_for": EARLIER_ID,
+    "membership journey_completion.recorded_for": EARLIER_ID,
     "training completion.member_id": COUNTS,
+    "training completion.merged_from": COUNTS,
     "training training_merged_member.into_id": COUNTS,
     "training training_merged_member.member_id": COUNTS,
     "training membership_start.member_id": COUNTS,

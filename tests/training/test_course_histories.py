@@ -169,8 +169,12 @@ class History:
             return
         make.deliver(self.session, [make.merged(duplicate, survivor)])
         self.members.remove(duplicate)
-        if (completion := self._completion_of(duplicate)) and not self._completion_of(survivor):
+        theirs = [done for done in self.completions if done.member in (duplicate, survivor)]
+        theirs.sort(key=lambda completion: (completion.day, completion.id))
+        for completion in theirs:
             completion.member = survivor
+        for later in theirs[1:]:
+            self.completions.remove(later)
         for held in self.sessions:
             both = [member_id for member_id in held.seats if member_id in (duplicate, survivor)]
             for worse in sorted(both, key=lambda member_id: STATES.index(held.seats[member_id]))[

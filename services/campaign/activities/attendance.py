@@ -24,6 +24,7 @@ from services.campaign.known_members import (
     MemberDeparture,
     resolve_known_members,
     resolve_member_ids,
+    with_merged_ids,
 )
 
 MAX_REGULARS = 40
@@ -31,10 +32,17 @@ REGULARS_PERIOD = timedelta(days=365)
 
 
 class Attendance(Base):
+    """A member's attendance. A merge changes `member_id`, whereas events name `recorded_for`.
+
+    If two merged members both attended, both rows stay, so that the merge can be undone. Only the
+    row with the lowest `recorded_for` then counts.
+    """
+
     __tablename__ = "attendance"
 
     activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"), primary_key=True)
-    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    recorded_for: Mapped[UUID] = mapped_column(primary_key=True)
 
 
 class ProspectAttendance(Base):
@@ -91,7 +99,11 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     }
     members = set(resolve_known_members(session, ids_by_field).values()) - {None}
     removed = _remove_attendees(session, activity, request.absent, members)
-    rows = [{"activity_id": activity.id, "member_id": member_id} for member_id in members]
+    members -= _counted_attendance(session, activity).keys()
+    rows = [
+        {"activity_id": activity.id, "member_id": member_id, "recorded_for": member_id}
+        for member_id in members
+    ]
     new_members = insert_ignore(session, Attendance, rows, "member_id")
     prospects = [
         {"activity_id": activity.id, "prospect_id": prospect_id}
@@ -136,7 +148,7 @@ def _remove_prospects(
 def _remove_attendees(
     session: Session, activity: Activity, ids: list[UUID], present: set[UUID | None]
 ) -> Sequence[UUID]:
-    """Delete these people's attendance, and return the ids of the members who were removed.
+    """Delete these people's attendance, and return the member ids that it was published under.
 
     Members in `present` are kept, even if `ids` has one of their ids, such as a merged duplicate's.
     """
@@ -144,9 +156,16 @@ def _remove_attendees(
         return []
     _remove_prospects(session, activity, ProspectAttendance.prospect_id.in_(ids))
     member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None} - present
+    counted = _counted_attendance(session, activity)
     members = delete(Attendance).filter_by(activity_id=activity.id)
-    members = members.where(Attendance.member_id.in_(member_ids))
-    return session.scalars(members.returning(Attendance.member_id)).all()
+    session.execute(members.where(Attendance.member_id.in_(member_ids)))
+    return [counted[member_id] for member_id in counted if member_id in member_ids]
+
+
+def _counted_attendance(session: Session, activity: Activity) -> dict[UUID, UUID]:
+    """Map each member who attended to the id under which their attendance is published."""
+    query = select(Attendance.member_id, Attendance.recorded_for).filter_by(activity_id=activity.id)
+    return dict(session.execute(query.order_by(Attendance.recorded_for.desc())).all())
 
 
 def void_attendance(session: Session, activity: Activity) -> None:
@@ -156,8 +175,8 @@ def void_attendance(session: Session, activity: Activity) -> None:
     """
     if activity.status != "held":
         return
-    attendees = delete(Attendance).where(Attendance.activity_id == activity.id)
-    member_ids = session.scalars(attendees.returning(Attendance.member_id)).all()
+    member_ids = _counted_attendance(session, activity).values()
+    session.execute(delete(Attendance).where(Attendance.activity_id == activity.id))
     _remove_prospects(session, activity)
     activity.reopen()
     activity.version += 1
@@ -179,7 +198,7 @@ def _publish_attendees(
 
 
 def get_attendees(session: Session, activity: Activity) -> Attendees:
-    members = select(Attendance.member_id).filter_by(activity_id=activity.id)
+    members = select(Attendance.member_id).filter_by(activity_id=activity.id).distinct()
     prospects = select(ProspectAttendance.prospect_id).filter_by(activity_id=activity.id)
     return Attendees(sorted(session.scalars(members)), sorted(session.scalars(prospects)))
 
@@ -190,7 +209,10 @@ def list_regulars(session: Session, activity: Activity) -> Regulars:
     Members who came to the same series as `activity` are listed first. Board meetings are counted
     separately from other activities, because only the board may know who came to them.
     """
-    in_series = func.count(Activity.series_id).filter(Activity.series_id == activity.series_id)
+    attended = func.count(Activity.id.distinct())
+    in_series = attended.filter(
+        Activity.series_id.is_not(None), Activity.series_id == activity.series_id
+    )
     query = (
         select(Attendance.member_id)
         .join(Activity)
@@ -201,7 +223,7 @@ def list_regulars(session: Session, activity: Activity) -> Regulars:
             Activity.id != activity.id,
         )
         .group_by(Attendance.member_id)
-        .order_by(in_series.desc(), func.count().desc(), func.max(Activity.held_on).desc())
+        .order_by(in_series.desc(), attended.desc(), func.max(Activity.held_on).desc())
     )
     member_ids = session.scalars(query.order_by(Attendance.member_id).limit(MAX_REGULARS)).all()
     former = departed(session, MemberDeparture, member_ids)
@@ -216,9 +238,9 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
     prospects_condition = ProspectAttendance.prospect_id.in_(member_ids)
     session.execute(delete(ProspectAttendance).where(prospects_condition))
-    linked_condition = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(
-        member_ids
-    )
+    linked_condition = JoinedProspect.member_id.in_(
+        with_merged_ids(session, member_ids)
+    ) | JoinedProspect.prospect_id.in_(member_ids)
     session.execute(delete(JoinedProspect).where(linked_condition))
 
 
@@ -227,18 +249,25 @@ def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> Non
 
     If both members attended the same activity, the duplicate attendance is voided.
     """
-    member_condition = Attendance.member_id == member_id
-    of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)
-    of_both = select(Attendance.activity_id).where(
-        member_condition, Attendance.activity_id.in_(of_other)
-    )
-    for activity_id in session.scalars(of_both.order_by(Attendance.activity_id)).all():
+    _move_attendance(session, Attendance.member_id == member_id, into_id)
+
+
+def return_attendance(session: Session, member_id: UUID) -> None:
+    """Give a member their attendance back, and let it count, after their merge is undone."""
+    own_condition = Attendance.recorded_for.in_(with_merged_ids(session, [member_id]))
+    _move_attendance(session, own_condition, member_id)
+
+
+def _move_attendance(session: Session, condition: ColumnElement[bool], member_id: UUID) -> None:
+    query = select(Attendance.activity_id).where(condition).distinct()
+    for activity_id in session.scalars(query.order_by(Attendance.activity_id)).all():
         activity = get_activity(session, activity_id, lock=True)
-        session.execute(
-            delete(Attendance).where(member_condition, Attendance.activity_id == activity_id)
-        )
-        activity.members -= 1
-        publish_activity(session, activity, corrected=True)
-        _publish_attendees(session, AttendanceVoided, activity, [into_id])
-    session.execute(update(Attendance).where(member_condition).values(member_id=into_id))
-    session.execute(update(JoinedProspect).filter_by(member_id=member_id).values(member_id=into_id))
+        before = set(_counted_attendance(session, activity).values())
+        moved = update(Attendance).where(condition, Attendance.activity_id == activity_id)
+        session.execute(moved.values(member_id=member_id))
+        after = set(_counted_attendance(session, activity).values())
+        if after != before:
+            activity.members += len(after) - len(before)
+            publish_activity(session, activity, corrected=True)
+            _publish_attendees(session, AttendanceVoided, activity, before - after)
+            _publish_attendees(session, ActivityAttended, activity, after - before)

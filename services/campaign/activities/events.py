@@ -157,5 +157,5 @@ class ActivityAttended(CampaignEvent, subject="activity/{activity_id}"):
 class AttendanceVoided(ActivityAttended, subject="activity/{activity_id}"):
     """A member's attendance at an activity was voided, because it was a mistake or a duplicate.
 
-    This reverses one `activity_attended` event, which may have the member's id from before a merge.
+    This reverses one `activity_attended` event with the same `member_id`, even after a merge.
     """

@@ -24,6 +24,8 @@ from services.campaign.campaigns.topics import check_topics
 from services.campaign.fields import MAX_TOPIC_LENGTH
 from services.campaign.known_members import (
     find_current_member,
+    resolve_member_ids,
+    with_merged_ids,
 )
 
 MAX_TOPICS = 200
@@ -32,7 +34,10 @@ NOT_PUBLIC = {"leader_is_public": False, "leader_notice_version": None}
 
 
 class LeaderOffer(Base):
-    """A member's offer to lead activities in any unit, valid while they hold public office."""
+    """A member's offer to lead activities in any unit, valid while they hold public office.
+
+    A merged duplicate keeps its row, which applies to the surviving member if that one has none.
+    """
 
     __tablename__ = "leader_offer"
 
@@ -56,7 +61,7 @@ class OwnOffer(OwnOfferRequest):
 
 
 def get_offer(session: Session, member_id: UUID) -> OwnOffer:
-    offer = session.get(LeaderOffer, member_id, populate_existing=True)
+    offer = _current_offers(session, _owner_condition(session, [member_id])).get(member_id)
     return OwnOffer(
         is_offered=offer is not None,
         topics=offer.topics if offer else [],
@@ -66,7 +71,7 @@ def get_offer(session: Session, member_id: UUID) -> OwnOffer:
 
 def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> None:
     if not request.is_offered:
-        session.execute(delete(LeaderOffer).filter_by(member_id=member_id))
+        session.execute(delete(LeaderOffer).where(_owner_condition(session, [member_id])))
         return
     stored = get_offer(session, member_id)
     if not stored.can_offer:
@@ -80,10 +85,27 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
 def list_offers(session: Session, topic: str | None) -> list[Offer]:
     """Return members' offers to lead activities on a topic, without checking who is eligible."""
     return [
-        from_attributes(Offer, offer)
-        for offer in session.scalars(select(LeaderOffer))
+        from_attributes(Offer, offer, member_id=member_id)
+        for member_id, offer in _current_offers(session).items()
         if topic is None or topic in offer.topics or not offer.topics
     ]
+
+
+def _owner_condition(session: Session, member_ids: Collection[UUID]) -> ColumnElement[bool]:
+    return LeaderOffer.member_id.in_(with_merged_ids(session, member_ids))
+
+
+def _current_offers(session: Session, *conditions: ColumnElement[bool]) -> dict[UUID, LeaderOffer]:
+    """Return one offer for each member, by their id after merges."""
+    query = select(LeaderOffer).where(*conditions).order_by(LeaderOffer.member_id)
+    stored = session.scalars(query.execution_options(populate_existing=True)).all()
+    current_ids = resolve_member_ids(session, [offer.member_id for offer in stored])
+    offers: dict[UUID, LeaderOffer] = {}
+    for offer in stored:
+        member_id = current_ids[offer.member_id]
+        if member_id and (member_id == offer.member_id or member_id not in offers):
+            offers[member_id] = offer
+    return offers
 
 
 def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
@@ -142,11 +164,11 @@ def release_leaders(
     """Delete the members' offers to lead, and remove them from activities meeting `conditions`."""
     led = update(Activity).where(Activity.leader_id.in_(member_ids), *conditions)
     session.execute(led.values(leader_id=None, leader_answer=None, **NOT_PUBLIC))
-    session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))
+    session.execute(delete(LeaderOffer).where(_owner_condition(session, member_ids)))
 
 
 def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's offer to lead, and the activities they lead, to member `into_id`.
+    """Move the activities that a merged member leads to member `into_id`.
 
     Member `into_id` must accept each upcoming activity again, so that a mistaken merge cannot
     publish their name as its leader.
@@ -155,8 +177,3 @@ def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
     coming = led.filter_by(leader_answer="accepted").where(Activity.status != "held")
     session.execute(coming.values(leader_answer="asked", **NOT_PUBLIC))
     session.execute(led.values(leader_id=into_id))
-    if session.get(LeaderOffer, into_id) is None:
-        session.execute(
-            update(LeaderOffer).filter_by(member_id=member_id).values(member_id=into_id)
-        )
-    session.execute(delete(LeaderOffer).filter_by(member_id=member_id))

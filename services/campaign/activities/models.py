@@ -190,8 +190,8 @@ class Signup(Replayable):
     `status_at_cancellation` is the status that the sign-up had when the activity was cancelled. It
     decides whether the person is told of the cancellation.
 
-    If a merge of two members moved the sign-up, `merged_from` is the member who had it before. That
-    member is notified if the merge is undone.
+    If a merge of two members moved the sign-up, `merged_from` is the member who signed up. If the
+    merge cancelled it as a duplicate, `status_before_merge` is set. Both serve to undo the merge.
     """
 
     __tablename__ = "signup"
@@ -208,6 +208,7 @@ class Signup(Replayable):
     cancelled_by_guest: Mapped[bool] = mapped_column(server_default=false())
     status_at_cancellation: Mapped[str | None] = mapped_column(String(20))
     merged_from: Mapped[UUID | None]
+    status_before_merge: Mapped[str | None] = mapped_column(String(20))
     first_signup_id: Mapped[UUID | None]
 
     def needs_seat(self, mode: str) -> bool:

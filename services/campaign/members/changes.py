@@ -16,6 +16,7 @@ from services.campaign.activities.attendance import (
     erase_attendance,
     link_prospects,
     reassign_attendance,
+    return_attendance,
 )
 from services.campaign.activities.boards import erase_seats
 from services.campaign.activities.leaders import reassign_leader, release_leaders
@@ -37,6 +38,7 @@ from services.campaign.known_members import (
     store_erased,
     store_membership_changes,
     store_merge,
+    void_merge,
     with_merged_ids,
 )
 from services.campaign.members.signups import (
@@ -45,6 +47,7 @@ from services.campaign.members.signups import (
     reassign_signups,
     release_signups,
     restore_signups,
+    return_signups,
     transfer_prospect_signups,
 )
 
@@ -128,7 +131,9 @@ def move_prospect_records(session: Session, links: Sequence[tuple[UUID, UUID]]) 
     query = select(Signup.prospect_id).where(Signup.prospect_id.in_(members))
     for prospect_id in sorted(members.keys() & session.scalars(query).all()):
         transfer_prospect_signups(session, prospect_id, members[prospect_id])
-    link_prospects(session, members)
+    link_prospects(
+        session, {prospect: member for prospect, member in reversed(links) if ids[member]}
+    )
     if left := departed(session, MemberDeparture, {*members.values()}):
         release_signups(session, left)
 
@@ -157,8 +162,30 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
     """Store a merge, and move the merged member's records to the surviving member, `into_id`."""
     if not is_merge_outdated(session, member_id, revision):
+        # A higher revision means that an earlier merge was undone, even if that event is late.
+        if revision and void_merge(session, member_id, revision):
+            _return_records(session, member_id)
         store_merge(session, member_id, into_id, revision)
         move_to_survivor(session, member_id)
+
+
+def undo_merge(session: Session, member_id: UUID, into_id: UUID, revision: int) -> None:
+    """Undo a merge, and give the member their sign-ups and attendance back."""
+    if not void_merge(session, member_id, revision):
+        return
+    _return_records(session, member_id)
+    # The two may have been merged the other way round since.
+    move_to_survivor(session, into_id)
+
+
+def _return_records(session: Session, member_id: UUID) -> None:
+    return_attendance(session, member_id)
+    return_signups(session, member_id)
+    if has_left(session, member_id):
+        release_signups(session, [member_id])
+    else:
+        # The merge cancelled the sign-ups if the surviving member had left.
+        restore_signups(session, [member_id])
 
 
 def move_to_survivor(session: Session, member_id: UUID) -> None:

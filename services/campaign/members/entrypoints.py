@@ -23,7 +23,6 @@ from services.campaign.known_members import (
     store_confirmations,
     store_imposed_addresses,
     store_units,
-    void_merge,
 )
 from services.campaign.members.changes import (
     AddressData,
@@ -37,10 +36,10 @@ from services.campaign.members.changes import (
     erase_members,
     merge_members,
     move_prospect_records,
-    move_to_survivor,
+    undo_merge,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
-from services.campaign.members.signups import announce_unmerged, apply_board_changes
+from services.campaign.members.signups import apply_board_changes
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.proposals.authors import erase_authors
 from services.campaign.proposals.queries import export_own
@@ -144,7 +143,4 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
-            if void_merge(session, event.data.member_id, event.data.revision):
-                announce_unmerged(session, event.data.member_id)
-                # The two may have been merged the other way round since.
-                move_to_survivor(session, event.data.into_id)
+            undo_merge(session, event.data.member_id, event.data.into_id, event.data.revision)

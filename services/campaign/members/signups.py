@@ -20,7 +20,7 @@ from services.campaign.activities.signups.use_cases import (
     is_participant,
     release_seat,
 )
-from services.campaign.known_members import resolve_member_ids
+from services.campaign.known_members import has_left, resolve_member_ids, with_merged_ids
 
 ACTIVE_CONDITION = Signup.status != "cancelled"
 SEATED_CONDITION = Signup.status == "signed_up"
@@ -77,8 +77,8 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
     If both signed up for an activity, the sign-up with a seat is kept, or else the earlier one.
     """
-    seats = update(Signup).where(Signup.member_id == member_id, SEATED_CONDITION)
-    session.execute(seats.where(Signup.merged_from.is_(None)).values(merged_from=member_id))
+    own = update(Signup).where(Signup.member_id == member_id, Signup.merged_from.is_(None))
+    session.execute(own.values(merged_from=member_id))
     either_member_condition = Signup.member_id.in_((member_id, into_id)) & ACTIVE_CONDITION
     shared_activities = (
         select(Signup.activity_id)
@@ -94,6 +94,7 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
             for duplicate in session.scalars(
                 query.order_by(~SEATED_CONDITION, Signup.number)
             ).all()[1:]:
+                duplicate.status_before_merge = duplicate.status
                 duplicate.status = "cancelled"
             if activity.status != "held":
                 fill_free_seats(session, activity)
@@ -101,16 +102,51 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
     session.execute(of_member.values(member_id=into_id, cancelled_by_departure=False))
 
 
-def announce_unmerged(session: Session, member_id: UUID) -> None:
-    """Publish SeatReleased for a member whose merge with a duplicate record was undone.
+def return_signups(session: Session, member_id: UUID) -> None:
+    """Give a member their sign-ups back after their merge is undone.
 
-    The merge moved their sign-ups to the other record, and undoing it does not move them back.
+    A sign-up that the merge cancelled as a duplicate is restored. If its seat has been taken since,
+    it goes on the waiting list. Whoever loses a seat gets a SeatReleased.
     """
+    moved = select(Signup).where(Signup.merged_from.in_(with_merged_ids(session, [member_id])))
+    activity_ids = {signup.activity_id for signup in session.scalars(moved)}
     with grouped_announcements(session):
-        for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
+        for activity_id in sorted(activity_ids):
+            activity = get_activity(session, activity_id, lock=True)
+            signups = session.scalars(moved.where(Signup.activity_id == activity_id)).all()
+            former_seats = {
+                signup.member_id: signup for signup in signups if signup.status == "signed_up"
+            }
+            holder_ids = {signup.member_id for signup in signups if signup.member_id}
             for signup in signups:
-                announce_release(session, activity, signup, member_id)
-                signup.merged_from = None
+                signup.member_id = member_id
+                if signup.merged_from == member_id:
+                    signup.merged_from = None
+            session.flush()
+            for person_id in sorted({member_id, *holder_ids}):
+                _restore_duplicate(session, activity, person_id, former_seats.get(person_id))
+
+
+def _restore_duplicate(
+    session: Session, activity: Activity, member_id: UUID, former_seat: Signup | None
+) -> None:
+    """Restore the sign-up that a merge cancelled, if the member now has none at the activity."""
+    own = select(Signup).filter_by(activity_id=activity.id, member_id=member_id)
+    if session.scalar(own.where(ACTIVE_CONDITION)) or has_left(session, member_id):
+        return
+    duplicates = own.where(Signup.status_before_merge.is_not(None))
+    signup = session.scalar(duplicates.order_by(Signup.number))
+    if signup and signup.status_before_merge:
+        signup.status = signup.status_before_merge
+        signup.status_before_merge = None
+        if signup.status == "signed_up":
+            former_seat = signup
+        if activity.status != "held" and activity.starts_at > clock.now():
+            signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
+            fill_free_seats(session, activity, restored=[signup])
+    is_seated = signup is not None and signup.status == "signed_up"
+    if former_seat and not is_seated:
+        announce_release(session, activity, former_seat, member_id)
 
 
 def apply_board_changes(session: Session, events: Sequence[Event[SeatData]]) -> None:

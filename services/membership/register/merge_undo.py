@@ -27,7 +27,7 @@ from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.addresses import address_of, record_merge
 from services.membership.register.corrections import update_days_since_joined, void_rejoin
-from services.membership.register.duplicates import mark_different
+from services.membership.register.duplicates import mark_different, merged_ids_of
 from services.membership.register.fee_system.changes import note_update, void_noted_merge
 from services.membership.register.merges import (
     MERGEABLE_STATUSES,
@@ -54,7 +54,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import restore_consent, snapshot_consent
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
-from services.membership.welcome.onboarding import return_courses
+from services.membership.welcome.onboarding import return_journey
 
 
 def void_merge(
@@ -97,7 +97,7 @@ def void_merge(
     publish_memberships(session, member, published_memberships(session, member))
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, snapshot)
-    return_courses(session, member_id, into_id, snapshot["courses"])
+    return_journey(session, member_id, into_id, merged_ids_of(session, member_id))
     _return_consents(session, vault, merge, snapshot)
     resume_mentorships(session, member_id, merge.merged_on)
     _correct_roles(session, tree, member, target)

@@ -80,7 +80,7 @@ from services.membership.roles.willingness import (
 )
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
 from services.membership.welcome.mentorships import Mentorship, reassign_mentorships
-from services.membership.welcome.onboarding import courses_of, merge_journeys
+from services.membership.welcome.onboarding import merge_journeys
 
 REFERENCES = {
     "held_roles": HeldRole.member_id,
@@ -124,7 +124,6 @@ class MergeSnapshot(TypedDict):
     moved_ids: dict[str, list[str]]
     rejoined_after: str | None
     member_own_paid_until: str | None
-    courses: list[tuple[str, str, int]]
     member: MemberSnapshot
     target: MemberSnapshot
     member_consent: ConsentSnapshot
@@ -301,7 +300,6 @@ def _store_snapshot(
         moved_ids=moved_ids,
         rejoined_after=str(rejoined_after) if rejoined_after else None,
         member_own_paid_until=str(member.own_paid_until) if member.own_paid_until else None,
-        courses=courses_of(session, member.id),
         member=_snapshot_of(vault, member),
         target=_snapshot_of(vault, target),
         member_consent=snapshot_consent(session, member.id),

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Annotated, Any, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select
+from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all, upsert_all
@@ -85,11 +85,13 @@ class CompletedTraining(Base):
     """The number of course completions per member, course kind and day.
 
     Attendance at activities has the kind "activity". Voided completions are subtracted.
+    `recorded_for` is the member whom the events named. A merge changes only `member_id`.
     """
 
     __tablename__ = "journey_completion"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    recorded_for: Mapped[UUID] = mapped_column(primary_key=True)
     kind: Mapped[str] = mapped_column(String(40), primary_key=True)
     completed_on: Mapped[date] = mapped_column(primary_key=True)
     count: Mapped[int]
@@ -290,34 +292,36 @@ def apply_completions(
     completions = [event.data for event in events if event.data.kind in STEPS]
     current_ids = _current_ids(session, {completion.member_id for completion in completions})
     counts = Counter(
-        (
-            current_ids.get(completion.member_id, completion.member_id),
-            completion.kind,
-            completion.completed_on,
-        )
+        (completion.member_id, completion.kind, completion.completed_on)
         for completion in completions
     )
-    _count_completions(session, counts, change)
+    _count_completions(session, counts, current_ids, change)
 
 
 def _count_completions(
-    session: Session, counts: Mapping[tuple[UUID, str, date], int], change: int
+    session: Session,
+    counts: Mapping[tuple[UUID, str, date], int],
+    current_ids: Mapping[UUID, UUID],
+    change: int,
 ) -> None:
-    removed = _removed_members(session, {member_id for member_id, _, _ in counts})
-    rows: list[dict[str, Any]] = [
-        {"member_id": member_id, "kind": kind, "completed_on": day, "count": count * change}
-        for (member_id, kind, day), count in counts.items()
-        if member_id not in removed
-    ]
+    removed = _removed_members(session, set(current_ids.values()))
+    rows: list[dict[str, Any]] = []
+    for (recorded_for, kind, day), count in counts.items():
+        member_id = current_ids.get(recorded_for, recorded_for)
+        if member_id not in removed:
+            ids = {"member_id": member_id, "recorded_for": recorded_for}
+            rows.append({**ids, "kind": kind, "completed_on": day, "count": count * change})
     _lock_journeys(session, {row["member_id"] for row in rows})
     increment_all(session, CompletedTraining, rows, "count")
-    for kind, column in COMPLETION_COLUMNS.items():
-        members = {row["member_id"] for row in rows if row["kind"] == kind}
-        days = first_completions(session, members, kind)
-        first_days = [
-            {"member_id": member_id, column.key: days.get(member_id)} for member_id in members
-        ]
-        upsert_all(session, Journey, first_days, column.key)
+    for kind in COMPLETION_COLUMNS:
+        _store_first_days(session, {row["member_id"] for row in rows if row["kind"] == kind}, kind)
+
+
+def _store_first_days(session: Session, members: Collection[UUID], kind: str) -> None:
+    column = COMPLETION_COLUMNS[kind].key
+    days = first_completions(session, members, kind)
+    first_days = [{"member_id": member_id, column: days.get(member_id)} for member_id in members]
+    upsert_all(session, Journey, first_days, column)
 
 
 def apply_attendance(
@@ -330,11 +334,11 @@ def apply_attendance(
     """
     current_ids = _current_ids(session, {event.data.member_id for event in events})
     counts = Counter(
-        (current_ids[event.data.member_id], "activity", event.data.held_on)
+        (event.data.member_id, "activity", event.data.held_on)
         for event in events
         if event.data.member_id in current_ids
     )
-    _count_completions(session, counts, change)
+    _count_completions(session, counts, current_ids, change)
 
 
 def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
@@ -399,33 +403,27 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     The earliest completion dates are kept. Training that is owed to the duplicate is dropped,
     because the training service cancels it and credits any offers to the remaining member.
     """
-    rows = session.scalars(select(CompletedTraining).where(CompletedTraining.member_id == from_id))
-    counts = {(into_id, row.kind, row.completed_on): row.count for row in rows}
-    _count_completions(session, counts, 1)
+    _move_completions(session, from_id, into_id)
     erase_journey(session, from_id)
 
 
-def courses_of(session: Session, member_id: UUID) -> list[tuple[str, str, int]]:
-    """Return (course kind, day, count) for a member's completions, so a merge can be undone."""
-    done = CompletedTraining
-    rows = session.scalars(select(done).where(done.member_id == member_id, done.kind.in_(STEPS)))
-    return [(row.kind, str(row.completed_on), row.count) for row in rows]
-
-
-def return_courses(
-    session: Session, member_id: UUID, into_id: UUID, courses: Iterable[tuple[str, str, int]]
+def return_journey(
+    session: Session, member_id: UUID, into_id: UUID, own_ids: Collection[UUID]
 ) -> None:
-    """Undo a merge's move of course completions, from the survivor `into_id` to `member_id`.
+    """Undo a merge's move of courses and attendance, from the survivor `into_id` to `member_id`.
 
-    The training service moves its own records back, but publishes no events about that.
+    `own_ids` has `member_id`, and the ids of the duplicates that remain merged into that member.
     """
-    remaining = {(kind, day): count for kind, day, count in courses_of(session, into_id)}
-    counts: dict[tuple[UUID, str, date], int] = {}
-    for kind, day, count in courses:
-        moved = min(count, remaining.get((kind, day), 0))
-        completed_on = date.fromisoformat(day)
-        counts |= {(member_id, kind, completed_on): moved, (into_id, kind, completed_on): -moved}
-    _count_completions(session, counts, 1)
+    _move_completions(session, into_id, member_id, CompletedTraining.recorded_for.in_(own_ids))
+
+
+def _move_completions(
+    session: Session, from_id: UUID, to_id: UUID, *conditions: ColumnElement[bool]
+) -> None:
+    moved = update(CompletedTraining).where(CompletedTraining.member_id == from_id, *conditions)
+    kinds = session.scalars(moved.values(member_id=to_id).returning(CompletedTraining.kind)).all()
+    for kind in sorted(set(kinds)):
+        _store_first_days(session, [from_id, to_id], kind)
 
 
 def _lock_journeys(session: Session, members: Collection[UUID]) -> None:

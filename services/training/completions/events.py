@@ -30,14 +30,15 @@ class CourseCompleted(CompletionEvent, subject="session/{session_id}"):
 
     If a completion is voided, the member can complete the course again, even on the same day. The
     new completion has another `completion_id`, so do not deduplicate by member and course.
+    If a merge of two members voided a completion, undoing the merge publishes it again.
     """
 
 
 @dataclass(frozen=True, kw_only=True)
 class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
-    """A completion was voided as a mistake.
+    """A completion was voided as a mistake, or because two merged members both had it.
 
-    This reverses the `course_completed` event with the same `completion_id`.
+    This reverses the `course_completed` event with the same `completion_id` and `member_id`.
     """
 
 

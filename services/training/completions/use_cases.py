@@ -4,7 +4,7 @@ The party is obliged to offer members certain kinds of training. A completed cou
 kind fulfils that obligation, even if no offer was recorded.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from itertools import product
 from uuid import UUID
@@ -32,6 +32,7 @@ from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.training.completions.events import (
     CompletionChanged,
+    CompletionEvent,
     CourseCompleted,
     CourseCompletionVoided,
 )
@@ -171,6 +172,7 @@ class _CompletionRules:
             unit=course_session.unit,
             completed_on=request.completed_on,
             voided_at=None,
+            is_duplicate=False,
         )
         # The self-paced introductory course has no organiser, so the member's unit is credited.
         if course_session.always_open and kind == INTRODUCTION:
@@ -235,14 +237,12 @@ def void_completion(
     course_session = get_row(session, CourseSession, completion.session_id)
     member_id = completion.member_id
     _check_reach(can_access, course_session, is_within_reach(session, can_access, member_id))
+    # Undoing a merge must not restore a completion that an officer has voided too.
+    completion.is_duplicate = False
     if completion.voided_at is None:
         completion.voided_at = clock.now()
         session.flush()
-        course = get_row(session, Course, completion.course_id)
-        event = from_attributes(
-            CourseCompletionVoided, completion, completion_id=completion.id, kind=course.kind
-        )
-        outbox.append(session, event)
+        _publish(session, CourseCompletionVoided, completion)
         booked = lock_sessions_of(session, [member_id])
         recompute_members(session, {member_id: None})
         for booked_session in booked:
@@ -253,19 +253,55 @@ def void_completion(
 def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
     """Move the course completions of merged duplicates to the surviving members.
 
-    A completion is not moved if the surviving member completed the same course in the same year.
+    If both completed a course in the same year, the earlier completion counts, and the other one is
+    voided.
     """
-    completions = valid_completions(session, {*current_ids, *current_ids.values()})
-    completed = {
-        (completion.member_id, completion.course_id, completion.completed_on.year)
-        for completion in completions
-    }
+    merged_ids = [member_id for member_id in current_ids if current_ids[member_id] != member_id]
+    for completion in session.scalars(
+        select(Completion).where(Completion.member_id.in_(merged_ids))
+    ).all():
+        completion.merged_from = completion.merged_from or completion.member_id
+        completion.member_id = current_ids[completion.member_id]
+    session.flush()
+    _count_once(session, valid_completions(session, set(current_ids.values())))
+
+
+def restore_completions(session: Session, member_ids: Collection[UUID]) -> None:
+    """After a merge is undone, restore the members' completions that are no longer duplicates."""
+    query = select(Completion).where(
+        Completion.member_id.in_(member_ids),
+        Completion.voided_at.is_(None) | Completion.is_duplicate,
+    )
+    _count_once(
+        session, session.scalars(query.order_by(Completion.completed_on, Completion.id)).all()
+    )
+
+
+def _count_once(session: Session, completions: Sequence[Completion]) -> None:
+    """Let the first completion of each member, course and year count, and void the others."""
+    counted = set()
     for completion in completions:
-        member_id = current_ids.get(completion.member_id, completion.member_id)
-        key = member_id, completion.course_id, completion.completed_on.year
-        if key not in completed:
-            completed.add(key)
-            completion.member_id = member_id
+        key = (completion.member_id, completion.course_id, completion.completed_on.year)
+        is_duplicate = key in counted
+        counted.add(key)
+        if is_duplicate != completion.is_duplicate:
+            completion.is_duplicate = is_duplicate
+            completion.voided_at = clock.now() if is_duplicate else None
+            _publish(
+                session, CourseCompletionVoided if is_duplicate else CourseCompleted, completion
+            )
+    session.flush()
+
+
+def _publish(session: Session, event_class: type[CompletionEvent], completion: Completion) -> None:
+    event = from_attributes(
+        event_class,
+        completion,
+        completion_id=completion.id,
+        kind=get_row(session, Course, completion.course_id).kind,
+        member_id=completion.merged_from or completion.member_id,
+    )
+    outbox.append(session, event)
 
 
 def _check_replay(

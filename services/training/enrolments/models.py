@@ -19,6 +19,9 @@ class Enrolment(Base):
 
     If the session was cancelled, or a member merge made the enrolment a duplicate,
     `state_at_cancellation` is the enrolment's earlier state. It decides who is notified.
+
+    If a merge moved the enrolment or made it a duplicate, `merged_from` is the member who enrolled.
+    A duplicate has no `member_id` until the merge is undone.
     """
 
     __tablename__ = "enrolment"
@@ -31,4 +34,5 @@ class Enrolment(Base):
     enrolled_at: Mapped[datetime] = mapped_column(UtcDateTime)
     state: Mapped[str] = mapped_column(String(20))
     state_at_cancellation: Mapped[str | None] = mapped_column(String(20))
+    merged_from: Mapped[UUID | None]
     offer_id: Mapped[UUID | None]

@@ -34,7 +34,7 @@ def unreported_condition() -> ColumnElement[bool]:
         ~CourseSession.nobody_completed,
         ~exists().where(
             Completion.session_id == CourseSession.id,
-            Completion.voided_at.is_(None),
+            Completion.voided_at.is_(None) | Completion.is_duplicate,
             Completion.completed_on
             >= func.coalesce(CourseSession.ends_on, CourseSession.starts_on),
         ),

@@ -20,13 +20,13 @@ from services.training.known_members import (
     MergedMember,
     Transfer,
     erased_members,
+    former_members,
     lock_members,
     mark_erased,
     resolve_merged_ids,
     store_revisions,
 )
 from services.training.members.restorations import (
-    RECORDS,
     delete_released_seats,
     erase_restorations,
     release_and_store_seats,
@@ -36,7 +36,7 @@ from services.training.members.restorations import (
 from services.training.members.seats import erase_participants, reassign_enrolments
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.offers import erase_offer_details
-from services.training.obligations.records import Completion, Offer, remember_owners
+from services.training.obligations.records import Completion, Offer, remember_offer_owners
 from services.training.obligations.use_cases import recompute_leader_education, recompute_members
 
 
@@ -134,8 +134,10 @@ def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]
     """Move the records of those members who are merged, and recompute all their obligations."""
     current_ids = resolve_merged_ids(session, causes)
     lock_members(session, set(current_ids.values()))
-    remember_owners(session, current_ids, *RECORDS)
+    remember_offer_owners(session, current_ids)
     reassign_enrolments(session, current_ids)
+    if former := former_members(session, set(current_ids.values())):
+        release_and_store_seats(session, former)
     for merged, current in current_ids.items():
         values = {"member_id": current}
         session.execute(update(Offer).where(Offer.member_id == merged).values(values))

@@ -11,7 +11,7 @@ from services.training.completions.use_cases import reassign_completions
 from services.training.courses.models import CourseSession
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
-from services.training.known_members import former_members
+from services.training.known_members import erased_members
 from services.training.obligations.records import has_completions
 
 
@@ -27,7 +27,9 @@ def erase_participants(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from unfinished course sessions, and anonymise their enrolments."""
     _withdraw(session, queries.lock_sessions_of(session, members), members, is_erased=True)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
-    session.execute(enrolments.values(member_id=None))
+    session.execute(enrolments.values(member_id=None, merged_from=None))
+    moved = update(Enrolment).where(Enrolment.merged_from.in_(members))
+    session.execute(moved.values(merged_from=None))
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
@@ -49,15 +51,19 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
         enrolments.sort(key=lambda enrolment: (STATES.index(enrolment.state), enrolment.number))
         for duplicate in enrolments[1:]:
             duplicate.state_at_cancellation = duplicate.state
+            duplicate.merged_from = duplicate.merged_from or duplicate.member_id
             duplicate.member_id = None
             duplicate.state = "withdrawn"
             freed.add(session_id)
     # Flush the cleared duplicates first, because a member can have only one enrolment per session.
     session.flush()
     for (_, current_id), enrolments in by_person.items():
-        enrolments[0].member_id = current_id
+        kept = enrolments[0]
+        if kept.member_id != current_id:
+            kept.merged_from = kept.merged_from or kept.member_id
+            kept.member_id = current_id
     reassign_completions(session, current_ids)
-    _withdraw(session, course_sessions, former_members(session, set(current_ids.values())))
+    _withdraw(session, course_sessions, erased_members(session, set(current_ids.values())))
     for course_session in course_sessions:
         if course_session.id in freed:
             use_cases.fill_free_seats(session, course_session)

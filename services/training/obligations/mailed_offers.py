@@ -18,7 +18,7 @@ from services.training.obligations.offers import (
     erase_offer_details,
     lock_offered_sessions,
 )
-from services.training.obligations.records import Offer, remember_owners
+from services.training.obligations.records import Offer, remember_offer_owners
 from services.training.obligations.use_cases import recompute_members
 
 
@@ -51,7 +51,7 @@ def store_mailed_offers(
         session.execute(standing.values(withdrawn_at=clock.now()))
     erased = erased_members(session, {*members, *current_ids.values()})
     if merged := {old: new for old, new in current_ids.items() if old != new}:
-        remember_owners(session, {old: merged[old] for old in merged.keys() - erased}, Offer)
+        remember_offer_owners(session, {old: merged[old] for old in merged.keys() - erased})
         for old, new in merged.items():
             session.execute(update(Offer).where(Offer.member_id == old).values(member_id=new))
     if erased:

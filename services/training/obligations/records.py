@@ -2,10 +2,9 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import String, select
+from sqlalchemy import String, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, insert_ignore
@@ -38,6 +37,9 @@ class Completion(Replayable):
 
     A member has at most one completion per course and year. A mistaken completion is voided and no
     longer counts. `unit` is the unit that it counts for.
+
+    If a merge moved the completion, `merged_from` is the member for whom it was recorded.
+    `is_duplicate` means that a merge voided it, so that undoing the merge restores it.
     """
 
     __tablename__ = "completion"
@@ -49,10 +51,12 @@ class Completion(Replayable):
     unit: Mapped[str] = mapped_column(String(64))
     completed_on: Mapped[date]
     voided_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    merged_from: Mapped[UUID | None]
+    is_duplicate: Mapped[bool] = mapped_column(server_default=false())
 
 
 class MovedRecord(Base):
-    """A course offer, completion or enrolment that moved when two member records were merged."""
+    """A course offer that moved when two member records were merged."""
 
     __tablename__ = "moved_record"
 
@@ -81,10 +85,9 @@ def has_completions(session: Session, session_id: UUID, member_id: UUID | None =
     return session.scalars(query.limit(1)).first() is not None
 
 
-def remember_owners(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:
-    """Save who owns each row of `models` before members are merged, so the merge can be undone."""
-    for model in models:
-        query = select(model.id.label("record_id"), model.member_id)
-        merged = [member for member, current in current_ids.items() if member != current]
-        rows = [row._asdict() for row in session.execute(query.where(model.member_id.in_(merged)))]
-        insert_ignore(session, MovedRecord, rows, "record_id")
+def remember_offer_owners(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
+    """Save who has each offer before members are merged, so that the merge can be undone."""
+    query = select(Offer.id.label("record_id"), Offer.member_id)
+    merged = [member for member, current in current_ids.items() if member != current]
+    rows = [row._asdict() for row in session.execute(query.where(Offer.member_id.in_(merged)))]
+    insert_ignore(session, MovedRecord, rows, "record_id")

@@ -13,9 +13,8 @@ from services.campaign.activities import use_cases
 from services.campaign.activities.mail_lookups.queries import participants_of
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.signups import use_cases as signups
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.changes import erase_members, merge_members, undo_merge
 from services.campaign.members.signups import (
-    announce_unmerged,
     release_signups,
     restore_signups,
     transfer_prospect_signups,
@@ -103,12 +102,12 @@ def test_merge_keeps_a_seat_before_an_earlier_wait(session: Session) -> None:
     assert participants_of(session, activity) == Participants(seated=[BO, ANNA], waiting=[])
 
 
-def test_voided_merge_releases_the_merged_members_seat_once(session: Session) -> None:
+def test_voided_merge_releases_the_survivors_seat_once(session: Session) -> None:
     sign_up(session, make_activity(session), member_id=CILLA)
     merge_members(session, CILLA, ANNA)
     for _ in range(2):
-        announce_unmerged(session, CILLA)
-    assert released(session) == [CILLA]
+        undo_merge(session, CILLA, ANNA, 1)
+    assert released(session) == [ANNA]
 
 
 def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None:

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
 from infra.database import Database
-from services.campaign.activities.attendance import Attendance
+from services.campaign.activities.attendance import Attendance, get_attendees
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.signups.use_cases import cancel_signup, sign_up_prospect
@@ -157,7 +157,7 @@ def test_member_merged_while_attendance_is_recorded_is_counted_once(
 
     with postgresql.read_only() as session:
         assert session.get_one(Activity, activity_id).members == 1
-        assert session.scalars(select(Attendance.member_id)).all() == [BO]
+        assert get_attendees(session, session.get_one(Activity, activity_id)).member_ids == [BO]
 
 
 def test_signup_id_cannot_be_used_for_two_activities(postgresql: Database) -> None:

@@ -1,17 +1,25 @@
 """Tests for member erasures and merges, whose events can arrive in any order."""
 
 from datetime import date
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Invalid
+from infra.domain.organisation.departures import LeftData
+from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
+from services.campaign.activities.leaders import LeaderOffer, list_offers
 from services.campaign.known_members import units_of_members, void_merge
-from services.campaign.members.changes import JoinedProspectData, erase_members, merge_members
+from services.campaign.members.changes import (
+    JoinedProspectData,
+    apply_membership_changes,
+    erase_members,
+    merge_members,
+)
 from services.campaign.members.entrypoints import MemberEntrypoints
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
@@ -166,3 +174,82 @@ def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -
         MemberEntrypoints().store_new_memberships(session, [event])
 
     assert units_of_members(session, [member_id]) == {member_id: "1281"}
+
+
+def unmerge(session: Session, member_id: UUID, into_id: UUID) -> None:
+    data = MergeData(member_id=member_id, into_id=into_id, revision=1)
+    event = Event(
+        uuid4(), "membership", "membership.merge_voided.v1", NOW.isoformat(), data, 1, "one"
+    )
+    MemberEntrypoints().void_merges(session, [event])
+
+
+def test_voiding_a_chain_of_merges_returns_each_attendance(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA, CILLA)
+    merge_members(session, ANNA, BO)
+    merge_members(session, BO, CILLA)
+
+    unmerge(session, BO, CILLA)
+    assert attendee_ids(session) == {BO, CILLA}
+    unmerge(session, ANNA, BO)
+
+    assert attendee_ids(session) == {ANNA, CILLA}
+    assert activity.members == 2
+    names = published_names(session)
+    assert names.count("activity_attended") - names.count("attendance_voided") == 2
+
+
+def test_attendance_follows_a_new_merge_that_overtakes_the_void(session: Session) -> None:
+    attend(session, make_activity(session, **past_times()), ANNA)
+    merge_members(session, ANNA, BO)
+
+    merge_members(session, ANNA, CILLA, revision=1)
+    unmerge(session, ANNA, BO)
+
+    assert attendee_ids(session) == {CILLA}
+
+
+@pytest.mark.parametrize(("capacity", "status"), [(3, "signed_up"), (2, "waiting")])
+@pytest.mark.parametrize(("duplicate", "kept"), [(ANNA, BO), (BO, ANNA)])
+def test_voided_merge_restores_both_signups(
+    session: Session, duplicate: UUID, kept: UUID, capacity: int, status: str
+) -> None:
+    activity = make_activity(session, capacity=capacity)
+    signups = [sign_up(session, activity, member_id=member_id) for member_id in (ANNA, BO, CILLA)]
+    merge_members(session, duplicate, kept)
+
+    unmerge(session, duplicate, kept)
+
+    statuses = {signup.member_id: signup.status for signup in signups}
+    assert statuses == {ANNA: "signed_up", BO: status, CILLA: "signed_up"}
+    assert ("seat_released" in published_names(session)) == (status == "waiting")
+
+
+def test_voided_merge_into_a_former_member_restores_the_signup(session: Session) -> None:
+    signup = sign_up(session, make_activity(session), member_id=ANNA)
+    data = LeftData(member_id=BO, left_on=NOW.date())
+    left = Event(
+        uuid4(), "membership", "membership.member_left.v1", NOW.isoformat(), data, 1, "one"
+    )
+    apply_membership_changes(session, [left])
+    merge_members(session, ANNA, BO)
+
+    unmerge(session, ANNA, BO)
+
+    assert signup.member_id == ANNA
+    assert signup.status == "signed_up"
+
+
+def test_merged_members_have_one_offer_to_lead_until_the_void(session: Session) -> None:
+    def topics() -> dict[UUID, list[str]]:
+        return {offer.member_id: offer.topics for offer in list_offers(session, None)}
+
+    session.add(LeaderOffer(member_id=ANNA, topics=["skola"]))
+    session.add(LeaderOffer(member_id=BO, topics=["arbete"]))
+
+    merge_members(session, ANNA, BO)
+    assert topics() == {BO: ["arbete"]}
+
+    unmerge(session, ANNA, BO)
+    assert topics() == {ANNA: ["skola"], BO: ["arbete"]}

@@ -24,6 +24,7 @@ from services.membership.welcome.onboarding import (
     journey_steps,
     merge_journeys,
 )
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.journeys import (
     course_completed,
@@ -274,3 +275,29 @@ def test_late_completion_counts_for_the_surviving_member(database: Database, vau
     handle_completions(database, course_completed(merged, DONE))
 
     assert steps(database, kept)["introduction"]["completed_on"] == DONE
+
+
+def test_voided_merge_gives_both_members_their_first_activity(
+    any_database: Database, vault: Vault
+) -> None:
+    def attend(member_id: UUID, change: int) -> None:
+        data = AttendedData(member_id=member_id, held_on=DONE)
+        with any_database.transaction() as session:
+            apply_attendance(
+                session, [training_event("campaign.activity_attended.v1", data)], change
+            )
+
+    do = Changes(any_database, vault)
+    merged = do.join()
+    kept = do.join()
+    attend(merged, 1)
+    attend(kept, 1)
+
+    # The campaign service voids one attendance after the merge, and restores it after the undo.
+    do.merge(merged, kept)
+    attend(kept, -1)
+    do.void_merge(merged)
+    attend(kept, 1)
+
+    assert steps(any_database, merged)["first_activity_on"] == DONE
+    assert steps(any_database, kept)["first_activity_on"] == DONE

@@ -57,7 +57,7 @@ def take_steps(
         session.add(MemberCall(id=uuid4(), member_id=member_id, who="test", **call))
         for kind in ("member_education", "activity"):
             done = {"kind": kind, "completed_on": day, "count": 0 if undone else 1}
-            session.add(CompletedTraining(member_id=member_id, **done))
+            session.add(CompletedTraining(member_id=member_id, recorded_for=member_id, **done))
 
 
 def rejoin(database: Database, member_id: UUID, day: date, unit: str = "1280") -> None:

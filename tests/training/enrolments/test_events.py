@@ -90,7 +90,9 @@ def test_only_a_lost_seat_is_published_as_released(
     assert published(session, "seat_released", "member_id") == [str(ANNA)] * has_lost
 
 
-@pytest.mark.parametrize(("enrolled", "loser"), [([CILLA], ANNA), ([ANNA, CILLA], CILLA)])
+@pytest.mark.parametrize(
+    ("enrolled", "loser"), [([CILLA], ANNA), ([ANNA, CILLA, BO], CILLA), ([CILLA, ANNA, BO], ANNA)]
+)
 def test_voided_merge_releases_the_seat_that_one_member_loses(
     session: Session, two_seats: CourseSession, enrolled: list[UUID], loser: UUID
 ) -> None:

@@ -146,7 +146,8 @@ def upgrade() -> None:
     op.create_table(
         "attendance",
         sa.Column("activity_id", sa.Uuid, sa.ForeignKey("activity.id"), primary_key=True),
-        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("recorded_for", sa.Uuid, primary_key=True),
     )
     op.create_index("attendance_by_member", "attendance", ["member_id"])
     op.create_table(
@@ -460,6 +461,7 @@ def upgrade() -> None:
         sa.Column("public", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("status_at_cancellation", sa.String(20)),
         sa.Column("merged_from", sa.Uuid),
+        sa.Column("status_before_merge", sa.String(20)),
         sa.Column("first_signup_id", sa.Uuid),
         sa.Column("cancelled_by_departure", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("cancelled_by_guest", sa.Boolean, nullable=False, server_default=sa.false()),

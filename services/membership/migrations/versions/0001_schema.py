@@ -538,6 +538,7 @@ def upgrade() -> None:
     op.create_table(
         "journey_completion",
         sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("recorded_for", sa.Uuid, primary_key=True),
         sa.Column("kind", sa.String(40), primary_key=True),
         sa.Column("completed_on", sa.Date, primary_key=True),
         sa.Column("count", sa.Integer, nullable=False),

@@ -23,6 +23,8 @@ def upgrade() -> None:
         sa.Column("completed_on", sa.Date, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("voided_at", INSTANT),
+        sa.Column("merged_from", sa.Uuid),
+        sa.Column("is_duplicate", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("completion_by_session", "completion", ["session_id"])
     op.create_index("completion_by_member", "completion", ["member_id", "course_id"])
@@ -93,9 +95,11 @@ def upgrade() -> None:
         sa.Column("enrolled_at", INSTANT, nullable=False),
         sa.Column("state", sa.String(20), nullable=False),
         sa.Column("state_at_cancellation", sa.String(20)),
+        sa.Column("merged_from", sa.Uuid),
         sa.Column("offer_id", sa.Uuid),
         sa.UniqueConstraint("session_id", "member_id"),
     )
+    op.create_index("enrolment_by_merge", "enrolment", ["merged_from"])
     op.create_index("enrolment_by_number", "enrolment", ["session_id", "number", "id"])
     op.create_index("enrolment_by_state", "enrolment", ["session_id", "state", "number"])
     op.create_index("enrolment_by_member", "enrolment", ["member_id"])

@@ -67,7 +67,7 @@ class OptOut(Base):
 
     The mail service owns the member's current choices, which the member may have changed since.
     The channels TURNED_OFF and TURNED_ON say when it last turned a member's or prospect's mailings
-    off and on. Officers must not see those.
+    off and on. No screen shows those to officers, but an exported list says who wants no mailings.
     """
 
     __tablename__ = "opt_out"
@@ -153,6 +153,17 @@ def mail_opt_out_times(
 
 def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
     """Return the people who have opted out of mailings, and have not turned them on since."""
+    asked_condition = among_condition(session, OptOut.member_id, person_ids)
+    query = select(OptOut.member_id).where(_stops_mailings_condition(), asked_condition)
+    return set(session.scalars(query))
+
+
+def mailings_refused_condition(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
+    return exists().where(OptOut.member_id == person_id, _stops_mailings_condition())
+
+
+def _stops_mailings_condition() -> ColumnElement[bool]:
+    """SQL condition: the opt-out covers mailings, and the person has not turned them on since."""
     later = aliased(OptOut)
     taken_back_condition = exists().where(
         later.member_id == OptOut.member_id,
@@ -160,8 +171,7 @@ def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
         later.recorded_at > OptOut.recorded_at,
     )
     turned_off_condition = OptOut.channel.in_(("mail", "mailings", TURNED_OFF))
-    query = select(OptOut.member_id).where(turned_off_condition, ~taken_back_condition)
-    return set(session.scalars(query.where(among_condition(session, OptOut.member_id, person_ids))))
+    return turned_off_condition & ~taken_back_condition
 
 
 @contextmanager

@@ -16,6 +16,7 @@ from services.membership.member_details.contact_flags import (
     OptOut,
     OptOutRequest,
     opt_out,
+    record_opt_outs,
     remove_bounces,
 )
 from services.membership.member_details.member import Member
@@ -428,3 +429,17 @@ def test_officers_opt_out_applies_at_once_and_is_erased(
     do.erase(member_id)
     with any_database.read_only() as session:
         assert session.scalars(select(OptOut)).all() == []
+
+
+@pytest.mark.parametrize("heading", ["Vill inte ha utskick", "Does not want mailings"])
+def test_exported_opt_out_is_imported_without_widening_a_known_one(
+    database: Database, vault: Vault, upload, heading: str
+) -> None:
+    upload("Medlemsnr;Namn", "1;Anna Prov", "2;Bo Prov").preview().apply()
+    anna = members(database, vault)["Anna"]
+    with database.transaction() as session:
+        record_opt_outs(session, [(anna.id, "mailings")])
+
+    upload(f"Medlemsnr;Namn;{heading}", "1;Anna Prov;TRUE", "2;Bo Prov;TRUE").preview().apply()
+
+    assert standings(database, vault) == [{"member", "no mailings"}, {"member", "no mail"}]

@@ -12,6 +12,7 @@ from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.contact_flags import (
     BouncedAddress,
     OptOut,
+    find_opted_out,
     record_opt_outs,
 )
 from services.membership.member_details.member import Member
@@ -54,6 +55,9 @@ def _store_opt_outs(session: Session, rows: dict[UUID, WorkingRow]) -> None:
     query = select(OptOut.member_id, OptOut.channel)
     stored = session.execute(query.where(among_condition(session, OptOut.member_id, rows)))
     known = {tuple(opt_out) for opt_out in stored}
+    # An exported list marks the members who turned off mailings. Importing that list again must not
+    # turn off their invitations and reminders too.
+    known |= {(member_id, "mail") for member_id in find_opted_out(session, rows)}
     opt_outs = [
         (member_id, channel)
         for member_id, row in rows.items()

@@ -29,7 +29,7 @@ from services.membership.register.fee_system.changes import (
     UnsentChange,
     read_retired_numbers,
 )
-from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS
+from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, reason_in_words
 
 TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until", RETIRED_NUMBERS)
 """The fields that a treasurer gets when downloading changes for the party's fee system."""
@@ -181,7 +181,7 @@ def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[
     words = {
         "change": HEADINGS["joiner"] if change.is_new else changed,
         "unit_name": tree.check_known(change.unit).name,
-        "reason": change.reason and TEXTS["departure_reasons"][change.reason].partition(",")[0],
+        "reason": reason_in_words(change.reason),
         RETIRED_NUMBERS: ", ".join(change.retired_numbers),
         "id": str(change.id),
     }

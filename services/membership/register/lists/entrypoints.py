@@ -111,9 +111,10 @@ class ListEntrypoints(EntrypointsBase):
         notified.
         """
         self.caller.require_recent_auth()
+        columns = named_lists.export_columns(query.member_list, self.caller.scopes)
         with self.database.read_only() as session:
-            rows = named_lists.export_rows(session, tree, vault, query)
-        workbook = exports.table_as_workbook([named_lists.EXPORT_HEADER, *rows.values()])
+            rows = named_lists.export_rows(session, tree, vault, query, columns)
+        workbook = exports.table_as_workbook([named_lists.export_header(columns), *rows.values()])
         with self.database.transaction() as session:
             report_export(session, tree, self.caller, query.unit)
         self._log_listed(rows, headers.purpose, "export")

@@ -3,13 +3,23 @@
 Screens, exports and mailings all use these lists. Exports omit personal numbers and unions.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated, Any, Final, Literal, get_args
 from uuid import UUID
 
-from sqlalchemy import Case, ColumnElement, case, exists, func, null, select, true
+from sqlalchemy import (
+    Case,
+    ColumnElement,
+    SQLColumnExpression,
+    case,
+    exists,
+    func,
+    null,
+    select,
+    true,
+)
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import MemberList
@@ -29,10 +39,12 @@ from infra.validation.schema import from_attributes
 from services.membership.member_details.contact_flags import (
     bounced_condition,
     calls_refused_condition,
+    mailings_refused_condition,
 )
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.fee_status import fee_owed_condition
 from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.permissions import MEMBER_CARE_SCOPES
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import (
     InterestQuery,
@@ -71,7 +83,7 @@ PERSONAL_COLUMNS: Final = (
     "city",
     "country",
 )
-OTHER_COLUMNS = {
+OTHER_COLUMNS: dict[str, SQLColumnExpression[Any]] = {
     "unit": Member.unit,
     "joined_on": Member.joined_text(),
     "paid_until": Member.paid_until,
@@ -79,10 +91,9 @@ OTHER_COLUMNS = {
     "interests": Member.interests,
     "competences": Member.competences,
     "refuses_calls": calls_refused_condition(Member.id),
+    "refuses_mail": mailings_refused_condition(Member.id),
 }
-EXPORT_HEADER = tuple(
-    TEXTS["member_list"][column] for column in (*PERSONAL_COLUMNS, "unit_name", *OTHER_COLUMNS)
-)
+EXPORT_COLUMNS = (*PERSONAL_COLUMNS, "unit_name", *OTHER_COLUMNS)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -330,11 +341,39 @@ def _next_step() -> Case[str | None]:
     )
 
 
+def export_columns(member_list: str, scopes: Collection[str]) -> tuple[str, ...]:
+    """Return the columns of an exported list, for a reader with `scopes`.
+
+    Former members have their reason for leaving, if the reader may see it on a member's page too.
+    """
+    may_see_reason = not MEMBER_CARE_SCOPES.isdisjoint(scopes)
+    if member_list == "left" and may_see_reason:
+        return (*EXPORT_COLUMNS, "reason")
+    return EXPORT_COLUMNS
+
+
+def export_header(columns: Sequence[str]) -> list[str]:
+    return [TEXTS["member_list"][column] for column in columns]
+
+
+def reason_in_words(reason: str | None) -> str | None:
+    """Return a reason for leaving as a file spells it, such as "avliden" for `death`."""
+    if reason is None:
+        return None
+    spellings: list[str] = TEXTS["departure_reasons"][reason].split(",")
+    return spellings[0]
+
+
 def export_rows(
-    session: Session, tree: Tree, vault: Vault, selection: MemberListSelection
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    selection: MemberListSelection,
+    columns: Sequence[str] = EXPORT_COLUMNS,
 ) -> dict[UUID, list[Any]]:
     """Return a list's export rows by member id, sorted by name. Raises Invalid for too many."""
-    query = select(Member.id, Member.personal, *OTHER_COLUMNS.values()).where(
+    unencrypted = [column.label(name) for name, column in OTHER_COLUMNS.items()]
+    query = select(Member.id, Member.personal, Member.departure_reason, *unencrypted).where(
         filters_condition(session, tree, selection), on_list_condition(selection.member_list)
     )
     members = session.execute(query.limit(MAX_EXPORTED_MEMBERS + 1)).all()
@@ -345,7 +384,12 @@ def export_rows(
     for chunk in in_chunks(members, NAMES_PER_CHUNK):
         for member in chunk:
             personal = vault.decrypt(member.personal)
-            unit = tree.check_known(member.unit)
-            row = [*(personal.get(name) for name in PERSONAL_COLUMNS), unit.name, *member[2:]]
+            values = {
+                **personal,
+                **member._asdict(),
+                "unit_name": tree.check_known(member.unit).name,
+                "reason": reason_in_words(member.departure_reason),
+            }
+            row = [values.get(column) for column in columns]
             rows.append((name_key(personal["name"]), member.id, row))
     return {member_id: row for _, member_id, row in sorted(rows)}

@@ -8,6 +8,7 @@ from sqlalchemy import func, select
 
 from infra.contracts.recipients import RecipientsRequest
 from infra.database import Database
+from infra.domain.organisation.units import load_tree
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from infra.security.caller import Person
@@ -31,6 +32,7 @@ from services.membership.register.correspondence.recipients import (
     apply_mailing_choices,
     get_recipients,
 )
+from services.membership.register.lists.named_lists import MemberListSelection, export_rows
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import clear_outbox, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
@@ -156,3 +158,21 @@ def test_only_systems_get_the_flag_and_cannot_clear_it(membership: Client) -> No
             response = membership.with_purpose(url, email if "search" in url else None, token)
             assert response.ok, response.text
             assert ("mail_opted_out" in response.text) == (token == system), url
+
+
+def test_exported_list_marks_the_members_who_want_no_mailings(
+    any_database: Database, vault: Vault
+) -> None:
+    unsubscribed = seed_member(any_database, vault)
+    report(any_database, unsubscribed, "off")
+    told_an_officer = seed_member(any_database, vault)
+    report(any_database, told_an_officer, "mail")
+    resubscribed = seed_member(any_database, vault)
+    report(any_database, resubscribed, "off")
+    report(any_database, resubscribed, "on", hour=1)
+
+    with any_database.read_only() as session:
+        everybody = MemberListSelection(unit="SE")
+        rows = export_rows(session, load_tree(session), vault, everybody, ["refuses_mail"])
+
+    assert rows == {unsubscribed: [True], told_an_officer: [True], resubscribed: [False]}

@@ -23,6 +23,7 @@ from services.membership.register.lists.named_lists import (
     MemberListQuery,
     count_lists,
     describe_members,
+    export_columns,
     export_rows,
     list_ids,
 )
@@ -170,3 +171,20 @@ def test_export_refuses_too_many_members(
         assert len(export_rows(session, tree, vault, MemberListQuery(unit=BRANCH))) == 1
         with pytest.raises(Invalid):
             export_rows(session, tree, vault, MemberListQuery(unit="skane"))
+
+
+@pytest.mark.parametrize(
+    ("scope", "has_reason"), [("membership:contacts", True), ("membership:export", False)]
+)
+def test_export_has_the_reason_for_leaving_if_the_reader_may_see_it(
+    database: Database, vault: Vault, scope: str, has_reason: bool
+) -> None:
+    member_id = seed_member(database, vault, unit=BRANCH)
+    leave(database, member_id, clock.today(), "death")
+    former_members = MemberListQuery(unit=BRANCH, member_list="left")
+
+    with database.read_only() as session:
+        columns = export_columns("left", [scope])
+        rows = export_rows(session, load_tree(session), vault, former_members, columns)
+
+    assert ("avliden" in rows[member_id]) is has_reason

@@ -38,4 +38,8 @@ def command(unit: str, year: int | None, link: str | None) -> None:
 def format_number(number: float | None, kind: str) -> str:
     if number is None:
         return "-"
-    return f"{number:.1%}" if kind in ("share", "panel") else f"{number:,.1f}".removesuffix(".0")
+    if kind not in ("share", "panel"):
+        return f"{number:,.1f}".removesuffix(".0")
+    # Rounding 0.9996 up to "100.0%" would say that nobody was missed.
+    share = min(number, 0.999) if number < 1 else number
+    return f"{share:.1%}"

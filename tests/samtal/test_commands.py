@@ -110,6 +110,11 @@ def test_members_without_id_are_matched_by_personal_number(
     assert "19800101" not in events
 
 
+def test_incomplete_share_is_not_printed_as_100_percent() -> None:
+    assert format_number(0.9996, "share") == "99.9%"
+    assert format_number(1, "share") == "100.0%"
+
+
 def test_goals_are_printed_as_counts_or_percentages() -> None:
     cases = ((12000, "flow"), (2.5, "flow"), (0.935, "share"), (None, "panel"))
     assert [format_number(*case) for case in cases] == ["12,000", "2.5", "93.5%", "-"]

@@ -61,7 +61,7 @@ async function poll() {
   }
 }
 
-export const describeProgress = () => t("progress", { share: formatShare(Math.floor(demo.progress * 100) / 100) });
+export const describeProgress = () => t("progress", { share: formatShare(demo.progress) });
 
 /** What a role's button says under its title. @param {Role} role */
 export const describeRole = ({ key, about, is_ready }) =>

@@ -90,8 +90,11 @@ export function formatNumber(value) {
   return numbers.format(value);
 }
 
-/** `61 %` for 0.61. @param {number} share */
-export const formatShare = (share) => share.toLocaleString(locale, { style: "percent" });
+/** `61 %` for 0.61, and `99 %` for 0.996, because "100 %" would say that nothing is missing. @param {number} share */
+export function formatShare(share) {
+  const shown = share < 1 ? Math.min(share, 0.99) : share;
+  return shown.toLocaleString(locale, { style: "percent" });
+}
 
 /** `070-174 06 11`, as the country writes it. A foreign number is left as it is. @param {string} number */
 export function formatPhone(number) {

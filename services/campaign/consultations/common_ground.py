@@ -50,7 +50,7 @@ def _shares(
 ) -> StatementShares:
     answered = total.answered(index)
     agree, disagree, passed = (
-        round(100 * counts[index] / answered) if answered >= MIN_PEOPLE else None
+        _percent(counts[index], answered) if answered >= MIN_PEOPLE else None
         for counts in (total.agreed, total.disagreed, total.passed)
     )
     group_agree = None
@@ -66,6 +66,11 @@ def _shares(
         passed=passed,
         group_agree=group_agree,
     )
+
+
+def _percent(count: int, total: int) -> int:
+    """Return the nearest whole percentage, but 100 only for everybody: 249 of 250 gives 99."""
+    return 100 if count == total else min(round(100 * count / total), 99)
 
 
 def _coarse_percent(count: int, total: int) -> int:

@@ -201,3 +201,9 @@ def test_stored_sums_continue_where_they_stopped_and_keep_their_length() -> None
 
     assert stored == sums_of(ballots).to_bytes()
     assert len(stored) == length
+
+
+def test_statement_that_one_person_rejects_is_not_shown_as_unanimous() -> None:
+    result = result_of(["aa"] * 249 + ["da"])
+    assert shares_of(result, 0).agree == 99
+    assert shares_of(result, 1).agree == 100

@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, compareTexts, dayOf, formatPhone, instantOf } from "../../../web/texts/formats.js";
+import { addDays, compareTexts, dayOf, formatPhone, formatShare, instantOf } from "../../../web/texts/formats.js";
 import { translator } from "../../../web/texts/language.js";
 
 const t = translator({ hello: "Hej {name}", doors: { one: "En dörr", other: "{count} dörrar" } });
@@ -47,4 +47,10 @@ test("compareTexts sorts Swedish letters and numbers", () => {
 test("translator inserts the programme's names, but not into values", () => {
   const named = translator({ ask: "{Branch.the} och {role.fees}: {name}" });
   assert.equal(named("ask", { name: "{branch.the}" }), "Arbetarekommunen och kassör: {branch.the}");
+});
+
+test("formatShare never rounds up to 100 %", () => {
+  assert.equal(formatShare(249 / 250), "99\u00a0%");
+  assert.equal(formatShare(1), "100\u00a0%");
+  assert.equal(formatShare(1.2), "120\u00a0%");
 });

@@ -44,7 +44,7 @@ export function cancelButton(upload) {
  * @param {number} share
  */
 export const progressBar = (label, share) =>
-  html`<div role="progressbar" aria-label=${label} aria-valuenow=${Math.round(share * 100)}>${bar(share)}</div>`;
+  html`<div role="progressbar" aria-label=${label} aria-valuenow=${Math.floor(share * 100)}>${bar(share)}</div>`;
 
 /** Says why the import failed. The service's English sentence has the details. @param {Import} upload */
 export const problemAlert = ({ problem }) =>

@@ -4391,6 +4391,7 @@ components:
           - not_measured
           - no_clear_change
           - too_close
+          - closed
           description: This list may grow within the version. Accept values that you do not know.
           title: GoalStatusChangedV1Status
         previous:
@@ -4407,6 +4408,7 @@ components:
           - not_measured
           - no_clear_change
           - too_close
+          - closed
           description: This list may grow within the version. Accept values that you do not know.
           title: GoalStatusChangedV1Previous
         version:

@@ -106,6 +106,12 @@ class Tree:
                 return self.subtree(above)
         return [code]
 
+    def is_closed_on(self, code: str, day: date) -> bool:
+        """Whether the unit closed on `day` or earlier. An unknown unit is not closed."""
+        node = self._nodes.get(code)
+        # A closed unit's latest version is valid from the day on which it closed.
+        return node is not None and not node.open and node.valid_from <= day
+
     def check_known(self, code: str, field: str = "unit") -> Node:
         """Return the unit, or raise Invalid for `field` if the code is unknown."""
         node = self._nodes.get(code)
@@ -119,7 +125,7 @@ class Tree:
         if node.kind == "side_organisation":
             reason = "A side organisation has no activity of its own. Name one of its units."
             raise invalid(field, reason)
-        if not node.open and day >= node.valid_from:
+        if self.is_closed_on(code, day):
             raise invalid(field, f"The unit was closed on {node.valid_from}. Use an open unit.")
 
 

@@ -71,7 +71,7 @@ COURSES = (
 )
 STATUSES = (
     *("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started"),
-    *("too_early", "not_measured", "no_clear_change", "too_close"),
+    *("too_early", "not_measured", "no_clear_change", "too_close", "closed"),
 )
 
 UNIT: Body = {

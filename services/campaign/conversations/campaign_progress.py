@@ -76,7 +76,10 @@ def campaign_progress(
     check_unit_in_campaign(tree, campaign, unit)
     sums = _sum_conversations(session, tree, campaign, unit)
     nodes = [tree.check_known(unit), *_children(tree, campaign, unit, sums)]
-    targets = targets_by_unit(session, campaign.id, [node.code for node in nodes])
+    # A unit that closed during the campaign keeps its conversations, but has no target to miss.
+    as_of = min(clock.today(), campaign.last_day or date.max)
+    open_units = [node.code for node in nodes if not tree.is_closed_on(node.code, as_of)]
+    targets = targets_by_unit(session, campaign.id, open_units)
     own, *children = [
         _unit_response(node, sums[node.code], targets.get(node.code)) for node in nodes
     ]

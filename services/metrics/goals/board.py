@@ -196,6 +196,8 @@ class GoalReader:
             pace = replace(pace, status="not_started", rate_needed=None)
         if goal.kind is Kind.PANEL:
             pace = self._judge_survey(goal, unit, measures, targets, pace)
+        if target and self.tree.is_closed_on(unit, self.period.as_of):
+            pace = Pace("closed")
         local_target = targets.local(goal, unit) or None
         lapsed = lapses.count_lapsed(goal, measures)
         origin = targets.origin(goal, unit) if target else None

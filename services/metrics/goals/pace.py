@@ -41,7 +41,7 @@ def requested_period(year: int | None, as_of: date | None = None) -> Period:
 
 STATUSES = (
     "met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started",
-    "too_early", "not_measured", "no_clear_change", "too_close",
+    "too_early", "not_measured", "no_clear_change", "too_close", "closed",
 )  # fmt: skip
 
 EARLY_DAYS = 28

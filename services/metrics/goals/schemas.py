@@ -81,7 +81,8 @@ class GoalResponse:
     In the year's first four weeks, `too_early` replaces `behind`. A count of zero is also
     `too_early` while nothing is due. A survey goal is `not_measured` in a year without a wave. If
     chance can explain its distance from the target, it is `no_clear_change` (the target is the
-    baseline) or `too_close` (any other target).
+    baseline) or `too_close` (any other target). From the day on which a unit closes, its goals
+    with a target are `closed`.
     """
     expected: Number
     """How much of the target should be reached by now."""

@@ -65,7 +65,7 @@ def goal_series(
     points = []
     for step, values in zip(steps, values_of_steps, strict=True):
         year = step.last.year
-        target = targets[step.last.year]
+        target = None if tree.is_closed_on(unit, step.last) else targets[year]
         point = PointResponse(
             label=step.label,
             first=step.first,

@@ -1,6 +1,7 @@
 """Tests for campaign progress: conversations, goals, volunteers and workplaces."""
 
 from collections import Counter
+from dataclasses import replace
 from random import Random
 from typing import Any
 from uuid import UUID
@@ -11,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Invalid
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
+from infra.programme.tree import Tree
 from services.campaign.campaigns.campaigns import Campaign, set_campaign_goal
 from services.campaign.conversations.campaign_progress import (
     CampaignChildResponse,
@@ -169,3 +171,17 @@ def test_goal_for_unit_outside_campaign_is_refused(session: Session, unit: str) 
         set_unit_goal(session, key, unit, 5)
 
     assert set(refused.value.errors) == {"unit"}
+
+
+def test_closed_unit_keeps_its_conversations_but_has_no_target(session: Session) -> None:
+    key = make_campaign(session)
+    set_unit_goal(session, key, "1281", 100)
+    log_todays_report(session, campaign_id=key, unit="1281", count=30)
+    nodes = {node.code: node for node in load_tree(session)}
+    nodes["1281"] = replace(nodes["1281"], open=False, valid_from=TODAY)
+
+    campaign = get_row(session, Campaign, key)
+    result = campaign_progress(session, Tree(nodes.values()), campaign, "1281")
+
+    assert result.conversations == 30
+    assert result.target is None

@@ -28,6 +28,7 @@ const COLOURS = /** @type {const} */ ({
   not_measured: "neutral",
   no_clear_change: "neutral",
   too_close: "neutral",
+  closed: "neutral",
 });
 
 /** @type {Partial<Record<Goal["status"], import("../../types.js").IconName>>} */
@@ -129,8 +130,7 @@ export function lapseNote({ kind, lapsed: count, provisional }) {
 export function formatValue(goal, value) {
   if (value === null) return "–";
   if (!isShare(goal)) return formatNumber(value < 10 ? value : Math.round(value));
-  // "100 %" would say that nobody was missed.
-  return formatShare(value < 1 ? Math.min(value, 0.99) : value);
+  return formatShare(value);
 }
 
 /** Marks a target that was set for an earlier year. @param {number | null | undefined} year */

@@ -159,6 +159,7 @@ export default {
   "goals.state.not_measured": "Not measured this year",
   "goals.state.no_clear_change": "No clear change",
   "goals.state.too_close": "Too close to tell",
+  "goals.state.closed": "Unit closed",
   "goals.state.no_target": "No target set",
   "goals.state.no_baseline": "No baseline",
   "goals.state.nothing": "Nothing to count yet",

@@ -156,6 +156,7 @@ export default {
   "goals.state.not_measured": "Inte mätt i år",
   "goals.state.no_clear_change": "Ingen tydlig förändring",
   "goals.state.too_close": "För nära för att avgöra",
+  "goals.state.closed": "Nedlagd",
   "goals.state.no_target": "Inget mål satt",
   "goals.state.no_baseline": "Inget utgångsläge",
   "goals.state.nothing": "Inget att räkna än",

@@ -166,7 +166,7 @@ class EffectiveTargets:
         if (assigned := self.assigned(goal, unit)) is not None:
             return Resolved(assigned, "carried_over" if self.carried_from(goal, unit) else "set")
         is_exempt = self._year in goal.years_without_target
-        if is_exempt or _is_closed(self._tree, unit, date(self._year, 12, 31)):
+        if is_exempt or self._tree.is_closed_on(unit, date(self._year, 12, 31)):
             return None
         return self._default(goal, unit)
 
@@ -253,7 +253,7 @@ def effective_targets(
         elif goal.must_grow:
             _drop_outgrown(targets, goal, earlier_merges)
         for key in product([goal.key], units, (ASSIGNED, LOCAL)):
-            if key in targets and targets[key].year < year and _is_closed(tree, key[1], day):
+            if key in targets and targets[key].year < year and tree.is_closed_on(key[1], day):
                 del targets[key]
     baselines = session.execute(
         select(Baseline.goal, Baseline.unit, Baseline.value, Baseline.source).where(
@@ -273,7 +273,8 @@ def effective_targets(
     if panel_units:
         first_waves = first_answers(session, panel_units, period.as_of)
         last_wave_on = last_wave_day(session, period.as_of)
-    started = _started_units(session, tree, units, year) if any(g.per_unit for g in goals) else ()
+    counts_units = any(goal.per_unit for goal in goals)
+    started = _started_units(session, tree, units, period) if counts_units else ()
     return EffectiveTargets(
         tree, year, targets, baselines, year_before, first_waves, started, last_wave_on
     )
@@ -326,14 +327,9 @@ def _drop_outgrown(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUn
             del targets[key]
 
 
-def _is_closed(tree: Tree, unit: str, day: date) -> bool:
-    node = tree.get(unit)
-    # A closed unit's latest version is valid from the day on which it closed.
-    return node is not None and not node.open and node.valid_from <= day
-
-
-def _started_units(session: Session, tree: Tree, units: Sequence[str], year: int) -> set[str]:
+def _started_units(session: Session, tree: Tree, units: Sequence[str], period: Period) -> set[str]:
+    """Return those of `units` and their descendants that were open and had members in `period`."""
     below = {code for unit in units for code in tree.subtree(unit)}
-    codes = [code for code in below if (node := tree.get(code)) and node.open]
-    members = year_sums(session, codes, MEMBERS.measures, year)
+    codes = [code for code in below if not tree.is_closed_on(code, period.as_of)]
+    members = year_sums(session, codes, MEMBERS.measures, period.year)
     return {code for code, count in members.items() if count > 0}

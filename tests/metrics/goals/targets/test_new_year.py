@@ -131,6 +131,31 @@ def test_closed_unit_gets_no_target_in_later_years(metrics: Metrics) -> None:
     assert [target(metrics, RECRUITED, year, "1002").value for year in (2027, 2028)] == [5, None]
 
 
+@pytest.mark.parametrize(
+    ("year", "seen_on", "status"),
+    [
+        pytest.param(2027, SUMMER - timedelta(days=1), "behind", id="day before it closed"),
+        pytest.param(2027, SUMMER, "closed", id="day on which it closed"),
+        pytest.param(2027, date(2028, 1, 3), "closed", id="after the year"),
+        pytest.param(2026, SUMMER, "missed", id="year before it closed"),
+    ],
+)
+def test_closed_unit_is_judged_only_for_the_time_before_it_closed(
+    metrics: Metrics, year: int, seen_on: date, status: str
+) -> None:
+    give(metrics, "local_activities", year, "1002", 100)
+    count(metrics, "activities.social", date(year, 2, 1), u1002=30)
+    deliver(metrics, registered("1002", 2, open=False, valid_from=str(SUMMER)))
+    assert board(metrics, "1002", year, seen_on)["local_activities"].status == status
+
+
+def test_merge_does_not_lower_an_earlier_years_number_of_officers_needed(metrics: Metrics) -> None:
+    count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
+    merge(metrics, "1002", "1001", 5)
+    assert target(metrics, "union_leaders", 2026, "north").value == 2
+    assert target(metrics, "union_leaders", 2027, "north").value == 1
+
+
 def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
     count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
     merge(metrics, "1002", "1001", 5)

@@ -102,7 +102,14 @@ def end_membership(
         with note_membership(session, member), with_notice(session, member):
             member.leave(left_on, reason)
         outbox.append(
-            session, from_attributes(MemberLeft, member, member_id=member.id, rejoined=None)
+            session,
+            MemberLeft(
+                member_id=member.id,
+                unit=member.unit,
+                left_on=left_on,
+                reason=reason,
+                revision=member.revision,
+            ),
         )
     end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
     return Updated(member, has_changed=True)

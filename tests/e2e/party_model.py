@@ -61,6 +61,12 @@ class Person:
             return None
         return next((branch for since, branch in reversed(self.homes) if since <= day), None)
 
+    def roll_on(self, day: date) -> str | None:
+        """Return the branch whose voting roll has the person. Later records take nobody off it."""
+        if self.recorded_on and self.recorded_on > day:
+            return replace(self, left_on=None).branch_on(day)
+        return self.branch_on(day)
+
     def has_lapsed(self, today: date) -> bool:
         return self.last_paid is not None and self.last_paid < today.replace(year=today.year - 1)
 

@@ -376,7 +376,7 @@ class Life:
         self.seen |= {"erased"} if erased else set()
         for branch in party.branches if party.today.month == 1 else ():
             roll = self.call("GET", "membership", f"/voting-roll?unit={branch}&day={day}")
-            members = {person.id for person in party.people if person.branch_on(day) == branch}
+            members = {person.id for person in party.people if person.roll_on(day) == branch}
             shown = {voter["id"] for voter in roll["voters"]}, roll["unnamed"]
             self.compare(f"roll of {branch}", shown, (members - erased, len(members & erased)))
 

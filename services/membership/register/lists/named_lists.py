@@ -372,7 +372,9 @@ def export_rows(
     columns: Sequence[str] = EXPORT_COLUMNS,
 ) -> dict[UUID, list[Any]]:
     """Return a list's export rows by member id, sorted by name. Raises Invalid for too many."""
-    unencrypted = [column.label(name) for name, column in OTHER_COLUMNS.items()]
+    unencrypted: list[ColumnElement[Any]] = [
+        column.label(name) for name, column in OTHER_COLUMNS.items()
+    ]
     query = select(Member.id, Member.personal, Member.departure_reason, *unencrypted).where(
         filters_condition(session, tree, selection), on_list_condition(selection.member_list)
     )

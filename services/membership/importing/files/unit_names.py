@@ -69,6 +69,9 @@ class UnitNames:
             advice = f"Did you mean {_describe(alike)}?" if alike else "Check the list of units."
             raise ValueError(f"No unit has this code or name. {advice}")
         inside = [unit for unit in units if within is None or self._is_within(unit, within)]
+        if not inside and not any(unit["open"] for unit in units):
+            # Its members may now belong to the searched unit, so their rows must not be rejected.
+            raise ValueError(f"{_describe(units)} has closed. Use the unit that took over.")
         if not inside:
             raise OtherUnit(
                 f"{_describe(units)} is not within the import's unit. Import it in a unit above."

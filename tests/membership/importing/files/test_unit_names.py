@@ -1,11 +1,13 @@
 """Tests looking up units by common spellings of their names."""
 
+from collections import Counter
 from dataclasses import asdict
 
 import pytest
 
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import KINDS
+from services.membership.importing.files.places import Places
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.member_details.member import HOME_KINDS
 
@@ -79,3 +81,11 @@ def test_unknown_or_ambiguous_name_is_refused(text: str, sentence: str) -> None:
 
 def test_ambiguous_name_is_resolved_when_branch_is_given() -> None:
     assert NAMES.code_of("Centrum", within="1281") == "1281-centrum"
+
+
+def test_code_of_a_closed_unit_does_not_reject_the_row_of_its_successor() -> None:
+    places = Places(UNITS, "1281", {}, may_create=False)
+
+    places.plan(Counter([("1280-old", "")]))
+
+    assert [finding.cause for finding in places.of("1280-old", "").findings] == ["unknown_unit"]

@@ -240,6 +240,11 @@ class Member(Joining, Base):
 
     def leave(self, left_on: date, reason: str) -> bool:
         """End the membership. Return False if it already ended with this date and reason."""
+        if self.status == "merged" and self.left_on != left_on:
+            raise Conflict(
+                "member_erased_or_merged",
+                "The member has been merged. If the person has left, use the record that remains.",
+            )
         if self.status != "member":
             if (self.left_on, self.departure_reason) != (left_on, reason):
                 raise Conflict(

@@ -91,6 +91,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
             update_unit(session, get_unit(session, child), today, parent=into)
     for part in in_chunks(members, MEMBERS_PER_PART):
         _transfer(session, part, into, today)
+    _move_former_records(session, unit.code, into, today)
     for holder in holders:
         held = lock_open_roles(session, holder.id)
         end_roles(
@@ -126,6 +127,24 @@ def _transfer(session: Session, members: Sequence[Member], into: str, on: date) 
         session.add(move)
         events.append(from_attributes(MemberTransferred, move, revision=member.revision))
     outbox.append(session, *events)
+
+
+def _move_former_records(session: Session, code: str, into: str, on: date) -> None:
+    """Give the successor the records of former members and of merged duplicates.
+
+    Its officers can then reinstate a late payer, and its imports don't register anybody again. The
+    transfers have no events, because they count only if the departure or the merge is voided.
+    """
+    # A transfer on the day of a departure would move that departure to the successor's figures.
+    former_condition = (
+        (Member.unit == code)
+        & Member.status.in_(("left", "merged"))
+        & Member.left_on.is_distinct_from(on)
+    )
+    query = select(Member).where(former_condition).order_by(Member.id).with_for_update()
+    for member in session.scalars(query).all():
+        session.add(Transfer(member_id=member.id, from_unit=code, to_unit=into, on=on))
+        member.unit = into
 
 
 def _move_prospects(session: Session, code: str, into: str) -> None:

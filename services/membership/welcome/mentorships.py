@@ -14,6 +14,7 @@ from infra.database import Created, Updated
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, subtree_condition
+from infra.domain.organisation.units import Unit
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree, check_open_unit
@@ -201,6 +202,8 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
         current_member_count = select(func.count()).where(pair_condition, Member.status == "member")
         if session.scalar(current_member_count) != 2:
             refusals[mentorship.id] = "The other member has left."
+        elif not session.get_one(Unit, mentorship.unit).open:
+            refusals[mentorship.id] = "The mentorship's unit has closed."
         elif _has_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."
         else:

@@ -6,6 +6,7 @@ from uuid import UUID
 import pytest
 from sqlalchemy import select
 
+from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
@@ -124,7 +125,8 @@ def test_return_under_a_new_record_counts_for_the_unit_of_its_day(do: Register) 
     assert do.history() == [(OTHER, "left", LEFT), (CLOSED, SUCCESSOR, clock.today())]
 
 
-def test_mentorship_ends_with_the_departure(do: Register) -> None:
+@pytest.fixture
+def mentor_id(do: Register) -> UUID:
     mentor_id = do.join(unit=CLOSED)
     create_role(do.database, role_request(mentor_id, role="mentor", unit=CLOSED, started_on=JOINED))
     mentee_id = do.join(unit=CLOSED)
@@ -133,6 +135,21 @@ def test_mentorship_ends_with_the_departure(do: Register) -> None:
     )
     with do.database.transaction() as session:
         start_mentorship(session, load_tree(session), request)
+    return mentor_id
+
+
+def test_voided_departure_reopens_no_mentorship_in_the_closed_unit(
+    do: Register, mentor_id: UUID
+) -> None:
+    do.leave(mentor_id)
+    do.merge_units()
+
+    do.void_departure(mentor_id)
+
+    assert do.end_of(Mentorship) == LEFT
+
+
+def test_mentorship_ends_with_the_departure(do: Register, mentor_id: UUID) -> None:
     do.merge_units()
 
     do.leave(mentor_id)
@@ -189,3 +206,41 @@ def test_member_who_never_paid_stays_lapsed_after_a_merge(do: Register) -> None:
 
     with do.database.read_only() as session:
         assert preview_lapses(session, load_tree(session), SUCCESSOR).never_paid == 1
+
+
+def test_successor_gets_a_former_members_record_but_not_the_departure(do: Register) -> None:
+    member_id = do.join(unit=CLOSED)
+    do.leave(member_id)
+
+    do.merge_units()
+
+    assert stored_member(do.database, member_id).unit == SUCCESSOR
+    assert do.history() == [(CLOSED, "left", LEFT)]
+
+
+def test_departure_from_before_the_merge_can_be_voided_after_it(do: Register) -> None:
+    member_id = do.join(unit=CLOSED)
+    do.leave(member_id)
+    do.merge_units()
+
+    do.void_departure(member_id)
+
+    assert do.history() == [(CLOSED, SUCCESSOR, clock.today())]
+
+
+def test_merge_of_records_can_be_voided_after_a_merge_of_units(do: Register) -> None:
+    duplicate_id = do.join(unit=CLOSED)
+    do.merge(duplicate_id, do.join(unit=OTHER))
+    do.merge_units()
+
+    do.void_merge(duplicate_id)
+
+    assert do.history() == [(CLOSED, SUCCESSOR, clock.today())]
+
+
+def test_departure_of_a_duplicate_is_refused_as_merged(do: Register) -> None:
+    duplicate_id = do.join()
+    do.merge(duplicate_id, do.join())
+
+    with pytest.raises(Conflict, match="has been merged"):
+        do.leave(duplicate_id)

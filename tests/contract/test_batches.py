@@ -24,7 +24,7 @@ OTHER: dict[str, dict[str, Any]] = {
     "membership /members": {"name": "Någon annan"},
     "campaign /conversations": {"count": 4},
     "campaign /visits": {"outcome": "declined"},
-    "training /offers": {"via": "brev"},
+    "training /offers": {"via": "letter"},
 }
 """For each batch route, field values that cause a conflict when an item is resent."""
 

@@ -70,7 +70,7 @@ def _offer(seeded: SeededData) -> Body:
         "member_id": seeded.member_id,
         "session_id": seeded.training.offered_id,
         "offered_on": str(TODAY),
-        "via": "telefon",
+        "via": "phone",
     }
 
 
@@ -175,7 +175,7 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "training POST /offers": Example(_offer, conflict={"via": "brev"}),
+    "training POST /offers": Example(_offer, conflict={"via": "letter"}),
     "training POST /offers/batch": Example(
         lambda seeded: {"items": [_offer(seeded)]}, replay="harmless"
     ),

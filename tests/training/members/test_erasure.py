@@ -32,19 +32,19 @@ LEFT = date(2026, 3, 1)
 
 
 def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
-    """Record a training offer with personal data in its free-text `via` field."""
+    """Record a training offer that says how the member was reached."""
     fields: dict[str, Any] = {
         "id": uuid4(),
         "member_id": member_id,
         "session_id": create_open_course(session, INTRODUCTION),
         "offered_on": date(2026, 2, 1),
-        "via": "samtal med Åsa",
+        "via": "phone",
     }
     return record_offer(session, lambda unit: True, request_of(OfferRequest, fields)).value
 
 
 def vias(session: Session) -> dict[UUID, str | None]:
-    """Map each member to the free-text `via` field of their training offer."""
+    """Map each member to the `via` field of their training offer."""
     rows = session.execute(select(Offer.member_id, Offer.via))
     return {row.member_id: row.via for row in rows}
 
@@ -60,7 +60,7 @@ def test_erasure_clears_free_text_from_training_offer(session: Session) -> None:
     for _ in range(2):
         deliver(session, [erased()])
 
-    assert vias(session) == {MEMBER: None, OTHER: "samtal med Åsa"}
+    assert vias(session) == {MEMBER: None, OTHER: "phone"}
     assert published(session) == published_before
     assert obligation_statuses(session) == statuses_before
     assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "cancelled"}

@@ -23,7 +23,7 @@ def new_conversation(number: int) -> dict[str, object]:
         "arena": ARENAS[number % len(ARENAS)],
         "held_on": str(clock.today()),
         "topics": ["skola", "jobb"],
-        "logged_by": f"volunteer-{number % 500}",
+        "logged_by": str(number % 500),
     }
 
 

@@ -182,9 +182,9 @@ def _named(text: str) -> str:
 
 def _register(client: Client, name: str, email: str, unit: str) -> str:
     body = {"id": new_id(), "name": name, "email": email, "unit": unit, "joined_on": None}
-    member = client.post(
-        "membership", "/members", {**body, "source": "import", "recruited_by": SETUP}
-    )
+    # The first import recognises the member by the subject of the token that registered them.
+    setup_client = Client(client.settings, SCOPES, caller=SETUP)
+    member = setup_client.post("membership", "/members", {**body, "source": "import"})
     _say("Registered as a member. The joining day is unknown until an import of the register.")
     return str(member["id"])
 

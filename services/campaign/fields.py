@@ -6,8 +6,8 @@ from typing import Annotated, Any
 from marshmallow import ValidationError, validate
 
 from infra.localisation.clock import TIME_ZONE
+from infra.localisation.country.contact_detection import find_contact_details
 from infra.validation.fields import Text
-from services.campaign.contact_detection import find_contact_details
 
 FIRST_DAY = date(2015, 1, 1)
 """The earliest date that a request may contain."""

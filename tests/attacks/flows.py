@@ -43,7 +43,7 @@ def ask_a_prospect(site: Site, person: Person) -> None:
     assert person.name in site.ask("GET", "membership", f"{path}/profile", **WHY).text
     site.tell("GET", "membership", f"/prospects?unit={site.unit}")
     for answer in ("later", "declined"):
-        ask = {"asked_on": today, "by": "v-1", "answer": answer}
+        ask = {"asked_on": today, "by": "1", "answer": answer}
         assert site.tell("POST", "membership", f"{path}/asks", ask).status_code == 201
 
 

@@ -19,7 +19,7 @@ from tests.attacks.over_rpc import BOTH_TRANSPORTS
 from tests.attacks.rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
 from tests.contract.api import Api, Operation
 from tests.contract.seeded_data import SeededData
-from tests.contract.seeded_data.values import Body
+from tests.contract.seeded_data.values import Body, with_volunteer
 
 WELCOME = "welcome_officer"
 PROGRAMME = "programme_officer"
@@ -121,13 +121,12 @@ def tokens_of(officers: Officers, who: str) -> Callable[[], str]:
     return lambda: str(member.session()["token"])
 
 
-def as_volunteer(op: Operation, body: Body, token: str) -> Body:
+def as_volunteer(op: Operation, body: Body) -> Body:
     """Keep a request within a phone's limits, which are checked before the unit."""
-    subject = jwt.decode(token, options={"verify_signature": False})["sub"]
     if op.path == "/areas/hand-out":
         until = clock.rfc3339(clock.now() + timedelta(minutes=30))
-        return {"unit": body["unit"], "assignee": subject, "until": until}
-    return body | dict.fromkeys({"assignee", "logged_by"} & set(body), subject)
+        return {"unit": body["unit"], "assignee": body["assignee"], "until": until}
+    return body
 
 
 def fault(seeded: SeededData, op: Operation, who: str, token: str) -> str:
@@ -141,7 +140,9 @@ def fault(seeded: SeededData, op: Operation, who: str, token: str) -> str:
         is_right = answer.ok
     else:
         path, body = seeded.unsent(op)
-        body = as_volunteer(op, body, token) if body and who == "phone" else body
+        subject = jwt.decode(token, options={"verify_signature": False})["sub"]
+        body = body and with_volunteer(subject, body)
+        body = as_volunteer(op, body) if body and who == "phone" else body
         answer = seeded.api.send(op, path, body, seeded.query(op), token)
         is_right = is_out_of_reach(op, answer) and f"lacks the scope {op.scope}." not in answer.text
     return "" if is_right else f"{op}: {answer.status_code} {answer.text[:200]}"

@@ -42,6 +42,7 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "parent": lambda seeded: seeded.home,
     "prospect_ids": lambda seeded: seeded.membership.prospect(),
     "prospects": lambda seeded: seeded.membership.prospect(),
+    "recruited_by": lambda seeded: seeded.membership.member(),
     "required": lambda seeded: seeded.training.course(),
     "second": lambda seeded: seeded.membership.member(),
     "series_id": lambda seeded: seeded.campaign.activity(),

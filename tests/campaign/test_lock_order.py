@@ -107,7 +107,7 @@ def test_series_route_locks_no_date_ahead_of_the_others(
 @pytest.mark.parametrize(
     ("operation", "body", "first"),
     [
-        ("assign_area", AreaAssignmentRequest(assignee="v-1", until=NOW + timedelta(1)), "merges"),
+        ("assign_area", AreaAssignmentRequest(assignee="1", until=NOW + timedelta(1)), "merges"),
         ("change_area", AreaChange(name="Norr"), "unit"),
     ],
 )

@@ -13,6 +13,7 @@ from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.seeded_data import EXAMPLES, SeededData, example_of
 from tests.contract.seeded_data.petitions import petition
+from tests.contract.seeded_data.values import with_volunteer
 from tests.contract.valid_requests import ask
 
 FORMATS = FormatChecker(formats=("date", "uuid"))
@@ -200,7 +201,8 @@ def test_request_can_be_replayed_only_with_same_body(
 ) -> None:
     op = api.operation(name)
     path = seeded.path_values(op)
-    body = seeded.body(op)
+    # Any caller may send a volunteer's number, so another caller can send the very same body.
+    body = with_volunteer("7", seeded.body(op))
     first = api.send(op, path, body)
     again = api.send(op, path, body)
     assert first.status_code == (201 if 201 in op.answers else 200), first.text

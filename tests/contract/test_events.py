@@ -482,7 +482,6 @@ MARKS = (
     "1979-08-17",
     f"{RECENT}t03:14:15",
 )
-KNOWN = "qzreference"
 """A control value that is stored unencrypted, so the search for leaks must find it."""
 
 
@@ -739,7 +738,7 @@ def test_personal_data_is_stored_only_in_encrypted_column(
         databases = request.getfixturevalue("databases")
         stored_contents += [dump(databases, name) for name in SERVICES]
         stored_contents += [*folder(broker.nodes[0]._folder), *folder(databases._folder)]
-    assert any(KNOWN.encode() in content for content in stored_contents)
+    assert any(driven.home.encode() in content for content in stored_contents)
     for content in (*outputs, *stored_contents):
         lower = content.lower()
         for mark in MARKS:
@@ -755,7 +754,7 @@ def handled(seeded: SeededData) -> Iterator[str]:
     batch = api.operation("membership POST /members/batch")
 
     def person(**changes: Any) -> Body:
-        return {**seeded.body(join), **PERSON, "recruited_by": KNOWN, **changes}
+        return {**seeded.body(join), **PERSON, **changes}
 
     member_body = person()
     yield api.send(join, body=member_body).text

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra.config import SERVICES
 from infra.localisation.clock import today
-from tests.access.client import Member
+from tests.access.client import Member, signed_in
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, follow
@@ -92,7 +92,7 @@ def test_register_step_needs_an_imported_member(
     with new_device(browser, empty_installation) as page:
         sign_in(page, empty_installation, "chair", "SE", source="import")
         Member(empty_installation, source="digital")
-        Member(empty_installation, source="import", recruited_by="samtal setup")
+        signed_in(empty_installation, "chair", "SE", "1280", source="import")
         expect_steps_done(page, empty_installation, 0)
         Member(empty_installation, source="import")
         expect_steps_done(page, empty_installation, 1)

@@ -292,7 +292,7 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     free = phone.system.call("GET", "campaign", f"/areas?unit={UNIT}&status=free").json()["items"]
     assert area["id"] in [free_area["id"] for free_area in free]
     until = clock.rfc3339(clock.now() + timedelta(hours=1))
-    somebody = {"assignee": "somebody", "until": until}
+    somebody = {"assignee": "99", "until": until}
     path = f"/areas/{area['id']}/assignments"
     assert phone.system.call("POST", "campaign", path, somebody).ok
 

@@ -68,7 +68,7 @@ class AreaAssignment(Replayable):
     `until` is the expiry time. `ended_at` is set when the area is released early, or by a
     background job shortly after the expiry.
 
-    `assignee` is an opaque reference to the volunteer. `activity_id` is the door-knocking activity
+    `assignee` is a `PersonReference` to the volunteer. `activity_id` is the door-knocking activity
     where the area was handed out. `campaign_id` is the campaign that the volunteer's reports count
     towards.
     """

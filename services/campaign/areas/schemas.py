@@ -9,6 +9,7 @@ from marshmallow import ValidationError, fields
 from marshmallow.validate import Length, Regexp
 
 from infra.core.ids import new_id
+from infra.domain.person_references import PersonReference
 from infra.validation.fields import (
     ChoiceField,
     NewId,
@@ -213,7 +214,7 @@ class AreaAssignmentRequest:
     """
 
     id: NewId = field(default_factory=new_id)
-    assignee: Annotated[str, ImpersonalText(max_length=64)]
+    assignee: Annotated[str, PersonReference()]
     until: datetime
     mode: Annotated[str | None, ChoiceField(*MODES)] = None
     assigned_at: datetime | None = None

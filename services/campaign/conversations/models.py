@@ -17,7 +17,7 @@ UNNAMED = ""
 class Conversation(Replayable):
     """A report of one or more conversations with anonymous voters, in one unit on one day.
 
-    `logged_by` is an opaque reference to the volunteer. `logger_changed` is set if a member merge
+    `logged_by` is a `PersonReference` to the volunteer. `logger_changed` is set if a member merge
     or erasure changed that reference. `corrects` is the id of the voided report that this one
     replaces.
 

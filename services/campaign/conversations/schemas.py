@@ -6,6 +6,7 @@ from uuid import UUID
 
 from infra.core.ids import new_id
 from infra.database.idempotent_create import CreateResult
+from infra.domain.person_references import PersonReference
 from infra.events.changed_records import announce_changes
 from infra.programme.vocabulary import ARENAS
 from infra.validation.batch_results import BatchResponse, Result
@@ -35,8 +36,8 @@ class ConversationFields:
     """The number of conversations."""
     campaign_id: UUID | None = None
     """The campaign that the conversations count towards. It must be running on that day."""
-    logged_by: Annotated[str | None, ImpersonalText(max_length=64)] = None
-    """A reference to the volunteer, such as a member's id. Never contact details."""
+    logged_by: Annotated[str | None, PersonReference()] = None
+    """The volunteer: a UUID, a number that is no personal or phone number, or your own subject."""
     workplace: Annotated[str | None, ImpersonalText()] = None
     """The name of a workplace on the party's list."""
 
@@ -117,6 +118,8 @@ class CorrectionRequest(ConversationRequest):
 
     id: UUID
     """A new id for the replacement. The mistaken report keeps its own."""
+    logged_by: Annotated[str | None, ImpersonalText(max_length=64)] = None
+    """The volunteer, as in a new report, or the same value as in the mistaken report."""
 
 
 @dataclass(frozen=True, kw_only=True)

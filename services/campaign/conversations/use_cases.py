@@ -15,6 +15,7 @@ from infra.database import Created, Updated, increment_all, insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, CreateResult, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_future
+from infra.domain.person_references import normalise_reference
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -253,6 +254,12 @@ def correct_conversation(
     """Void a conversation report as a mistake, and store `report` as its replacement."""
     lock_merges(session)
     mistake = _lock_conversation(session, conversation_id)
+    # The mistaken report may have another system's subject, which its replacement may keep.
+    if report.logged_by and report.logged_by != mistake.logged_by:
+        try:
+            report = replace(report, logged_by=normalise_reference(report.logged_by))
+        except ValueError as error:
+            raise invalid("logged_by", str(error)) from None
     stored = session.get(Conversation, report.id)
     if stored is not None:
         if stored.corrects != conversation_id:

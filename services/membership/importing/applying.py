@@ -20,6 +20,7 @@ from services.membership.importing.chunks import (
 from services.membership.importing.comparison import compare_next
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.models import Import, ImportRow, RowContent, findings_of
+from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.rows.appointments import started_roles
 from services.membership.importing.rows.working_row import WorkingRow
 from services.membership.importing.totals import add_row, without_personal_data
@@ -53,7 +54,7 @@ def apply_rows(chunk: Chunk) -> None:
     upload = chunk.upload
     if not (previews := next_rows(session, upload)):
         upload.rows_done = upload.rows
-        if not compare_next(chunk):
+        if not (link_next_recruiters(chunk) or compare_next(chunk)):
             upload.status = "applied"
         return
     contents = {preview.number: preview.read_content(vault) for preview in previews}

@@ -26,6 +26,7 @@ from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece, PieceContent
 from services.membership.importing.preview import finish_preview, preview_rows
 from services.membership.importing.queries import chosen_columns, left_out_columns
+from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
@@ -112,9 +113,15 @@ class ImportRunner:
                         size = max(int(fitting), MIN_PREVIEW_ROWS)
                     done += len(part)
                     yield True
+        while self._preview_recruiters(upload):
+            yield True
         with self._open_chunk(upload) as chunk:
             if chunk:
                 finish_preview(chunk)
+
+    def _preview_recruiters(self, upload: Import) -> bool:
+        with self._open_chunk(upload) as chunk:
+            return chunk is not None and link_next_recruiters(chunk)
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
         """Preview `rows`, which follow `before` rows of the file. False if the import stopped."""

@@ -126,7 +126,8 @@ def with_result(content: RowContent, row: WorkingRow) -> RowContent:
         ]
     elif row.status == "unchanged":
         findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]
-    needs_values = row.status in WRITING_STATUSES or (row.has_unsent_changes and not row.problem)
+    is_read_again = row.has_unsent_changes or row.values.recruiter_number
+    needs_values = row.status in WRITING_STATUSES or (is_read_again and not row.problem)
     return RowContent(
         texts=[] if isinstance(row.problem, Erased) else content["texts"],
         values=content["values"] if needs_values else {},

@@ -87,7 +87,8 @@ class Import(ActorMixin, Replayable):
 
     Only the first `rows_listed` rows are shown and counted, and a job deletes the others. A file
     from the party's fee system is also checked to see which of Samtal's changes that system has
-    recorded, and `rows_settled` is the last row checked.
+    recorded, and `rows_settled` is the last row checked. `rows_linked` is the last row whose
+    recruiter has been looked up.
 
     Of the unit's `members`, `absent` have no row in the file. Of those, `missing` were expected to
     have one, because the fee system knows them.
@@ -112,6 +113,7 @@ class Import(ActorMixin, Replayable):
     wrong_fees: Mapped[int] = mapped_column(default=0)
     open_questions: Mapped[int] = mapped_column(default=0)
     rows_settled: Mapped[int] = mapped_column(default=0)
+    rows_linked: Mapped[int] = mapped_column(default=0)
     is_fees_only: Mapped[bool] = mapped_column(default=False)
     is_complete: Mapped[bool] = mapped_column(default=False)
     has_leftovers: Mapped[bool]
@@ -204,6 +206,7 @@ class Import(ActorMixin, Replayable):
         self.has_leftovers = True
         self.rows_done = 0
         self.rows_listed = 0
+        self.rows_linked = 0
         self.counts = {}
         self.missing = 0
         self.absent = 0

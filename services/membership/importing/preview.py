@@ -74,6 +74,7 @@ def finish_preview(chunk: Chunk) -> None:
     )
     upload.absent, upload.missing = count_absent(chunk.session, chunk.tree, upload)
     upload.status = "previewed"
+    upload.rows_linked = 0
     upload.has_leftovers |= upload.is_file_erased
 
 

@@ -30,6 +30,7 @@ OWN_FIELDS = (
     "refuses_calls",
     "has_bounced",
     "exemption",
+    "recruiter_number",
 )
 """The fields that only an imported row has, and that a member does not have."""
 
@@ -90,6 +91,8 @@ class RegisterRow(MemberPatch):
     has_bounced: bool = False
     exemption: str | None = None
     """The file's words that suggest that the member owes no fee. The uploader is asked."""
+    recruiter_number: str | None = None
+    """The cell in the column `recruited_by`, which `recruiters.py` turns into a member's id."""
 
     @property
     def has_key(self) -> bool:
@@ -139,6 +142,7 @@ IS_USED = {
     "is_name_partial": False,
     "has_left": False,
     "exemption": False,
+    "recruiter_number": False,
     "language": len(PROGRAMME.languages) > 1,
 }
 OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "house_number", "role_unit"), "string")

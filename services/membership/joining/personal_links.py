@@ -88,9 +88,11 @@ def lock_invited(
 
 def recruiter_of(session: Session, member: Member) -> UUID | None:
     """Return the id of the member who recruited this member, following any merges, or None."""
-    try:
-        recruiter = _after_merges(session, UUID(member.recruited_by or member.invited_by or ""))
-    except ValueError:
+    if member.recruited_by:
+        recruiter = _after_merges(session, member.recruited_by)
+    elif member.invited_by:
+        recruiter = _after_merges(session, UUID(member.invited_by))
+    else:
         return None
     return recruiter.id if recruiter and recruiter.id != member.id else None
 

@@ -128,7 +128,7 @@ class Member(Joining, Base):
     joined_unit: Mapped[str] = mapped_column(String(64))
     status: Mapped[str] = mapped_column(String(10))
     source: Mapped[str] = mapped_column(String(20))
-    recruited_by: Mapped[str | None] = mapped_column(String(64))
+    recruited_by: Mapped[UUID | None]
     invited_by: Mapped[str | None] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
     registered_by: Mapped[str | None] = mapped_column(types.Text)

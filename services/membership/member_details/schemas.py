@@ -18,7 +18,7 @@ from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.security import context
-from infra.validation.fields import ChoiceField, Text, UnitCode, check_distinct
+from infra.validation.fields import ChoiceField, Id, Text, UnitCode, check_distinct
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.events import DEPARTURE_REASONS, MemberChanged
@@ -46,6 +46,17 @@ from services.membership.member_details.vault import PersonalData, UnionData
 Affiliations = Annotated[
     list[Annotated[str, ChoiceField(*SIDE_ORGANISATIONS)]], Length(max=100), check_distinct
 ]
+
+
+NO_RECRUITER = "Send the `id` of the other member who recruited this one, or leave the field out."
+
+
+class RecruiterId(Id):
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> UUID:
+        try:
+            return super()._deserialize(value, attr, data, **kwargs)
+        except ValidationError:
+            raise ValidationError(f"Not a valid UUID. {NO_RECRUITER}") from None
 
 
 def changed_fields(changes: object) -> dict[str, Any]:
@@ -100,8 +111,8 @@ class MemberRequest:
     """How the person came to the party."""
     prospect_id: UUID | None = None
     """The id of the person's prospect record, if any. The member inherits its history."""
-    recruited_by: Annotated[str | None, Text(max_length=64)] = None
-    """An opaque reference to the recruiter, such as a member id."""
+    recruited_by: Annotated[UUID | None, RecruiterId()] = None
+    """The id of the member who recruited this member."""
     name: str
     """The person's full name."""
     email: Email | None = None
@@ -160,8 +171,8 @@ class MemberResponse:
     source: Annotated[str, ChoiceField(*SOURCES)]
     """How the person came to the party."""
     prospect_id: UUID | None
-    recruited_by: str | None
-    """An opaque reference to the recruiter, such as a member id."""
+    recruited_by: UUID | None
+    """The id of the member who recruited this member."""
     left_on: date | None
     """The day on which the member left."""
     reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)]
@@ -234,8 +245,8 @@ class MemberPatch:
     """Interests from `GET /vocabulary`."""
     competences: VocabularyWords = UNSET
     """Competences from `GET /vocabulary`."""
-    recruited_by: Annotated[str | None, Text(max_length=64)] = UNSET
-    """An opaque reference to the recruiter, such as a member id."""
+    recruited_by: Annotated[UUID | None, RecruiterId()] = UNSET
+    """The id of the member who recruited this member."""
     paid_until: PartialDate | None = UNSET
     """The last day, month or year paid for. Lowering or removing it needs `revision`."""
     member_number: Annotated[str | None, Text(max_length=40)] = UNSET

@@ -66,7 +66,8 @@ def erase_references(session: Session, member_id: UUID) -> None:
     The id is kept where it records who registered a member or changed an e-mail address.
     """
     reference = str(member_id)
-    for column in (Member.recruited_by, Member.invited_by, Prospect.invited_by):
+    session.execute(update(Member).filter_by(recruited_by=member_id).values(recruited_by=None))
+    for column in (Member.invited_by, Prospect.invited_by):
         session.execute(update(column.class_).where(column == reference).values({column: None}))
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
     for model in (MemberCall, RecruitmentContact):

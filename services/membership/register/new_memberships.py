@@ -56,6 +56,7 @@ from services.membership.member_details.member import (
     check_departure_not_future,
 )
 from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
+from services.membership.member_details.recruiters import check_recruiter, find_possible_recruiters
 from services.membership.member_details.schemas import (
     MemberRequest,
     check_personal_dates,
@@ -193,6 +194,8 @@ class NewMembershipRules:
         check_days_and_unit(self._tree, request)
         if request.interests or request.competences:
             check_known_words(self._words, request)
+        if request.recruited_by:
+            check_recruiter(member.id, request.recruited_by, self._possible_recruiters)
         # Refuse a prospect's id, or other services would give the member that prospect's history.
         if member.id in self._prospect_ids and member.id != request.prospect_id:
             raise invalid("id", "This id is in use. Send a new one.")
@@ -203,6 +206,7 @@ class NewMembershipRules:
         self._check_new_person(member)
         self._by_id[member.id] = member
         self._matches.add(member)
+        self._possible_recruiters.add(member.id)
         return Created(member, is_new=True)
 
     def _check_new_person(self, member: Member) -> None:
@@ -211,6 +215,11 @@ class NewMembershipRules:
             raise Duplicate(matches)
         if self._erased.includes(self._tree, member, member.joined_on, self._visible_unit):
             raise Erased
+
+    @cached_property
+    def _possible_recruiters(self) -> set[UUID]:
+        ids = {request.recruited_by for request, _ in self._memberships if request.recruited_by}
+        return find_possible_recruiters(self._session, ids)
 
     @cached_property
     def _words(self) -> Words:

@@ -26,6 +26,7 @@ from services.membership.member_details.member import (
     personal_values,
 )
 from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.recruiters import check_recruiter, find_possible_recruiters
 from services.membership.member_details.schemas import (
     MemberPatch,
     check_not_erased_or_merged,
@@ -90,6 +91,9 @@ def _update(
     check_words(session, changes, member)
     check_personal_dates(changes)
     _check_birth_date(session, member, changes)
+    if changes.recruited_by and changes.recruited_by != member.recruited_by:
+        possible = find_possible_recruiters(session, [changes.recruited_by])
+        check_recruiter(member.id, changes.recruited_by, possible)
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
     changes = _keep_finer_dates(member, stored, changes)
     provided = dict(provided_fields(changes))

@@ -73,7 +73,7 @@ def test_volunteer_cannot_report_or_void_conversations_of_others(
     def send(path: str, body: object) -> Any:
         return embedded.call("POST", "campaign", path, body, token=session["token"])
 
-    batch = {"items": [report, {**report, "id": str(uuid4()), "logged_by": "v-2"}]}
+    batch = {"items": [report, {**report, "id": str(uuid4()), "logged_by": "2"}]}
     results = send("/conversations/batch", batch).json()["results"]
     assert [result["status"] for result in results] == ["created", "rejected"]
     assert list(results[1]["errors"]) == ["logged_by"]
@@ -101,7 +101,7 @@ def test_volunteer_can_report_only_on_own_areas(
     areas = [{"id": str(uuid4()), "unit": "1280", "name": "S", "door_count": 9} for _ in range(2)]
     for area in areas:
         assert send("/areas", area, None).status_code == 201
-    others = {"assignee": "v-2", "until": until, "mode": "tally"}
+    others = {"assignee": "2", "until": until, "mode": "tally"}
     assert send(f"/areas/{areas[0]['id']}/assignments", others, None).status_code == 201
     assert send("/areas/hand-out", {**others, "unit": "1280"}).status_code == 422
     own = {"until": until, "unit": "1280", "assignee": session["subject"]}

@@ -64,7 +64,7 @@ def test_published_assignment_event_does_not_reveal_assignee(
     assignment = created.value
 
     assert created.is_new
-    assert active_assignment(database, area_id).assignee == "volontär 7"
+    assert active_assignment(database, area_id).assignee == "7"
     assert assignment.unit == "1280"
     assert assignment.round == 1
     assert assignment.assigned_at == NOW
@@ -83,7 +83,7 @@ def test_conflict_error_does_not_reveal_current_assignee(database: Database, are
     assign(database, area_id)
 
     with pytest.raises(Conflict) as raised:
-        assign(database, area_id, assignee="volontär 8")
+        assign(database, area_id, assignee="8")
 
     assert raised.value.detail == "The area is assigned until 2026-03-02T19:00:00.000000Z."
     assert published_names(database) == ["area_assigned"]
@@ -147,7 +147,7 @@ def test_area_can_be_reassigned_the_instant_it_expires(
     freeze_clock(monkeypatch, first.until)
     assert find_assignment(database, area_id) is None
 
-    second = assign(database, area_id, assignee="volontär 8", until=first.until + DAY).value
+    second = assign(database, area_id, assignee="8", until=first.until + DAY).value
 
     told = published_events(database, "area_released")
     assert [(data["assignment_id"], data["reason"]) for _, data in told] == [
@@ -188,7 +188,7 @@ def test_releasing_area_early_is_idempotent(
     }
     with pytest.raises(Conflict):
         release(database, area_id, reason="unfinished")
-    assert assign(database, area_id, assignee="volontär 8").is_new
+    assert assign(database, area_id, assignee="8").is_new
 
 
 def test_replayed_release_does_not_end_newer_assignment(database: Database, area_id: UUID) -> None:

@@ -93,9 +93,9 @@ def test_volunteer_gets_all_doors_of_large_area(
     freeze_clock(monkeypatch, NOW)
     tower = Entrance(label="Tornet", floors=25, doors=40)
     area_id = submit_area(database, polygon=None, door_count=None, entrances=[tower]).value.id
-    assign(database, area_id, assignee="volontär 7")
+    assign(database, area_id, assignee="7")
     with database.read_only() as session:
-        (held,) = list_held_areas(session, units.load_tree(session), "1280", "volontär 7")
+        (held,) = list_held_areas(session, units.load_tree(session), "1280", "7")
     assert len(held.doors) == held.door_count == 1000
 
 
@@ -104,9 +104,9 @@ def test_all_areas_assigned_to_volunteer_are_listed(
 ) -> None:
     freeze_clock(monkeypatch, NOW)
     for _ in range(21):
-        assign(database, submit_area(database, polygon=None).value.id, assignee="volontär 7")
+        assign(database, submit_area(database, polygon=None).value.id, assignee="7")
     with database.read_only() as session:
-        assert len(list_held_areas(session, units.load_tree(session), "1280", "volontär 7")) == 21
+        assert len(list_held_areas(session, units.load_tree(session), "1280", "7")) == 21
 
 
 def change_entrances(database: Database, area_id: UUID, *entrances: Entrance) -> Area:

@@ -80,7 +80,7 @@ def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> 
     for column in range(6):
         area_id = make_area(database, column)
         if column % 2:
-            assign(database, area_id, assignee=f"volontär {column}")
+            assign(database, area_id, assignee=str(column))
     statements: list[str] = []
     event.listen(
         database.engine, "before_cursor_execute", lambda *given: statements.append(given[2])
@@ -92,5 +92,5 @@ def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> 
         result = list_areas(session, tree, query).items
 
     holders = [area.assignment.assignee for area in result if area.assignment]
-    assert sorted(holders) == ["volontär 1", "volontär 3", "volontär 5"]
+    assert sorted(holders) == ["1", "3", "5"]
     assert len(statements) == 2

@@ -86,7 +86,7 @@ def three_hour_assignment(**changes: Any) -> dict[str, Any]:
 def test_exactly_one_concurrent_request_gets_the_area(any_database: Database) -> None:
     for column in range(TIMES):
         area_id = make_area(any_database, column)
-        requests = [three_hour_assignment(assignee=f"v-{number}") for number in range(CROWD)]
+        requests = [three_hour_assignment(assignee=str(number)) for number in range(CROWD)]
 
         result = run_concurrently(
             [partial(assign, any_database, area_id, **request) for request in requests]

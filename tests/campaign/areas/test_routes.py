@@ -52,13 +52,13 @@ def post_area(campaign: Client, **changes: Any) -> str:
 def assignment_body(**changes: Any) -> Row:
     """Build the request body for a two-hour assignment."""
     until = clock.now() + timedelta(hours=2)
-    body = {"id": str(uuid4()), "assignee": "v-1", "until": clock.rfc3339(until), "mode": "visits"}
+    body = {"id": str(uuid4()), "assignee": "1", "until": clock.rfc3339(until), "mode": "visits"}
     return {**body, **changes}
 
 
 def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -> None:
     body = area_body(unit="1261")
-    ask = assignment_body(assignee="v-7")
+    ask = assignment_body(assignee="7")
     path = f"/areas/{body['id']}"
     first, again = (campaign.post("/areas", body) for _ in range(2))
     assigned = [campaign.post(f"{path}/assignments", ask) for _ in range(2)]
@@ -173,10 +173,10 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Client) -> None:
         {"label": "12 B", "floors": 1, "doors": 1},
     ]
     area = {"unit": "1262", "name": "Kvarnen", "campaign_id": campaign_id, "entrances": entrances}
-    volunteer = campaign.token(READ_AND_WRITE, "1262", subject="v-12")
+    volunteer = campaign.token(READ_AND_WRITE, "1262", subject="12")
 
     area_id = campaign.post("/areas", area)[1]["id"]
-    ask = {"unit": "1262", **assignment_body(assignee="v-12")}
+    ask = {"unit": "1262", **assignment_body(assignee="12")}
     assert campaign.post("/areas/hand-out", ask, token=volunteer)[0] == 201
     (held,) = campaign.read("/areas/held", token=volunteer)["items"]
     token = campaign.token(READ_AND_WRITE, "1280")
@@ -230,7 +230,7 @@ def test_only_one_concurrent_assignment_request_returns_201(campaign: Client) ->
 
     def ask(number: int) -> requests.Response:
         return requests.post(
-            url, json=assignment_body(assignee=f"v-{number}"), headers=headers, timeout=90
+            url, json=assignment_body(assignee=str(number)), headers=headers, timeout=90
         )
 
     with ThreadPoolExecutor(CROWD) as pool:
@@ -247,7 +247,7 @@ def test_only_one_concurrent_assignment_request_returns_201(campaign: Client) ->
 def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Client) -> None:
     ids = {post_area(campaign, unit="1262") for _ in range(2)}
     responses = [
-        campaign.post("/areas/hand-out", assignment_body(unit="1262", assignee=f"v-{number}"))
+        campaign.post("/areas/hand-out", assignment_body(unit="1262", assignee=str(number)))
         for number in range(3)
     ]
 

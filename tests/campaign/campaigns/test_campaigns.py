@@ -184,9 +184,7 @@ def test_campaign_and_workplace_tables_are_not_queried_unnecessarily(
         "before_cursor_execute",
         lambda *arguments: statements.append(arguments[2]),
     )
-    log_conversations(
-        session, load_tree(session), [todays_report(logged_by="v-1") for _ in range(3)]
-    )
+    log_conversations(session, load_tree(session), [todays_report(logged_by="1") for _ in range(3)])
 
     tables = ("campaign ", "workplace ", "participation ")
     assert statements

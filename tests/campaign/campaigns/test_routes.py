@@ -32,7 +32,7 @@ def campaign_body(**changes: Any) -> Row:
 
 def conversation_body(**changes: Any) -> Row:
     """Build the request body for a conversation report."""
-    body = {"unit": "1280", "arena": "door", "held_on": str(TODAY), "logged_by": "v-1"}
+    body = {"unit": "1280", "arena": "door", "held_on": str(TODAY), "logged_by": "1"}
     return {"id": str(uuid4()), **body, **changes}
 
 
@@ -89,7 +89,7 @@ def test_campaign_progress_reflects_reported_conversations(campaign: Client) -> 
     campaign.post("/workplaces", {"unit": "1281", "name": "Bruket"})
     reports = [
         conversation_body(campaign_id=body["id"], count=5, topics=["skola"]),
-        conversation_body(campaign_id=body["id"], unit="1280-rosengard", logged_by="v-2"),
+        conversation_body(campaign_id=body["id"], unit="1280-rosengard", logged_by="2"),
         conversation_body(campaign_id=body["id"], arena="workplace", workplace="Bruket"),
     ]
     assert campaign.post("/conversations/batch", {"items": reports})[1]["created"] == 3

@@ -53,7 +53,7 @@ REPORTS = st.builds(
     count=st.integers(1, 500),
     arena=st.sampled_from(["door", "phone", "online"]),
     topics=st.sampled_from([[], ["skola"], ["vård", "jobb"]]),
-    logged_by=st.sampled_from([None, "v-1", "v-2"]),
+    logged_by=st.sampled_from([None, "1", "2"]),
 )
 
 

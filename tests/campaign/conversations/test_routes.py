@@ -222,7 +222,7 @@ def test_invalid_topic_is_rejected(campaign: Client, words: Any) -> None:
 def test_importing_same_file_twice_does_not_duplicate_reports(
     campaign: Client, tmp_path: Path
 ) -> None:
-    good = f"{uuid4()};1281;door;2021-03-01;2;vård|skola;v-1"
+    good = f"{uuid4()};1281;door;2021-03-01;2;vård|skola;1"
     bad = {
         f"{uuid4()};1281;door;2021-03-01;2;vård|070;": "topics.1",
         f"{uuid4()};1281;door;2021-03-01;2;;0701740605": "logged_by",
@@ -243,7 +243,7 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
         assert values == [*bad.values()]
     (row,) = list_items(campaign, "from=2021-03-01&to=2021-03-01")
     assert row["count"] == 2
-    assert row["logged_by"] == "v-1"
+    assert row["logged_by"] == "1"
 
 
 @pytest.mark.slow

@@ -57,7 +57,7 @@ def test_replay_returns_stored_report(session: Session, tree: Tree) -> None:
         ("count", 4),
         ("campaign_id", UUID("11111111-1111-4111-8111-111111111111")),
         ("topics", []),
-        ("logged_by", "v-2"),
+        ("logged_by", "2"),
         ("workplace", "Sjukhuset"),
     ],
 )
@@ -74,7 +74,7 @@ def test_report_with_changed_field_is_not_a_replay(
 def test_different_report_with_same_id_raises_conflict(session: Session, tree: Tree) -> None:
     sent = conversation_request()
     log_conversation(session, tree, sent)
-    others: list[dict[str, Any]] = [{"count": 4}, {"logged_by": "v-2"}, {"unit": "1281"}]
+    others: list[dict[str, Any]] = [{"count": 4}, {"logged_by": "2"}, {"unit": "1281"}]
     for other in others:
         with pytest.raises(Conflict):
             log_conversation(session, tree, replace(sent, **other))
@@ -303,3 +303,11 @@ def test_reports_logged_after_merge_use_target_member_id(session: Session, tree:
     assert corrected.is_new
     loggers = [reload(session, report).logged_by for report in (right, late, other)]
     assert loggers == [str(into), str(into), "volunteer 7"]
+
+
+def test_correction_may_keep_another_systems_subject(session: Session, tree: Tree) -> None:
+    wrong = make_conversation(session, logged_by="atlas")
+
+    right = correct_conversation(session, tree, wrong.id, conversation_request(logged_by="atlas"))
+
+    assert right.value.logged_by == "atlas"

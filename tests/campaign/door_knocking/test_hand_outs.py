@@ -166,7 +166,7 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
     assert replayed.is_new is False
     for other in (
         {"activity_id": plan_door_knocking(database, *own, unit="skane")},
-        {"assignee": "v-2"},
+        {"assignee": "2"},
     ):
         with pytest.raises(Conflict, match="taken"):
             hand_out(database, **{**request, **other})

@@ -262,7 +262,7 @@ def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
     finished = phone.take_area()
     held = phone.take_area()
     others = phone.add_area()
-    assignment = {"assignee": "other", "until": phone.until.isoformat()}
+    assignment = {"assignee": "99", "until": phone.until.isoformat()}
     phone.as_officer(f"/areas/{others}/assignments", assignment)
     assert phone.tally(finished, no_answer=1).ok
     assert phone.post(f"/areas/{finished}/release", {"reason": "done"}).ok

@@ -43,7 +43,7 @@ def assign(database: Database, area_id: UUID) -> AreaAssignment:
     """Assign the area to another volunteer."""
     request = AreaAssignmentRequest(
         id=uuid4(),
-        assignee="v-8",
+        assignee="8",
         until=clock.now() + HOUR,
         mode="visits",
         assigned_at=None,

@@ -145,7 +145,7 @@ def test_visit_with_conversation_creates_one_report(database: Database) -> None:
         assert result.arena == "door"
         assert result.count == 1
         assert str(result.held_on) == "2026-03-03"
-        assert result.logged_by == "volontär 7"
+        assert result.logged_by == "7"
         void_conversation(session, result.id, "mistake")
     assert [data["conversation_id"] for data in published_conversations(database)] == [
         str(result.id)

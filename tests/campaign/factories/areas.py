@@ -96,7 +96,7 @@ def assignment_fields(**changes: Any) -> Row:
     """Return the fields of a request for a three-hour assignment."""
     request: Row = {
         "id": uuid4(),
-        "assignee": "volontär 7",
+        "assignee": "7",
         "until": NOW + 3 * HOUR,
         "mode": "visits",
         "assigned_at": None,

@@ -27,7 +27,7 @@ def conversation_request(**changes: Any) -> ConversationRequest:
         count=3,
         campaign_id=None,
         topics=["skola"],
-        logged_by="v-1",
+        logged_by="1",
         workplace=None,
     )
     return replace(request, **changes)

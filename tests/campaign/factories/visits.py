@@ -81,7 +81,7 @@ def make_past_assignment(
         "id": uuid4(),
         "area_id": area_id,
         "unit": session.get_one(Area, area_id).unit,
-        "assignee": "volontär 7",
+        "assignee": "7",
         "mode": "visits",
         "round": 1,
         "assigned_at": since,

@@ -158,7 +158,7 @@ class CampaignFactory(Factory):
         led = self.api.send(op, query={"limit": "500"}).json()["items"]
         return str([activity for activity in led if activity["is_hosted"]][-1]["id"])
 
-    def leader_offer(self) -> None:
+    def leader_offer(self) -> Person:
         """Give a new member a public office, and let them offer to lead activities."""
         member_id = self.seeded.membership.member()
         office = {"role": "elected_office", "sphere": "public", "title": letters_only()}
@@ -168,7 +168,7 @@ class CampaignFactory(Factory):
         op = self.api.operation("campaign PUT /me/leader-offer")
         self.api.stand_ins[str(op)] = Person(UUID(member_id), uuid4())
         assert self.api.send(op, body={"is_offered": True, "topics": []}).ok
-        del self.api.stand_ins[str(op)]
+        return self.api.stand_ins.pop(str(op))
 
     def own_conversation(self) -> str:
         """Report a conversation as the officer, and return the report's id."""
@@ -534,7 +534,7 @@ EXAMPLES = {
         replay="harmless",
     ),
     "campaign POST /areas/{area_id}/assignments": Example(
-        _area_assignment, conflict={"assignee": "v-2"}
+        _area_assignment, conflict={"assignee": "2"}
     ),
     "campaign POST /areas/{area_id}/release": Example(
         lambda _: {"reason": "done"},

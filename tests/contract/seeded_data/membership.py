@@ -290,7 +290,6 @@ def _member(seeded: SeededData) -> Body:
         "unit": seeded.home,
         "joined_on": str(RECENT),
         "source": "digital",
-        "recruited_by": "m-1",
         **people.fake_person(),
         "birth_date": "1980-01-02",
         "union": {
@@ -325,7 +324,7 @@ def _prospect(seeded: SeededData) -> Body:
 
 
 def _ask(_: SeededData) -> Body:
-    return {"id": str(uuid4()), "asked_on": str(TODAY), "by": "v-1", "answer": "later"}
+    return {"id": str(uuid4()), "asked_on": str(TODAY), "by": "1", "answer": "later"}
 
 
 def _member_call(_: SeededData) -> Body:
@@ -724,10 +723,10 @@ EXAMPLES = {
         lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),
     "membership PATCH /members/{member_id}": Example(
-        lambda _: {
+        lambda seeded: {
             "interests": ["vård"],
             "competences": ["juridik"],
-            "recruited_by": "m-2",
+            "recruited_by": seeded.membership.mentor_id,
             "paid_until": str(TOMORROW),
         },
         extra_scope="membership:write",
@@ -835,7 +834,7 @@ EXAMPLES = {
     "membership PATCH /prospects/{prospect_id}": Example(
         lambda _: {"interests": ["skola"]}, replay="harmless"
     ),
-    "membership POST /prospects/{prospect_id}/asks": Example(_ask, conflict={"by": "v-2"}),
+    "membership POST /prospects/{prospect_id}/asks": Example(_ask, conflict={"by": "2"}),
     "membership POST /prospects/{prospect_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /prospects/{prospect_id}/discard": Example(
         empty,

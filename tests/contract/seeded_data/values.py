@@ -65,6 +65,7 @@ INSTEAD: dict[str, Any] = {
     # The default body omits this field, because tests reuse the body and a prospect can become a
     # member only once.
     "prospect_id": str(uuid4()),
+    "recruited_by": str(uuid4()),
     "leader_id": str(uuid4()),
     "task_id": str(uuid4()),
     "closed_reason": "Lokalen är liten.",
@@ -105,3 +106,10 @@ Those fields need extra setup or conflict with other fields.
 def letters_only() -> str:
     """Return a unique string without digits, so that it cannot look like a phone number."""
     return uuid4().hex.translate(str.maketrans("0123456789", "ghijklmnop"))
+
+
+def with_volunteer(volunteer: str, body: Body) -> Body:
+    """Return the example with another volunteer than the default token's subject."""
+    if "items" in body:
+        return body | {"items": [with_volunteer(volunteer, item) for item in body["items"]]}
+    return body | dict.fromkeys({"assignee", "logged_by"} & set(body), volunteer)

@@ -48,7 +48,7 @@ def create_prospect(database: Database, vault: Vault, **changes: Any) -> Prospec
 
 def ask_request(asked_on: date, **changes: Any) -> AskRequest:
     """Build an AskRequest with `changes` applied."""
-    request = {"id": uuid4(), "asked_on": asked_on, "by": "v-1", "answer": None}
+    request = {"id": uuid4(), "asked_on": asked_on, "by": "1", "answer": None}
     return AskRequest(**{**request, **changes})
 
 

@@ -1,6 +1,7 @@
 """Who counts as the recruiter of a person who follows a member's link."""
 
 from typing import Any
+from uuid import UUID
 
 import pytest
 from sqlalchemy import select
@@ -190,7 +191,7 @@ def test_later_signature_in_another_unit_gives_the_recruiter(
 def test_former_member_rejoins_later_with_the_new_recruiter(
     session: Session, vault: Vault, maja: Friend, omar: Friend
 ) -> None:
-    member = register(session, vault, recruited_by=omar.id)
+    member = register(session, vault, recruited_by=UUID(omar.id))
     leave(session, member.id)
     show_interest(session, vault, via=maja.token)
     form = Form(session, vault)

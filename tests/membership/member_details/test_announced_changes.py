@@ -60,7 +60,7 @@ def test_rolled_back_savepoint_drops_only_its_own_changes(database: Database, va
             preview.rollback()
         with session.begin_nested():
             session.get_one(Member, kept).paid_until = PAID
-        session.get_one(Member, kept).recruited_by = "a friend"
+        session.get_one(Member, kept).recruited_by = undone
 
 
 def test_key_rotation_is_not_announced(database: Database) -> None:
@@ -77,7 +77,7 @@ def test_erasing_and_pseudonymising_announce_the_same_records(
 ) -> None:
     member_id = seed_member(any_database, vault)
     duplicate = seed_member(any_database, vault)
-    recruit = seed_member(any_database, vault, recruited_by=str(member_id))
+    recruit = seed_member(any_database, vault, recruited_by=member_id)
     with assert_announces(any_database, member_id, duplicate) as session:
         merge_members(session, vault, duplicate, member_id, lambda _: None)
     if not is_protected:

@@ -50,7 +50,6 @@ def request_to_join() -> MemberRequest:
     return join_request(
         interests=["skola"],
         competences=["ekonomi"],
-        recruited_by="m-7",
         affiliations=["ssu"],
     )
 
@@ -81,6 +80,7 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
     any_database: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
     member_id = create_former_member(any_database, vault, request_to_join)
+    become(any_database, member_id, recruited_by=uuid4())
 
     updated = erase(any_database, vault, member_id)
 
@@ -240,14 +240,14 @@ def test_erasure_hooks_are_called_before_member_row_is_cleared(
     seen: list[tuple[UUID, str | None]] = []
 
     def forget(session: Session, member_id: UUID) -> None:
-        seen.append((member_id, get_row(session, Member, member_id).recruited_by))
+        seen.append((member_id, get_row(session, Member, member_id).interests))
 
     monkeypatch.setattr("services.membership.privacy.erasure.ERASE_FUNCTIONS", (forget,))
     member_id = create_former_member(database, vault, request_to_join)
     for _ in range(2):
         erase(database, vault, member_id)
 
-    assert seen == [(member_id, request_to_join.recruited_by)]
+    assert seen == [(member_id, request_to_join.interests)]
 
 
 def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vault) -> None:

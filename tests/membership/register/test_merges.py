@@ -274,8 +274,9 @@ def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Va
         affiliations=["ssu"],
         interests=["skola", "klimat"],
         competences=["ekonomi"],
-        recruited_by="m-7",
     )
+    recruiter = uuid4()
+    mistake.recruited_by = recruiter
     mistake.prospect_id = prospect
     lacking = {"phone": None, "birth_date": None}
     into = join_in(session, vault, name="Åsa Öberg", interests=["klimat", "arbete"], **lacking)
@@ -292,7 +293,7 @@ def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Va
     }
     assert into.interests == ["klimat", "arbete", "skola"]
     assert into.competences == ["ekonomi"]
-    assert into.recruited_by == "m-7"
+    assert into.recruited_by == recruiter
     assert into.prospect_id == prospect
     assert into.paid_until == date(2027, 1, 1)
     assert into.joined_on == date(2024, 5, 6)

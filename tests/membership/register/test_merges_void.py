@@ -87,7 +87,9 @@ def test_target_has_a_voidable_merge_until_it_is_voided(database: Database, vaul
 
 
 def test_voiding_merge_restores_details_and_roles(database: Database, vault: Vault) -> None:
-    anna = seed_member(database, vault, interests=["skola"], recruited_by="m-1")
+    anna = seed_member(
+        database, vault, interests=["skola"], recruited_by=seed_member(database, vault)
+    )
     bo = seed_member(database, vault, phone=None, interests=["vård"])
     task = role_request(anna)
     create_role(database, task)

@@ -98,7 +98,7 @@ def test_replayed_registration_returns_stored_member(database: Database, vault: 
         {"unit": "0114"},
         {"joined_on": date(2024, 5, 7)},
         {"source": "import"},
-        {"recruited_by": "m-7"},
+        {"member_number": "7"},
         {"name": "Åsa Ö"},
         {"email": None},
         {"phone": "+4681234567"},

@@ -27,6 +27,7 @@ from tests.membership.factories.members import (
     join_request,
     leave,
     published_events,
+    seed_member,
     transfer,
 )
 
@@ -38,8 +39,9 @@ TOMORROW = clock.today() + timedelta(days=1)
 @pytest.fixture
 def former_member(database: Database, vault: Vault) -> Member:
     """A former member of Malmö who joined in May 2024 and left in September 2024."""
+    recruiter = seed_member(database, vault)
     with database.transaction() as session:
-        request = join_request(paid_until=date(2024, 12, 31), recruited_by="m-7")
+        request = join_request(paid_until=date(2024, 12, 31), recruited_by=recruiter)
         created = join(session, lock_tree(session), request, vault).value
         clear_published(session)
     leave(database, created.id, LEFT, "unpaid")

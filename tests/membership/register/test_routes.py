@@ -189,8 +189,11 @@ def test_invalid_word_returns_422_naming_field(
 
 
 def test_former_member_can_rejoin(membership: Client) -> None:
+    recruiter = membership.post_member()["id"]
     before = membership.feed_head()
-    member = post_former_member(membership, unit="0114", recruited_by="m-7", interests=["skola"])
+    member = post_former_member(
+        membership, unit="0114", recruited_by=recruiter, interests=["skola"]
+    )
     path = f"/members/{member['id']}/rejoin"
 
     first, again = (membership.post(path, BACK) for _ in range(2))
@@ -268,7 +271,7 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Clien
         "union": UNION,
         "interests": ["vård"],
         "competences": ["ekonomi"],
-        "recruited_by": "m-9",
+        "recruited_by": membership.post_member()["id"],
         "paid_until": "2026-12-31",
     }
     member = membership.post_member()
@@ -281,7 +284,7 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Clien
     assert membership.feed_head() == before + 2  # The address and the member changed, once.
     updated = answers[0].json()
     assert updated["interests"] == ["vård"]
-    assert updated["recruited_by"] == "m-9"
+    assert updated["recruited_by"] == body["recruited_by"]
     assert updated["paid_until"] == "2026-12-31"
     log = membership.log.read_text(encoding="utf-8")
     for secret in ("Hemlig", "hemlig@", "Kommunal"):

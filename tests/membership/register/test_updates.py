@@ -32,6 +32,7 @@ from tests.membership.factories.members import (
     join_request,
     personal_number_of,
     published_events,
+    seed_member,
     stored_member,
 )
 
@@ -44,8 +45,9 @@ TOMORROW = clock.today() + timedelta(days=1)
 @pytest.fixture
 def member(database: Database, vault: Vault) -> Member:
     """A member of the Malmö branch who joined in May 2024."""
+    recruiter = seed_member(database, vault)
     with database.transaction() as session:
-        request = join_request(interests=["skola"], recruited_by="m-7", affiliations=["ssu"])
+        request = join_request(interests=["skola"], recruited_by=recruiter, affiliations=["ssu"])
         created = join(session, lock_tree(session), request, vault).value
         clear_published(session)
     return created
@@ -158,12 +160,12 @@ def test_one_invalid_field_rejects_whole_update(
     before = stored_member(database, member.id)
 
     with pytest.raises(Invalid) as refused:
-        patch(database, vault, member, name="Other", recruited_by="m-8", **changes)
+        patch(database, vault, member, name="Other", recruited_by=None, **changes)
 
     after = stored_member(database, member.id)
     assert set(refused.value.errors) == {field}
     assert after.personal == before.personal
-    assert after.recruited_by == "m-7"
+    assert after.recruited_by == before.recruited_by
 
 
 def test_birth_date_cannot_be_after_first_join_date(

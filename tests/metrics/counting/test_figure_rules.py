@@ -343,7 +343,7 @@ def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: Sys
     prospect = system.call("POST", "membership", "/prospects", prospect_body)
     assert prospect.status_code == 201, prospect.text
     path = f"/prospects/{prospect.json()['id']}/asks"
-    ask = {"asked_on": today, "by": "v-1", "answer": "joined"}
+    ask = {"asked_on": today, "by": "1", "answer": "joined"}
     assert system.call("POST", "membership", path, ask).status_code == 201
     joining = people.fake_person() | {"unit": unit, "joined_on": today, "source": "recruiter"}
     joining["prospect_id"] = prospect.json()["id"]

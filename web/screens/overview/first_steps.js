@@ -20,7 +20,7 @@ import { roleInSentence } from "../../texts/roles.js";
  * @property {string[]} [remaining] The names of the units that the step still waits for.
  */
 
-/** @typedef {(unit: string, chair: string) => Promise<Omit<Step, "key">>} Reader */
+/** @typedef {(unit: string) => Promise<Omit<Step, "key">>} Reader */
 
 /** A party with this many members has a register, also if it imported none. */
 const MIN_MEMBERS = 10;
@@ -30,13 +30,14 @@ const NEW_UNIT_DAYS = 90;
 /** @param {Promise<{items: unknown[]}>} page */
 const hasAny = async (page) => (await page).items.length > 0;
 
-/** @param {string | null | undefined} chair The reader's member id. */
-async function hasRegister(chair) {
-  const { items } = await get("/membership/members", { query: { unit: PARTY, status: "member", limit: MIN_MEMBERS } });
-  // `samtal setup` registers its chairs as imported.
-  const isImported = (/** @type {(typeof items)[number]} */ { id, source, recruited_by }) =>
-    source === "import" && recruited_by !== "samtal setup" && id !== chair;
-  return items.length === MIN_MEMBERS || items.some(isImported);
+async function hasRegister() {
+  const [{ items }, chairs] = await Promise.all([
+    get("/membership/members", { query: { unit: PARTY, status: "member", limit: MIN_MEMBERS } }),
+    getAll("/access/holders", { query: { unit: PARTY, own: true, leaders: true } }),
+  ]);
+  // `samtal setup` registers the party's chairs as imported.
+  const chairIds = new Set(chairs.map((chair) => chair.member_id));
+  return items.length === MIN_MEMBERS || items.some(({ id, source }) => source === "import" && !chairIds.has(id));
 }
 
 /** @param {string} unit */
@@ -87,7 +88,7 @@ const readTaskCounts = (unit) => get("/membership/tasks/counts", { query: { unit
 /** Steps that are read together share their identical requests. @type {Record<Step["key"], Reader>} */
 const READERS = {
   name: async () => ({ isDone: organisation.name !== null, address: "/settings" }),
-  register: async (_, chair) => ({ isDone: await hasRegister(chair), address: "/members/import" }),
+  register: async () => ({ isDone: await hasRegister(), address: "/members/import" }),
   async fee() {
     const { fee_text } = await get("/membership/joining/rule", {});
     return { isDone: Boolean(fee_text), address: "/settings?tab=joining" };
@@ -148,9 +149,9 @@ function isInProgramme(key) {
 }
 
 /** @type {(key: Step["key"], context: Context) => Promise<Step>} */
-export const readStep = async (key, { unit, session }) => ({
+export const readStep = async (key, { unit }) => ({
   key,
-  ...(await READERS[key](unit.code, session.subject)),
+  ...(await READERS[key](unit.code)),
 });
 
 /** Returns no steps for a district or a branch that is no longer new. @param {Context} context */

@@ -65,7 +65,14 @@ FITS: dict[str, Test] = {
 }
 """Tests whether a value could belong to a field. They are lenient, since cells are often untidy."""
 
-MARKED_FIELDS = (*MEANING_FIELDS, "paid_until", "gender", "member_number", "union.official")
+MARKED_FIELDS = (
+    *MEANING_FIELDS,
+    "paid_until",
+    "gender",
+    "member_number",
+    "recruited_by",
+    "union.official",
+)
 """The fields in which a value such as "yes", "x" or "1" makes sense."""
 
 TOPICS = ("has_bounced", "paid_until", "refuses_calls", "refuses_mail", "reason")

@@ -37,7 +37,14 @@ FIELDS = schema_of(RegisterRow).fields | {
 }
 FIELDS |= dict.fromkeys(("first_name", "last_name", "care_of", "house_number"), FIELDS["name"])
 
-OFTEN_EMPTY = ("left_on", "union.organisation", "care_of", "house_number", "affiliations")
+OFTEN_EMPTY = (
+    "left_on",
+    "union.organisation",
+    "care_of",
+    "house_number",
+    "affiliations",
+    "recruited_by",
+)
 """The columns in which a dash or a "no" is read as an empty cell, without a warning."""
 
 SEVERAL = {
@@ -245,6 +252,9 @@ class Cells:
             raise ValueError("no number")
         self._store(field, text)
 
+    def read_recruiter(self, _field: str, text: str) -> None:
+        self._store("recruiter_number", text)
+
     def read_contact(self, field: str, text: str) -> None:
         with suppress(ValidationError):
             return self._store(field, text)
@@ -312,6 +322,7 @@ READERS: dict[str, Callable[[Cells, str, str], None]] = {
     **dict.fromkeys(("interests", "competences", "affiliations"), Cells.read_words),
     "name": Cells.read_name,
     "member_number": Cells.read_number,
+    "recruited_by": Cells.read_recruiter,
     "union.consent_at": Cells.read_consent,
     "gender": Cells.read_gender,
     "country": Cells.read_country,

@@ -5,6 +5,7 @@ from typing import Any
 
 from infra.core.errors import Invalid, invalid
 from infra.localisation import clock
+from infra.security import context
 from infra.validation.partial_dates import agree, first_day, includes, last_day
 from services.membership.importing.findings import Rejected
 from services.membership.importing.register_row import RegisterRow
@@ -172,7 +173,8 @@ def _correct(run: Run, member: Member, row: RegisterRow) -> None:
     names = ["joined_on", "source"]
     has_moved = member.moved_on is not None or member.unit != member.joined_unit
     if is_first_row(run.vault, member, row):
-        member.recruited_by = None
+        # The row replaces what `samtal setup` registered, so later rows are ordinary changes.
+        member.registered_by = context.current().caller
         if not has_moved:
             names.append("unit")
     if member.status == "left":

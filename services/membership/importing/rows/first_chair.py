@@ -16,8 +16,8 @@ from services.membership.member_details.identities import Indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
-SETUP = "samtal setup"
-"""The `recruited_by` of the chair whom `samtal setup` created, until an import matches them."""
+SETUP = "samtal-setup"
+"""The `registered_by` of the chair whom `samtal setup` created, until an import matches them."""
 
 
 SAME_SOUNDS = (
@@ -32,7 +32,7 @@ SAME_SOUNDS = (
 
 
 def awaits_import(member: Member) -> bool:
-    is_from_setup = member.recruited_by == SETUP and member.identified_by is None
+    is_from_setup = member.registered_by == SETUP and member.identified_by is None
     return is_from_setup and member.status == "member"
 
 
@@ -40,7 +40,7 @@ def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
     """Return the members created by `samtal setup` who share an e-mail address with `people`."""
     blind_indexes = {indexes["email_index"] for indexes in people} - {None}
     query = select(Member).where(
-        among_condition(session, Member.email_index, blind_indexes), Member.recruited_by == SETUP
+        among_condition(session, Member.email_index, blind_indexes), Member.registered_by == SETUP
     )
     return list(session.scalars(query.order_by(Member.id))) if blind_indexes else []
 

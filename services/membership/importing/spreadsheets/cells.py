@@ -27,7 +27,7 @@ QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")
 ERROR_VALUE = re.compile(r"#+|#N/A|#[A-ZÅÄÖ/0]+[!?]|(?:Err|Fel):[0-9]{3}")
 SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]+")
 FORMATTED_NUMBER = re.compile(r"([0-9]+|[1-9][0-9]{0,2}(?: [0-9]{3})+)(?:[.,]00?)?")
-NUMBER_FIELDS = ("personal_number", "member_number", "phone", "unit")
+NUMBER_FIELDS = ("personal_number", "member_number", "recruited_by", "phone", "unit")
 
 TIME = r"(?:[ T][0-9]{1,2}[:.][0-9:.]+(?: ?[AP]M)?)?"
 YEAR_FIRST = re.compile(rf"([0-9]{{4}})[-/.]([0-9]{{1,2}})[-/.]([0-9]{{1,2}}){TIME}")

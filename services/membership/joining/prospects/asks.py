@@ -23,7 +23,7 @@ from services.membership.member_details.access_log import current_actor_columns
 class RecruitmentContact(ActorMixin, Replayable):
     """One occasion on which a prospect was asked to join.
 
-    `by` is an opaque reference to the person who asked. `voided` marks a mistake.
+    `by` is a `PersonReference` to the person who asked. `voided` marks a mistake.
     """
 
     __tablename__ = "prospect_ask"

@@ -4,8 +4,9 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.core.ids import new_id
+from infra.domain.person_references import PersonReference
 from infra.programme.vocabulary import SOURCES
-from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
+from infra.validation.fields import ChoiceField, NewId, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
@@ -139,12 +140,12 @@ class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
 class AskRequest:
     """One occasion on which a prospect was asked to join.
 
-    `by` is an opaque reference to the person who asked.
+    `by` identifies the person who asked.
     """
 
     id: NewId = field(default_factory=new_id)
     asked_on: date
-    by: Annotated[str, Text(max_length=64)]
+    by: Annotated[str, PersonReference()]
     answer: Annotated[str | None, ChoiceField(*ANSWERS)] = None
 
 

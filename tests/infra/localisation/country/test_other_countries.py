@@ -28,7 +28,7 @@ from infra.formats import ical
 from services.membership.importing.spreadsheets.cells import restore
 from infra.validation.schema import load
 from services.access.pages import files
-from services.campaign.contact_detection import find_contact_details
+from infra.localisation.country.contact_detection import find_contact_details
 from services.membership.importing import sample
 from services.membership.importing.register_row import FIELD_TYPES
 from services.membership.member_details.schemas import MemberPatch

@@ -3,6 +3,7 @@
 import pytest
 
 from infra.database import Database
+from infra.security import context
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
 from services.membership.member_details.vault import Vault
 from tests.membership.factories.imports import DEPARTURE, Register
@@ -14,7 +15,8 @@ ROW = {**CHAIR, "joined_on": "1998-05-04", "member_number": "7003"}
 @pytest.fixture
 def register(database: Database, vault: Vault) -> Register:
     register = Register(database, vault)
-    register.add({**CHAIR, "joined_on": "2024-01-01", "recruited_by": SETUP})
+    with context.use_context(context.NOTHING.of(SETUP, "SE")):
+        register.add({**CHAIR, "joined_on": "2024-01-01"})
     return register
 
 
@@ -39,7 +41,7 @@ def test_only_the_first_row_corrects_the_joining_unit(register: Register) -> Non
     assert stored.joined_unit == "0180"
     assert stored.unit == "0180"
     assert stored.moved_on is None
-    assert stored.recruited_by is None
+    assert stored.registered_by != SETUP
     earlier = {**ROW, "name": "Christina Oberg"}
     assert register.status(earlier) == "changed"
     stored = register.read(chair.member.id)

@@ -49,7 +49,6 @@ DIFFERENCES: list[Row] = [
     {"affiliations": ["ssu"]},
     {"interests": ["skola"]},
     {"competences": ["ekonomi"]},
-    {"recruited_by": "m-7"},
     {"paid_until": "2030-12-31"},
     {"unit": "0180"},
     {"joined_on": "2021-02-02"},
@@ -60,6 +59,7 @@ DIFFERENCES: list[Row] = [
 
 def test_every_updatable_field_has_test_case() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
+    covered.add("recruited_by")  # In test_recruiters.py, since it needs a whole file.
     assert covered | {"id", "member_number", *OWN_FIELDS} == set(RegisterRow.__dataclass_fields__)
 
 

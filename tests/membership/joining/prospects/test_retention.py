@@ -120,7 +120,7 @@ def test_statistics_still_count_deleted_prospects(database: Database, vault: Vau
 def test_exported_prospect_does_not_include_recruiter(database: Database, vault: Vault) -> None:
     conversation = uuid4()
     prospect = create_prospect(database, vault, interests=["skola"], conversation_id=conversation)
-    ask_prospect(database, prospect.id, SPRING, by="v-77", answer="joined")
+    ask_prospect(database, prospect.id, SPRING, by="77", answer="joined")
     member = create_member(database, vault, prospect_id=prospect.id)
 
     with database.read_only() as session:

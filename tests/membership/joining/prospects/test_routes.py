@@ -52,14 +52,14 @@ def test_prospect_can_become_member_after_being_contacted(membership: Client) ->
         "wish": None,
     }
     path = f"/prospects/{prospect['id']}/asks"
-    ask = {"id": str(uuid4()), "asked_on": "2024-04-01", "by": "v-1", "answer": "joined"}
+    ask = {"id": str(uuid4()), "asked_on": "2024-04-01", "by": "1", "answer": "joined"}
     first_status, stored_ask = membership.post(path, ask)
     repeated_status, repeated_ask = membership.post(path, ask)
     assert first_status == 201
     assert stored_ask == {**ask, "prospect_id": prospect["id"]}
     assert repeated_status == 200
     assert repeated_ask == stored_ask
-    assert membership.post(path, {**ask, "by": "v-2"})[0] == 409
+    assert membership.post(path, {**ask, "by": "2"})[0] == 409
 
     joining = {
         "unit": "1281",
@@ -197,12 +197,12 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Client) -> N
     ("body", "fields"),
     [
         ({}, {"asked_on", "by"}),
-        ({"asked_on": "2024-02-29", "by": "v"}, {"asked_on"}),
-        ({"asked_on": TOMORROW, "by": "v"}, {"asked_on"}),
+        ({"asked_on": "2024-02-29", "by": "1"}, {"asked_on"}),
+        ({"asked_on": TOMORROW, "by": "1"}, {"asked_on"}),
         ({"asked_on": "2024-04-01", "by": ""}, {"by"}),
         ({"asked_on": "2024-04-01", "by": "x" * 65}, {"by"}),
-        ({"asked_on": "2024-04-01", "by": "v", "answer": "perhaps"}, {"answer"}),
-        ({"asked_on": "2024-04-01", "by": "v", "note": "x"}, {"note"}),
+        ({"asked_on": "2024-04-01", "by": "1", "answer": "perhaps"}, {"answer"}),
+        ({"asked_on": "2024-04-01", "by": "1", "note": "x"}, {"note"}),
     ],
 )
 def test_invalid_ask_returns_422(membership: Client, body: Row, fields: set[str]) -> None:
@@ -221,7 +221,7 @@ def test_unknown_unit_in_query_is_rejected(membership: Client) -> None:
 
 
 def test_unknown_id_returns_404(membership: Client) -> None:
-    asking = {"asked_on": "2024-04-01", "by": "v-1"}
+    asking = {"asked_on": "2024-04-01", "by": "1"}
 
     assert membership.post(f"/prospects/{NOBODY}/asks", asking)[0] == 404
 
@@ -229,7 +229,7 @@ def test_unknown_id_returns_404(membership: Client) -> None:
 def test_personal_data_never_appears_in_responses_events_or_logs(membership: Client) -> None:
     told = {"name": "Sigrun Dold", "email": "dold@example.se", "phone": "0709998877"}
     prospect = post_prospect(membership, **told, union=union(organisation="Dolda facket"))
-    ask = {"asked_on": "2024-04-01", "by": "v-1", "answer": "declined"}
+    ask = {"asked_on": "2024-04-01", "by": "1", "answer": "declined"}
     membership.post(f"/prospects/{prospect['id']}/asks", ask)
 
     refused = membership.post("/prospects", prospect_body(**{**told, "email": "dold"}))

@@ -170,7 +170,7 @@ def test_contacting_prospect_publishes_prospect_asked_event(
     assert created.is_new
     assert contact.prospect_id == prospect.id
     assert contact.unit == "1280"
-    assert contact.by == "v-1"
+    assert contact.by == "1"
     after = stored_prospect(database, prospect.id)
     assert after.status == "asked"
     assert after.asks == 1
@@ -211,7 +211,7 @@ def test_recruitment_contact_is_idempotent_only_for_identical_request(
     assert again.is_new is False
     for prospect_id, changes in (
         (prospect.id, {"asked_on": SUMMER}),
-        (prospect.id, {"by": "v-2"}),
+        (prospect.id, {"by": "2"}),
         (prospect.id, {"answer": None}),
         (other.id, {}),
     ):
@@ -378,7 +378,7 @@ def test_recruitment_contact_stores_only_expected_columns(database: Database, va
         "prospect_id": prospect.id,
         "unit": "1280",
         "asked_on": SPRING,
-        "by": "v-1",
+        "by": "1",
         "answer": None,
     }
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.campaign.contact_detection import find_contact_details
+from infra.localisation.country.contact_detection import find_contact_details
 
 
 @pytest.mark.parametrize(

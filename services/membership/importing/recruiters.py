@@ -16,7 +16,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from infra.database.queries import among_condition, subtree_condition
+from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.findings import Finding
 from services.membership.importing.models import ImportRow, RowContent
@@ -24,6 +24,7 @@ from services.membership.importing.queries import chosen_columns
 from services.membership.importing.totals import add_row, id_of
 from services.membership.member_details.formats import other_paddings
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
 
 BATCH_SIZE = 200
 UNKNOWN_RECRUITER = Finding("unknown_recruiter", "recruited_by")
@@ -122,12 +123,12 @@ def _find_holders(chunk: Chunk, numbers: Collection[str]) -> defaultdict[str, se
         chunk.vault.index("member_number", number): number for number in numbers
     }
     holders = defaultdict[str, set[Person]](set)
-    members = select(Member.member_number_index, Member.id, Member.merged_into).where(
-        among_condition(chunk.session, Member.member_number_index, by_index),
-        subtree_condition(Member.unit, chunk.tree, upload.uploader.unit),
-    )
-    for blind_index, member_id, merged_into in chunk.session.execute(members):
-        holders[by_index[blind_index]].add(merged_into or member_id)
+    number_condition = among_condition(chunk.session, Member.member_number_index, by_index)
+    members = select(Member.member_number_index, Member).where(number_condition)
+    for blind_index, member in chunk.session.execute(members).all():
+        holder = remaining_record(chunk.session, member)
+        if upload.uploader.can_access(chunk.tree, holder.unit):
+            holders[by_index[blind_index]].add(holder.id)
     if upload.status == "previewing":
         rows = select(ImportRow).where(
             upload.current_row_condition(),
@@ -135,5 +136,5 @@ def _find_holders(chunk: Chunk, numbers: Collection[str]) -> defaultdict[str, se
             among_condition(chunk.session, ImportRow.member_number_index, by_index),
         )
         for row in chunk.session.scalars(rows):
-            holders[by_index[row.member_number_index]].add(_person_of(row))
+            holders.setdefault(by_index[row.member_number_index], {_person_of(row)})
     return holders

@@ -10,8 +10,11 @@ from infra.database import Database
 from services.membership.importing import applying, recruiters
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from tests.membership.factories.imports import Register
 from tests.membership.factories.members import seed_member, stored_member
 from tests.membership.factories.uploads import OPERATOR, Upload
+
+pytestmark = pytest.mark.slow
 
 WARNING = "unknown_recruiter:recruited_by"
 IN_MALMO = replace(OPERATOR, unit="1280")
@@ -60,6 +63,16 @@ def test_recruiters_number_may_have_lost_its_zeros(
     database: Database, vault: Vault, yngve: UUID
 ) -> None:
     preview(database, vault, "2;Xenia Trast;1280;2021;1").apply()
+
+    assert numbered(database, vault, "2").recruited_by == yngve
+
+
+def test_retired_number_credits_the_remaining_record(
+    database: Database, vault: Vault, yngve: UUID
+) -> None:
+    Register(database, vault).merge(seed_member(database, vault, member_number="5"), yngve)
+
+    preview(database, vault, "2;Xenia Trast;1280;2021;5").apply()
 
     assert numbered(database, vault, "2").recruited_by == yngve
 

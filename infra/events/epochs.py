@@ -13,17 +13,17 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, upsert_all
 from infra.database.engine import OPENING
 from infra.events.feed_table import EmptyEpoch, FeedEpoch, FeedHead
+from infra.events.versions import CANARY_COUNT, STORAGE_ID, raise_floor
 
 log = structlog.get_logger(__name__)
 
 ADD_CANARY = "INSERT INTO recovery_canary (id) VALUES ({}) ON CONFLICT DO NOTHING RETURNING id"
 ADD_ON_SQLITE = text(ADD_CANARY.format(":opening"))
 ADD_ON_POSTGRESQL = text(
-    ADD_CANARY.format("""concat_ws(' ',
-        extract(epoch FROM pg_postmaster_start_time()),
-        (SELECT oid FROM pg_database WHERE datname = current_database()),
-        pg_relation_filenode('recovery_canary'))""")
+    ADD_CANARY.format(f"extract(epoch FROM pg_postmaster_start_time()) || ' ' || {STORAGE_ID}")
 )
+HAS_LOST_CANARIES = select((FeedHead.head > 0) & (CANARY_COUNT == 1))
+"""Whether the feed has events, although the canary that was just added is the only one."""
 
 
 class RecoveryCanary(Base):
@@ -46,9 +46,13 @@ def begin_after_recovery(session: Session) -> None:
     Call this in every transaction that assigns positions, before it does. Of several replicas, only
     the one that adds the canary begins an epoch.
     """
-    adding = ADD_ON_SQLITE if session.get_bind().dialect.name == "sqlite" else ADD_ON_POSTGRESQL
+    is_sqlite = session.get_bind().dialect.name == "sqlite"
+    adding = ADD_ON_SQLITE if is_sqlite else ADD_ON_POSTGRESQL
     if session.scalar(adding, {"opening": session.info.get(OPENING, "")}):
         log.info("epoch_begun", epoch=begin(session))
+        # An orderly restart keeps the floor, since raising it makes membership repeat events.
+        if not is_sqlite and session.scalar(HAS_LOST_CANARIES):
+            raise_floor(session)
 
 
 def begin(session: Session) -> str:

@@ -43,7 +43,7 @@ class FeedHead(Base):
     """A single row that holds the event feed's last position, and its epoch (generation).
 
     `partitioned_until` is the highest position that the feed's partitions can store, or None
-    without partitions.
+    without partitions. `version_floor` is the lowest version for a change (see `versions.py`).
 
     The timestamps say when this database was created, last restored and last backed up.
     """
@@ -57,6 +57,7 @@ class FeedHead(Base):
     backed_up_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
     restored_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    version_floor: Mapped[int] = mapped_column(server_default="0")
 
 
 class FeedEpoch(Base):

@@ -9,6 +9,7 @@ from infra.config import SERVICES
 from infra.events import epochs
 from infra.events.cursor import Cursor
 from infra.events.feed_table import FeedHead
+from infra.events.versions import raise_floor
 from infra.localisation import clock
 from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
@@ -29,7 +30,8 @@ def command(services: tuple[str, ...]) -> None:
     Name the services that were restored, or none for all, and run this before you start them. For
     access, it revokes all sessions and invitations. For mail, it drops the waiting mail, which may
     already have been sent. For membership, it cancels the erasures that wait for their day, and
-    notes that the access log has a gap. It is not needed after samtal restore, or after a failover.
+    notes that the access log has a gap. In every service, it makes later changes outrank the lost
+    ones. It is not needed after samtal restore, or after a failover.
     """
     settings = config.load()
     for service in services or SERVICES:
@@ -51,6 +53,7 @@ def mark_restored(session: Session) -> str:
     broker will not redeliver those events, so the service rereads them from the producers' feeds.
     """
     epoch = epochs.begin(session)
+    raise_floor(session)
     session.execute(update(FeedHead).values(restored_at=clock.now()))
     session.execute(update(Cursor).values(behind=True))
     return epoch

@@ -194,6 +194,26 @@ class Appointer(Reporter):
     def hurry(self) -> None:
         """Keep the pace, since roles cannot be sent in batches."""
 
+    def appoint_secretary(self) -> dict[str, Any]:
+        """Make a new member a secretary of the party, and return the member with their `roles`."""
+        member = self._member()
+        self._ask("membership", "/members", member)
+        self._truth.joins(member)
+        held = {"member_id": member["id"], "unit": "SE", "started_on": "2026-09-01"}
+        role = held | {"id": self._id(), "role": "secretary"}
+        self._ask("membership", "/roles", role)
+        return member | {"roles": [role]}
+
+    def correct_roles(self, member: dict[str, Any]) -> None:
+        """Record a departure and take it back, which raises the revisions of the member's roles."""
+        path = f"/members/{member['id']}/leave"
+        self._ask("membership", path, {"left_on": "2026-10-01", "reason": "own_request"})
+        self._ask("membership", f"{path}/void", {"left_on": "2026-10-01"})
+
+    def end_roles(self, member: dict[str, Any]) -> None:
+        for role in member["roles"]:
+            self._ask("membership", f"/roles/{role['id']}/end", {"ended_on": "2026-10-01"})
+
     def _appoint(self) -> None:
         member = self._member()
         # All terms begin on the same day, so even an office that has ended is in the way.
@@ -210,8 +230,7 @@ class Appointer(Reporter):
 
     def _remove(self) -> None:
         if self._members:
-            for role in self._take(self._members)["roles"]:
-                self._ask("membership", f"/roles/{role['id']}/end", {"ended_on": "2026-10-01"})
+            self.end_roles(self._take(self._members))
 
     def _erase(self) -> None:
         if self._members:

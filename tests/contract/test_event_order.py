@@ -13,12 +13,9 @@ from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from random import Random
-from types import SimpleNamespace
-from typing import Any
 from uuid import UUID
 
 import pytest
-from cryptography.fernet import Fernet
 from sqlalchemy import inspect, select, text
 from sqlalchemy.orm import Session
 
@@ -29,14 +26,12 @@ from infra.domain.organisation.units import load_tree
 from infra.events.event import type_of
 from infra.events.feed_table import Entry
 from infra.localisation import clock
-from infra.security.encryption import Cipher
-from samtal.installation.run import service_class
 from services.mail.choices.preferences import save_choices
-from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.register.correspondence.recipients import address_id
 from tests.campaign.factories import activities
 from tests.campaign.factories.organisation import add_sample_units
 from tests.contract import history
+from tests.contract.subscribers import VAULT, new_service
 from tests.membership.factories.members import apply_units, create_member
 from tests.membership.factories.prospects import create_prospect
 from tests.support.databases import new_database
@@ -47,9 +42,6 @@ from tests.training import factories as training
 pytestmark = pytest.mark.slow
 
 Batch = Sequence[tuple[str, Entry]]
-
-KEYS = [Fernet.generate_key().decode()]
-VAULT = Vault(Cipher(KEYS), BlindIndex(b"a key for tests"))
 
 IGNORED = {
     "outbox": "a service publishes the steps that it takes, and another order has other steps",
@@ -126,14 +118,6 @@ def store_seats(service: str, session: Session) -> None:
         planned = training.plan(session, tree, course, id=history.COURSE_SESSION, **values)
         training.join(session, *members, history.UNMERGED)
         training.enrol(session, planned, *members, history.UNMERGED)
-
-
-def new_service(name: str) -> Any:
-    service = service_class(name)()
-    service.units = SimpleNamespace(tree=load_tree)
-    service.settings = SimpleNamespace(secrets=SimpleNamespace(data_keys=KEYS))
-    service.vaults = SimpleNamespace(open_in=lambda _: VAULT)
-    return service
 
 
 def rows_after(service: str, template: Path, batches: Sequence[Batch]) -> Counter[str]:

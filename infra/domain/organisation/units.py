@@ -173,7 +173,7 @@ def apply_unit_events(
     changes: list[tuple[Unit | None, Unit]] = []
     for unit in received:
         before = latest.get(unit.code)
-        # A version comes twice only if a failover lost the first, which the second then replaces.
+        # Version 1 comes twice if a failover lost the unit, and it is then registered again.
         if before is None or before.version <= unit.version:
             latest[unit.code] = unit
             changes.append((before, unit))

@@ -13,6 +13,7 @@ from infra.database import Base, insert_ignore
 from infra.database.changes import track_changes
 from infra.domain.organisation.departures import departed
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
@@ -179,7 +180,7 @@ def void_attendance(session: Session, activity: Activity) -> None:
     session.execute(delete(Attendance).where(Attendance.activity_id == activity.id))
     _remove_prospects(session, activity)
     activity.reopen()
-    activity.version += 1
+    activity.version = next_version(session, activity.version)
     outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
     _publish_attendees(session, AttendanceVoided, activity, member_ids)
     activity.held_on = clock.day_of(activity.starts_at)

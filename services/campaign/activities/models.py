@@ -41,7 +41,7 @@ class Activity(Replayable):
     `board_only` marks a board meeting. The flag is stored on each activity, so that changing the
     rules for a kind of activity cannot reveal existing meetings.
 
-    `version` counts the changes to its details, status and attendance, and `seat_changes` the
+    `version` rises when its details, status or attendance change, and `seat_changes` counts the
     events about its sign-ups. The mail service uses their sum to version its calendar invitations.
     """
 

@@ -16,6 +16,7 @@ from infra.database import Created
 from infra.database.idempotent_create import ID_IN_USE
 from infra.domain.pictures import delete_picture
 from infra.domain.takedowns import REMOVED
+from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import StrictInt
@@ -202,7 +203,8 @@ def take_down_series(session: Session, activity: Activity, units: Container[str]
             series_date.place = None
             series_date.link = None
             series_date.other_partners = []
-            series_date.version += session.is_modified(series_date)
+            if session.is_modified(series_date):
+                series_date.version = next_version(session, series_date.version)
             if series_date.status == "planned" and series_date.starts_at > clock.now():
                 cancel_activity(session, series_date, "other")
     delete_picture(session, activity.picture_owner)

@@ -13,6 +13,7 @@ from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import compared_fields, create_one, digest
 from infra.domain.takedowns import check_not_removed, check_not_reserved
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
@@ -105,7 +106,7 @@ def change_activity(
     if changes.keys() & PUBLISHED_FIELDS:
         publish_activity(session, activity)
     else:
-        activity.version += 1
+        activity.version = next_version(session, activity.version)
     if changes.keys() & MOVING_FIELDS:
         announce(
             session, activity, ActivityMoved(activity_id=activity.id, version=activity.version)
@@ -239,11 +240,11 @@ def restore_activity(session: Session, activity: Activity, link: str | None = No
 
 
 def publish_activity(session: Session, activity: Activity, *, corrected: bool = False) -> None:
-    """Increment the activity's version and publish an event with its current state.
+    """Raise the activity's version and publish an event with its current state.
 
     The caller must have locked the activity. Set `corrected` when changing recorded attendance.
     """
-    activity.version += 1
+    activity.version = next_version(session, activity.version)
     append_event(session, activity, corrected=corrected)
 
 

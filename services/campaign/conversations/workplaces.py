@@ -15,6 +15,7 @@ from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import related_unit_condition, subtree_condition
+from infra.events.versions import next_version_in_sql
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, NewId, QueryInt, StrictInt, UnitCode
@@ -138,7 +139,8 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
     check_name_is_free(session, name)
     session.execute(update(Conversation).filter_by(workplace=workplace.name).values(workplace=name))
     activities = update(Activity).where(_held_at_condition(tree, workplace))
-    session.execute(activities.values(place=name, version=Activity.version + 1))
+    version = next_version_in_sql(session, Activity.version)
+    session.execute(activities.values(place=name, version=version))
     workplace.name = name
     try:
         session.flush()

@@ -10,6 +10,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
 from infra.domain.organisation.units import Unit
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.validation.fields import StrictInt, UnitCode, Version
 from services.campaign.conversations.models import Conversation
 from services.campaign.events import CampaignEvent
@@ -70,7 +71,7 @@ def count_year(session: Session, year: int) -> int:
         row = published.get(unit)
         counts = (volunteers.get(unit, 0), workplaces.get(unit, 0))
         if row is None or counts != (row.volunteers, row.workplaces):
-            version = 1 if row is None else row.version + 1
+            version = next_version(session, row.version if row else None)
             events.append(
                 YearCounted(
                     unit=unit,

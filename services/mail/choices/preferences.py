@@ -14,6 +14,7 @@ from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock
 from infra.database.attempts import count_own_action
 from infra.domain.organisation.merges import Merge, follow_merges, with_duplicates
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.validation.fields import Text, Version
 from infra.validation.schema import UNSET, from_attributes
@@ -186,7 +187,7 @@ def _change(session: Session, row: Choice, wanted: bool) -> None:
     # Membership orders the changes by their times, and replicas' clocks can differ.
     row.changed_at = max(now, row.changed_at + timedelta(milliseconds=1)) if row.version else now
     row.wanted = wanted
-    row.version = row.version + 1
+    row.version = next_version(session, row.version)
     session.add(row)
     if row.name == "mailings":
         outbox.append(session, from_attributes(MailingChoiceChanged, row))

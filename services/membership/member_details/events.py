@@ -12,7 +12,7 @@ DEPARTURE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, ChoiceField(*SOURCES)]
 DepartureReason = Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
 Revision = Annotated[int, StrictInt(1)]
-"""A counter that increases each time a member's membership history is corrected.
+"""A number that rises, not always by 1, each time a member's history is published again.
 
 Subscribers should treat that member's events with a lower revision as void.
 """

@@ -18,6 +18,7 @@ from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import TreeVersion, Unit, bump_tree_version, load_tree
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.programme import model
 from infra.programme.current import PROGRAMME
@@ -257,7 +258,7 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
     """Store and publish a new version. Closing deletes the contact address. Lock the tree first."""
     for name, value in values.items():
         setattr(unit, name, value)
-    unit.version += 1
+    unit.version = next_version(session, unit.version)
     unit.valid_from = day
     if not unit.open:
         delete_contact_address(session, unit.code)

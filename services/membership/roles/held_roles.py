@@ -21,6 +21,7 @@ from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
+from infra.events.versions import may_be_outdated, next_version
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree, check_open_unit
 from infra.programme.vocabulary import TASK_ROLES
@@ -275,6 +276,7 @@ def end_role(session: Session, held_role: HeldRole, ended_on: date) -> Updated[H
     `has_changed` is False if the role had already ended on that day. The role must be locked.
     """
     check_chair_remains(session, [held_role])
+    _republish_if_outdated(session, held_role)
     has_changed = held_role.end(ended_on)
     if has_changed:
         _publish_ends(session, [held_role])
@@ -290,8 +292,19 @@ def end_roles(
     """
     check_chair_remains(session, held_roles)
     for held_role in held_roles:
+        _republish_if_outdated(session, held_role)
         held_role.ended_on = max(on, held_role.started_on)
     _publish_ends(session, held_roles, who_unit)
+
+
+def _republish_if_outdated(session: Session, held_role: HeldRole) -> None:
+    """Publish an open role with a new revision, if the database may have lost a correction of it.
+
+    Subscribers that received that correction would otherwise ignore the role's end.
+    """
+    if held_role.ended_on is None and may_be_outdated(session, held_role.revision):
+        with correcting_role(session, held_role):
+            pass
 
 
 def _publish_ends(
@@ -494,7 +507,7 @@ def correcting_role(session: Session, held_role: HeldRole) -> Iterator[None]:
     RoleVoided is published before the block. The start and end events are published again
     after the block, unless the role is now voided. The caller must hold the row lock on the role.
     """
-    held_role.revision = (held_role.revision or 0) + 1
+    held_role.revision = next_version(session, held_role.revision)
     outbox.append(session, from_attributes(RoleVoided, held_role, role_id=held_role.id))
     yield
     session.flush()

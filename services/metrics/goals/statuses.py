@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore, update_all
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode, Version
 from services.metrics.events import MetricsEvent
@@ -20,7 +21,7 @@ from services.metrics.goals.schemas import GoalResponse
 
 
 class GoalStatus(Base):
-    """A goal's last published status. Each change increments `version`."""
+    """A goal's last published status. Each change raises `version`."""
 
     __tablename__ = "goal_status"
 
@@ -137,13 +138,13 @@ def publish_changes(session: Session, changes: Sequence[StatusChange]) -> int:
     for status in session.scalars(query.with_for_update()):
         change = known.get((status.unit, status.year, status.goal))
         if change is not None and status.version == change.version:
-            events.append(_event(change))
+            events.append(_event(change, next_version(session, change.version)))
     update_all(session, GoalStatus, [vars(event) for event in events], "status", "version")
     outbox.append(session, *events)
     return len(events)
 
 
-def _event(change: StatusChange) -> GoalStatusChanged:
+def _event(change: StatusChange, version: int) -> GoalStatusChanged:
     goal = change.goal
     return GoalStatusChanged(
         goal=goal.key,
@@ -151,7 +152,7 @@ def _event(change: StatusChange) -> GoalStatusChanged:
         year=change.year,
         status=goal.status,
         previous=change.previous or "",
-        version=change.version + 1,
+        version=version,
         value=None if goal.value is None else float(goal.value),
         target=None if goal.target is None else float(goal.target),
         carried_from=goal.carried_from,

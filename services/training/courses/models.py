@@ -74,7 +74,7 @@ class CourseSession(Replayable):
     `place` is the municipality code, and `address` is the venue. If `open` is true, members of
     other units can attend.
 
-    `version` counts the changes to the session, and `seat_changes` counts the events about its
+    `version` rises with each change to the session, and `seat_changes` counts the events about its
     enrolments. The mail service uses their sum as the version of its calendar invitations.
     """
 
@@ -171,13 +171,12 @@ class CourseSession(Replayable):
         return all(getattr(self, name) == getattr(other, name) for name in CHANGEABLE_FIELDS)
 
     def change(self, changed: "CourseSession") -> None:
-        """Copy the editable fields from the given course session, and increment `version`."""
+        """Copy the editable fields from the given course session."""
         self.check_has_day()
         self.check_planned()
         for name in CHANGEABLE_FIELDS:
             setattr(self, name, getattr(changed, name))
         self.nobody_completed &= self.has_begun
-        self.version += 1
 
     def cancel(self, reason: str) -> bool:
         """Cancel the course session.
@@ -190,5 +189,4 @@ class CourseSession(Replayable):
         self.check_planned()
         self.status = "cancelled"
         self.cancel_reason = reason
-        self.version += 1
         return True

@@ -18,6 +18,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, subtree_condition
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
+from infra.events.versions import next_version
 from infra.formats.ical import Occasion, local
 from infra.localisation import clock
 from infra.localisation.clock import TIME_ZONE
@@ -277,6 +278,7 @@ def change_session(
         getattr(course_session, name) != getattr(changed, name) for name in MOVING_FIELDS
     )
     course_session.change(changed)
+    course_session.version = next_version(session, course_session.version)
     if is_moved:
         outbox.append(
             session, SessionMoved(session_id=course_session.id, version=course_session.version)

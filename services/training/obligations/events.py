@@ -16,7 +16,7 @@ ObligationKind = Annotated[str, ChoiceField(*TRAINING_OBLIGATIONS)]
 class ObligationEvent(TrainingEvent):
     """The state of a training obligation after a change.
 
-    Each change increments `version`. Events may arrive out of order, so use `version` to find the
+    Each change raises `version`. Events may arrive out of order, so use `version` to find the
     newest.
     """
 

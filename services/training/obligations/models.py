@@ -148,8 +148,8 @@ class Obligation(Base):
     def recompute(self, member: MemberState) -> type[ObligationEvent] | None:
         """Update the obligation from the member's current state.
 
-        Returns the event class to publish, or None. The result does not depend on the order in
-        which the member's events arrived.
+        Returns the event class to publish, for which the caller raises `version`, or None. The
+        result does not depend on the order in which the member's events arrived.
         """
         days_before = (self.offered_on, self.completed_on)
         place_before = (self.unit, self.counted_in, self.opened_on)
@@ -164,7 +164,6 @@ class Obligation(Base):
         if (self.offered_on, self.completed_on) != days_before:
             return self._change_status(status)
         if (self.unit, self.counted_in, self.opened_on) != place_before:
-            self.version += 1
             return ObligationMoved
         return None
 
@@ -183,7 +182,6 @@ class Obligation(Base):
 
     def _change_status(self, status: str) -> type[ObligationEvent]:
         self.status = status
-        self.version += 1
         return EVENT_OF_STATUS[status]
 
     def _status_for(self, member: MemberState) -> str:

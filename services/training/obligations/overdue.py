@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database.job_records import take_batch
 from infra.database.queries import among_condition
 from infra.events import outbox
+from infra.events.versions import next_version_in_sql
 from services.training.known_members import KnownMember
 from services.training.obligations.models import EVENT_OF_STATUS, Obligation
 
@@ -41,7 +42,7 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
     change = (
         update(TABLE)
         .where(among_condition(session, TABLE.c.id, ids))
-        .values(status=status, version=TABLE.c.version + 1)
+        .values(status=status, version=next_version_in_sql(session, Obligation.version))
         .returning(TABLE.c.id.label("obligation_id"), *(TABLE.c[name] for name in EVENT_FIELDS))
     )
     rows = session.connection().execute(change).mappings().all()

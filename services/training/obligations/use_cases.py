@@ -17,6 +17,7 @@ from infra.database.queries import among_condition, subtree_condition
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
 from infra.events.event import DomainEvent, Event
+from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
@@ -74,6 +75,7 @@ def recompute_obligations(
     for obligation in obligations:
         event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
+            obligation.version = next_version(session, obligation.version)
             events.append((obligation.event(event_cls), causes.get(obligation.member_id)))
         if event_cls is not None or session.is_modified(obligation):
             changed.append(obligation)
@@ -273,6 +275,7 @@ def _insert(
         events[obligation.id] = [(obligation.event(ObligationOpened), cause)]
         event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
+            obligation.version = next_version(session, obligation.version)
             events[obligation.id].append((obligation.event(event_cls), cause))
         rows.append(obligation)
     new: set[UUID] = insert_ignore(session, Obligation, rows)

@@ -29,27 +29,35 @@ def fail_over(stage: Stage, chance: Random, pace: float) -> None:
     The usual clients pause during those seconds, and others write instead. The run therefore
     knows exactly which accepted writes were lost, and still expects all the others.
 
-    One service handles older events during the lag, so the failover undoes its work. Another
-    receives the lost events only after the failover. So does mail, because it would repeat any
+    One service handles older events during the lag, so the failover undoes its work. Two others
+    receive the lost events only after the failover. So does mail, because it would repeat any
     message that it sent during the lag.
+
+    A role is corrected during the lag and ended afterwards. It must end in every service, although
+    some have the lost correction.
     """
     _await_dead_letters(stage)
-    undone, misled = chance.sample(("access", "metrics", "training"), 2)
+    undone, *misled = chance.sample(("access", "metrics", "training"), 3)
+    registrar = next(reporter for reporter in stage.reporters if isinstance(reporter, Appointer))
     with ExitStack() as until_promotion, ExitStack() as until_lag:
         until_lag.enter_context(_frozen(stage, undone))
         keep_active(chance, pace, 0.5, 2.0)
         for reporter in stage.reporters:
             until_promotion.enter_context(reporter.turn)
-        for name in (misled, "mail"):
+        secretary = registrar.appoint_secretary()
+        for name in (*misled, "mail"):
             until_promotion.enter_context(_frozen(stage, name))
         with stage.database.failover():
             until_lag.close()
+            registrar.correct_roles(secretary)
             lost = Truth()
             seed = chance.getrandbits(64)
             appointer = Appointer(stage.urls, stage.token, lost, seed, "treasurer")
             with traffic(stage.urls, stage.token, lost, seed, appointer):
                 keep_active(chance, pace, 1.0, 4.0)
             stage.lost_member_ids |= lost.member_ids
+    with registrar.turn:
+        registrar.end_roles(secretary)
     stage.has_lost_events = True
 
 

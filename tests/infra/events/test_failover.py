@@ -10,6 +10,7 @@ from infra.database import Database, migrate
 from infra.events.feed import END_OF_FEED, LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import EmptyEpoch, Entry, FeedHead
+from infra.events.versions import next_version
 from tests.infra.events.feeds import in_threads, sequence
 from tests.infra.fake_subscriber import FakeSubscriber
 from tests.infra.samples import published
@@ -66,6 +67,45 @@ def test_replicas_begin_one_epoch_after_the_database_has_gone_back(
     with database.read_only() as session:
         assert session.scalar(select(func.count(EmptyEpoch.epoch))) == empty_epochs
         assert session.scalar(select(FeedHead.restored_at)) is None
+
+
+def version_after(database: Database, current: int) -> int:
+    with database.transaction() as session:
+        return next_version(session, current)
+
+
+@pytest.mark.parametrize(
+    "going_back",
+    [PostgresServer.failover, lambda server: server.restored_from_dump("metrics")],
+    ids=["failover", "dump"],
+)
+def test_next_version_exceeds_the_lost_ones_before_and_after_the_epoch_begins(
+    server: PostgresServer,
+    database: Database,
+    going_back: Callable[[PostgresServer], AbstractContextManager[None]],
+) -> None:
+    published(database, 1)
+    with going_back(server):
+        database.close()
+        lost = version_after(database, 4)
+    database.close()
+
+    assert version_after(database, 4) > lost
+    sequence(database)
+    assert version_after(database, 4) > lost
+
+
+def test_orderly_restart_does_not_make_versions_jump(
+    server: PostgresServer, database: Database
+) -> None:
+    published(database, 1)
+    before = version_after(database, 4)
+
+    server.restart()
+    database.close()
+    published(database, 2)
+
+    assert version_after(database, 4) == before
 
 
 def test_cursor_does_not_pass_events_whose_handling_a_failover_has_undone(

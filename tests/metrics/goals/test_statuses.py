@@ -236,7 +236,7 @@ def test_changes_are_published_as_a_set(any_database: Database) -> None:
     changes = pending_changes(any_database, JUNE)
     with recorded_statements(any_database) as statements, any_database.transaction() as session:
         assert publish_changes(session, changes) > 10
-    assert 0 < len(statements) <= 4
+    assert 0 < len(statements) <= 5
     assert pending_changes(any_database, JUNE) == []
 
 

@@ -23,6 +23,7 @@ from services.training.courses.sessions import (
     list_sessions,
     plan_session,
 )
+from services.training.enrolments.use_cases import cancel_session
 from tests.support.typed_requests import request_of
 from tests.training.factories import NOW, STARTS, course, plan, session_fields
 
@@ -193,7 +194,7 @@ def test_calendar_entry_contains_session_details(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     course_session = plan(session, tree, basic_course, place="1281", address="Folkets hus")
-    course_session.cancel("weather")
+    cancel_session(session, course_session, "weather")
     text = render("x", "y", clock.today(), (calendar_entry(tree, course_session, basic_course),))
     calendar = Calendar.from_ical(text)
     (event,) = calendar.events

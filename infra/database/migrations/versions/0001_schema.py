@@ -65,6 +65,7 @@ def upgrade() -> None:
         sa.Column("backed_up_at", INSTANT),
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("restored_at", INSTANT),
+        sa.Column("version_floor", sa.Integer, nullable=False, server_default="0"),
     )
     head = {"id": 1, "epoch": epoch, "head": 0, "created_at": clock.now()}
     op.bulk_insert(feed_head, [head | {"partitioned_until": _create_partitions()}])

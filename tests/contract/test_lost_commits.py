@@ -1,0 +1,203 @@
+"""After a publisher has lost commits, its later changes take effect in the other services.
+
+Metrics is left out, because it rebuilds from the feeds after a loss.
+"""
+
+import shutil
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+from sqlalchemy import Select, select
+
+from infra.domain.organisation.units import Unit
+from infra.events import feed_table, outbox
+from infra.events.event import type_of
+from samtal.backup.finish_restore import mark_restored
+from services.access.roles.holders import KnownRole
+from services.campaign.activities.boards import BoardSeat
+from services.campaign.activities.models import Activity
+from services.campaign.activities.use_cases import publish_activity
+from services.mail.choices.preferences import save_choices
+from services.membership.member_details.contact_flags import CallChoice
+from services.membership.organisation.units import update_unit
+from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.models import HeldRole
+from services.training.obligations.elected_offices import ElectedOffice
+from services.training.obligations.models import Obligation
+from tests.campaign.factories.activities import make_activity
+from tests.contract.subscribers import VAULT, new_service
+from tests.membership.factories.changes import LATER, Changes
+from tests.membership.factories.held_roles import create_role, role_request
+from tests.membership.factories.members import apply_units, edition_unit
+from tests.support.databases import new_database
+from tests.support.handlers import subscription_of
+
+pytestmark = pytest.mark.slow
+
+SERVICES = ("membership", "access", "campaign", "training", "mail")
+UNITS = [
+    edition_unit("SE", "party", None),
+    edition_unit("skane", "district", "SE"),
+    edition_unit("1280", "branch", "skane"),
+    edition_unit("1281", "branch", "skane"),
+]
+
+
+class Party:
+    """The services' databases and event handlers. `register` changes members."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self.databases = {
+            name: new_database(f"sqlite:///{folder / name}", name) for name in SERVICES
+        }
+        self.membership = self.databases["membership"]
+        self.register = Changes(self.membership, VAULT)
+
+    def close(self) -> None:
+        for database in self.databases.values():
+            database.close()
+
+    def deliver(self, source: str = "membership") -> None:
+        """Let every service handle the events of `source` that are new to it."""
+        with self.databases[source].transaction() as session:
+            outbox.sequence(session)
+            entries = feed_table.read(session, 0, 1000).entries
+        for name, database in self.databases.items():
+            subscription = subscription_of(new_service(name), database)
+            for entry in entries:
+                if type_of(source, entry.name) in subscription.handlers:
+                    subscription.handle([subscription.read(entry.body)])
+
+    @contextmanager
+    def losing_commits(self, source: str = "membership") -> Iterator[None]:
+        """Deliver the block's events, and then restore `source` to its state before the block."""
+        database = self.databases[source]
+        self.deliver(source)
+        database.close()
+        backup = shutil.copy(self._folder / source, self._folder / "backup")
+        yield
+        self.deliver(source)
+        database.close()
+        shutil.copy(backup, self._folder / source)
+        with database.transaction() as session:
+            mark_restored(session)
+
+    def read(self, service: str, query: Select[Any]) -> list[Any]:
+        with self.databases[service].read_only() as session:
+            return list(session.scalars(query))
+
+
+@pytest.fixture
+def party(tmp_path: Path) -> Iterator[Party]:
+    with closing(Party(tmp_path)) as opened:
+        with opened.membership.transaction() as session:
+            apply_units(session, UNITS)
+        yield opened
+
+
+def role_with_lost_corrections(party: Party) -> HeldRole:
+    member_id = party.register.join()
+    role = create_role(party.membership, role_request(member_id, role="secretary")).value
+    with party.losing_commits():
+        for _ in range(2):
+            party.register.leave(member_id)
+            party.register.void_departure(member_id)
+    return role
+
+
+def test_role_ends_after_its_corrections_were_lost(party: Party) -> None:
+    role = role_with_lost_corrections(party)
+
+    with party.membership.transaction() as session:
+        end_role(session, session.get_one(HeldRole, role.id), LATER)
+    party.deliver()
+
+    assert party.read("access", select(KnownRole.ended_on)) == [LATER]
+    assert party.read("campaign", select(BoardSeat.ended_on)) == [LATER]
+    assert party.read("training", select(ElectedOffice.ended_on)) == [LATER]
+    assert party.read("training", select(ElectedOffice.started_on)) == [role.started_on]
+
+
+def test_role_is_voided_after_its_corrections_were_lost(party: Party) -> None:
+    role = role_with_lost_corrections(party)
+
+    with party.membership.transaction() as session:
+        void_role(session, session.get_one(HeldRole, role.id))
+    party.deliver()
+
+    assert party.read("access", select(KnownRole.held_condition())) == [False]
+
+
+def test_departure_ends_a_role_whose_corrections_were_lost(party: Party) -> None:
+    role = role_with_lost_corrections(party)
+
+    party.register.leave(role.member_id)
+    party.deliver()
+
+    assert party.read("access", select(KnownRole.held_condition())) == [False]
+
+
+def test_unit_changes_after_two_of_its_changes_were_lost(party: Party) -> None:
+    def rename(name: str) -> None:
+        with party.membership.transaction() as session:
+            update_unit(session, session.get_one(Unit, "1280"), LATER, name=name)
+
+    with party.losing_commits():
+        rename("Lost")
+        rename("Lost too")
+
+    rename("Later")
+    party.deliver()
+
+    assert party.read("campaign", select(Unit.name).filter_by(code="1280")) == ["Later"]
+
+
+def test_refusal_of_calls_reaches_the_register_after_mail_lost_choices(party: Party) -> None:
+    member_id = party.register.join()
+
+    def choose(*, wants_calls: bool) -> None:
+        with party.databases["mail"].transaction() as session:
+            save_choices(session, member_id, {"calls": wants_calls})
+
+    with party.losing_commits("mail"):
+        choose(wants_calls=False)
+        choose(wants_calls=True)
+
+    choose(wants_calls=False)
+    party.deliver("mail")
+
+    assert party.read("membership", select(CallChoice.do_not_call)) == [True]
+
+
+def test_obligation_outranks_the_versions_that_training_lost(party: Party) -> None:
+    member_id = party.register.join()
+    party.deliver()
+    with party.losing_commits("training"):
+        party.register.transfer(member_id)
+        party.deliver()
+        lost = party.read("training", select(Obligation.version))
+
+    party.deliver()
+
+    assert min(party.read("training", select(Obligation.version))) > max(lost)
+
+
+def test_activity_outranks_the_versions_that_campaign_lost(party: Party) -> None:
+    party.deliver()
+    with party.databases["campaign"].transaction() as session:
+        activity_id = make_activity(session, unit="1280").id
+
+    def publish() -> int:
+        with party.databases["campaign"].transaction() as session:
+            activity = session.get_one(Activity, activity_id)
+            publish_activity(session, activity)
+            return activity.version
+
+    with party.losing_commits("campaign"):
+        lost = publish()
+
+    assert publish() > lost

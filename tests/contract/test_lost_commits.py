@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
+from uuid import UUID
 
 import pytest
 from sqlalchemy import Select, select
@@ -17,19 +18,22 @@ from infra.events import feed_table, outbox
 from infra.events.event import type_of
 from samtal.backup.finish_restore import mark_restored
 from services.access.roles.holders import KnownRole
+from services.campaign import known_members as campaign
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import publish_activity
-from services.mail.choices.preferences import save_choices
+from services.mail.choices.preferences import MergedPerson, save_choices
 from services.membership.member_details.contact_flags import CallChoice
+from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import update_unit
 from services.membership.roles.held_roles import end_role, void_role
 from services.membership.roles.models import HeldRole
+from services.training import known_members as training
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
 from tests.campaign.factories.activities import make_activity
 from tests.contract.subscribers import VAULT, new_service
-from tests.membership.factories.changes import LATER, Changes
+from tests.membership.factories.changes import LATER, LEFT, Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import apply_units, edition_unit
 from tests.support.databases import new_database
@@ -139,6 +143,120 @@ def test_departure_ends_a_role_whose_corrections_were_lost(party: Party) -> None
     party.deliver()
 
     assert party.read("access", select(KnownRole.held_condition())) == [False]
+
+
+def member_with_lost_corrections(party: Party) -> UUID:
+    member_id = party.register.join()
+    with party.losing_commits():
+        for _ in range(2):
+            party.register.leave(member_id)
+            party.register.void_departure(member_id)
+    return member_id
+
+
+def assert_in_unit(party: Party, member_id: UUID, unit: str) -> None:
+    with party.databases["campaign"].read_only() as session:
+        assert campaign.units_of_members(session, [member_id]) == {member_id: unit}
+        assert not campaign.has_left(session, member_id)
+    with party.databases["training"].read_only() as session:
+        assert training.unit_of(session, member_id) == unit
+        assert not training.former_members(session, [member_id])
+
+
+def test_member_leaves_after_corrections_were_lost(party: Party) -> None:
+    member_id = member_with_lost_corrections(party)
+
+    party.register.leave(member_id)
+    party.deliver()
+
+    assert party.read("campaign", select(campaign.MemberDeparture.left_on)) == [LEFT]
+    assert party.read("training", select(Obligation.status).distinct()) == ["cancelled"]
+
+
+def test_member_moves_after_corrections_were_lost(party: Party) -> None:
+    member_id = member_with_lost_corrections(party)
+
+    party.register.transfer(member_id)
+    party.deliver()
+
+    assert_in_unit(party, member_id, "1281")
+    assert "cancelled" not in party.read("training", select(Obligation.status))
+
+
+def test_member_follows_a_merged_unit_after_corrections_were_lost(party: Party) -> None:
+    member_id = member_with_lost_corrections(party)
+
+    with party.membership.transaction() as session:
+        merge_unit(session, session.get_one(Unit, "1280"), "1281")
+    party.deliver()
+
+    assert_in_unit(party, member_id, "1281")
+
+
+def test_member_is_corrected_after_corrections_were_lost(party: Party) -> None:
+    member_id = member_with_lost_corrections(party)
+
+    party.register.correct(member_id, joined_on=LEFT)
+    party.deliver()
+
+    owed = select(Obligation.opened_on).where(Obligation.status != "cancelled")
+    assert party.read("training", owed.distinct()) == [LEFT]
+
+
+def test_member_rejoins_after_a_correction_was_lost(party: Party) -> None:
+    member_id = party.register.join()
+    party.register.leave(member_id)
+    with party.losing_commits():
+        party.register.void_departure(member_id)
+        party.register.leave(member_id)
+
+    party.register.rejoin(member_id)
+    party.deliver()
+
+    assert_in_unit(party, member_id, "1280")
+
+
+def test_history_is_published_again_only_once_after_a_loss(party: Party) -> None:
+    member_id = member_with_lost_corrections(party)
+
+    party.register.leave(member_id)
+    party.register.rejoin(member_id)
+
+    names = party.read("membership", select(outbox.OutboxRow.name))
+    assert names.count("membership_voided") == 1
+
+
+def assert_merge_leads_to(party: Party, member_id: UUID) -> None:
+    assert party.read("campaign", select(campaign.FormerMember.into_id)) == [member_id]
+    assert party.read("training", select(training.MergedMember.into_id)) == [member_id]
+    assert party.read("mail", select(MergedPerson.into_id)) == [member_id]
+
+
+def test_member_is_merged_after_an_undone_merge_was_lost(party: Party) -> None:
+    duplicate_id = party.register.join()
+    survivor_id = party.register.join()
+    with party.losing_commits():
+        party.register.merge(duplicate_id, survivor_id)
+        party.register.void_merge(duplicate_id)
+
+    party.register.merge(duplicate_id, survivor_id)
+    party.deliver()
+
+    assert_merge_leads_to(party, survivor_id)
+
+
+def test_merge_is_undone_after_a_repeated_merge_was_lost(party: Party) -> None:
+    duplicate_id = party.register.join()
+    survivor_id = party.register.join()
+    party.register.merge(duplicate_id, survivor_id)
+    with party.losing_commits():
+        party.register.void_merge(duplicate_id)
+        party.register.merge(duplicate_id, survivor_id)
+
+    party.register.void_merge(duplicate_id)
+    party.deliver()
+
+    assert_merge_leads_to(party, duplicate_id)
 
 
 def test_unit_changes_after_two_of_its_changes_were_lost(party: Party) -> None:

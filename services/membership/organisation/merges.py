@@ -28,6 +28,7 @@ from services.membership.organisation.units import (
     get_unit,
     update_unit,
 )
+from services.membership.register.published_history import republish_if_outdated
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import OFFICER_CONDITION, check_may_change
 from services.membership.roles.models import HeldRole
@@ -122,6 +123,7 @@ def _lock_members(session: Session, unit: str, *, only_holders: bool = False) ->
 def _transfer(session: Session, members: Sequence[Member], into: str, on: date) -> None:
     events = []
     for member in members:
+        republish_if_outdated(session, member)
         move = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
         member.unit = into
         session.add(move)

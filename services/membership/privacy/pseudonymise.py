@@ -111,6 +111,7 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
             "on": clock.today(),
         }
         session.add(Transfer(**move))
+        # No `republish_if_outdated`: its `member_joined` would link the member to the code name.
         outbox.append(session, MemberTransferred(**move, revision=member.revision))
     return branch
 

@@ -34,7 +34,10 @@ from services.membership.member_details.transfers import (
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.late_ends import backdate_ends, backdate_roles_left_behind
 from services.membership.register.notices import with_notice
-from services.membership.register.published_history import republishing_history
+from services.membership.register.published_history import (
+    republish_if_outdated,
+    republishing_history,
+)
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import check_may_change
@@ -99,6 +102,7 @@ def end_membership(
         with republishing_history(session, member):
             member.leave(left_on, reason)
     else:
+        republish_if_outdated(session, member)
         with note_membership(session, member), with_notice(session, member):
             member.leave(left_on, reason)
         outbox.append(
@@ -219,6 +223,7 @@ def _replace_transfers(
 
 
 def _add_transfer(session: Session, member: Member, request: TransferRequest) -> None:
+    republish_if_outdated(session, member)
     transfer = Transfer(
         member_id=member.id, from_unit=member.unit, to_unit=request.unit, on=request.on
     )
@@ -245,6 +250,7 @@ def rejoin_member(
         return Updated(member, has_changed=False)
     check_may_change(session, member)
     member.check_no_code_name()
+    republish_if_outdated(session, member)
     past = _past_membership(session, member)
     with (
         publish_welcomes(session, member),

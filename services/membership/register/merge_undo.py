@@ -12,6 +12,7 @@ from infra.core.errors import Conflict
 from infra.database import Updated
 from infra.database.queries import get_row
 from infra.events import outbox
+from infra.events.versions import next_version
 from infra.programme.tree import Tree
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.events import MergeVoided
@@ -86,7 +87,7 @@ def void_merge(
         _restore_columns(session, vault, member, target, snapshot)
     member.status = "member" if member.left_on is None else "left"
     member.merged_into = None
-    member.revision = (member.revision or 0) + 1
+    member.revision = next_version(session, member.revision)
     target.erasure_unit = None
     session.delete(merge)
     void_noted_merge(session, member_id, into_id)

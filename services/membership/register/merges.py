@@ -63,7 +63,10 @@ from services.membership.register.memberships import (
     rejoin_member,
 )
 from services.membership.register.notices import without_notice
-from services.membership.register.published_history import published_memberships
+from services.membership.register.published_history import (
+    published_memberships,
+    republish_if_outdated,
+)
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
@@ -199,6 +202,7 @@ def merge_members(
         check_revision(affected_member, revision)
         affected_member.check_no_code_name()
     keep_officer_name(session, vault, member)
+    republish_if_outdated(session, member)
     for voided in published_memberships(session, member):
         merged = from_attributes(MemberMerged, voided, into_id=into_id, revision=member.revision)
         outbox.append(session, merged)

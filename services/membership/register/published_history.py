@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra.events import outbox
 from infra.events.event import DomainEvent
+from infra.events.versions import may_be_outdated, next_version
 from infra.validation.partial_dates import first_day
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
@@ -33,7 +34,7 @@ from services.membership.welcome.calls import publish_welcomes
 @contextmanager
 def republishing_history(session: Session, member: Member) -> Iterator[None]:
     """Void all of a locked member's memberships, and publish them again after the `with` block."""
-    member.revision = (member.revision or 0) + 1
+    member.revision = next_version(session, member.revision)
     outbox.append(session, *_memberships_with_origin(session, member))
     with (
         publish_welcomes(session, member),
@@ -43,6 +44,19 @@ def republishing_history(session: Session, member: Member) -> Iterator[None]:
         yield
         session.flush()
         publish_memberships(session, member, _memberships_with_origin(session, member))
+
+
+def republish_if_outdated(session: Session, member: Member) -> None:
+    """Publish a locked member's history again, if the database may have lost a correction of it.
+
+    Call this before a change whose event carries the member's current `revision`. Subscribers that
+    received the lost correction would otherwise ignore that event.
+    """
+    if may_be_outdated(session, member.revision):
+        member.revision = next_version(session, member.revision)
+        memberships = _memberships_with_origin(session, member)
+        outbox.append(session, *memberships)
+        publish_memberships(session, member, memberships)
 
 
 def publish_memberships(

@@ -67,8 +67,12 @@ queue = RabbitQueue(os.environ["AMQP_QUEUE"], declare=False)
 
 @broker.subscriber(queue, ack_policy=AckPolicy.NACK_ON_ERROR)
 async def handle(event: dict):
-    with db:
-        keep(event)
+    try:
+        with db:
+            keep(event)
+    except Exception:
+        await asyncio.sleep(2)  # Raising hands the event back, and it returns at once.
+        raise
 
 
 async def main():

@@ -53,9 +53,15 @@ def catch_up():  # The queue lacks earlier events, and any that the broker has d
 
 
 def handle(event, message):
-    with db:
-        keep(event)
-    message.ack()
+    try:
+        with db:
+            keep(event)
+    except sqlite3.Error as error:
+        print(f"Handing the event back after {error!r}", file=sys.stderr)
+        time.sleep(2)  # The event returns at once, so pause first.
+        message.requeue()
+    else:
+        message.ack()
 
 
 def subscribe():
@@ -78,6 +84,6 @@ def subscribe():
 while True:
     try:
         subscribe()
-    except (OSError, AMQPError, OperationalError) as error:
+    except (OSError, AMQPError, OperationalError, sqlite3.Error) as error:
         print(f"Connecting again after {error!r}", file=sys.stderr)
     time.sleep(2)

@@ -75,8 +75,12 @@ class Conversations:
 
     @consume(Queue(os.environ["AMQP_QUEUE"], no_declare=True), requeue_on_error=True)
     def handle(self, event):
-        with db:
-            keep(event)
+        try:
+            with db:
+                keep(event)
+        except Exception:
+            time.sleep(2)  # Raising hands the event back, and it returns at once.
+            raise
 
     @timer(CATCH_UP_SECONDS)
     def catch_up_regularly(self):  # Nothing tells you that the queue was purged.

@@ -50,6 +50,19 @@ def catch_up():  # The queue lacks earlier events, and any that the broker has d
             return
 
 
+def handle(channel, delivery, body):
+    try:
+        with db:
+            keep(json.loads(body))
+    except sqlite3.Error as error:
+        print(f"Handing the event back after {error!r}", file=sys.stderr)
+        channel.connection.sleep(2)  # The event returns at once, so pause first.
+        channel.basic_nack(delivery.delivery_tag)
+    else:
+        channel.basic_ack(delivery.delivery_tag)
+        print(body.decode(), flush=True)
+
+
 def subscribe():
     with pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URI"])) as broker:
         catch_up()  # Connect first, so that no event falls between the feed and the queue.
@@ -59,10 +72,7 @@ def subscribe():
         catch_up_at = time.monotonic() + CATCH_UP_SECONDS
         for delivery, _, body in channel.consume(os.environ["AMQP_QUEUE"], inactivity_timeout=1):
             if delivery:
-                with db:
-                    keep(json.loads(body))
-                channel.basic_ack(delivery.delivery_tag)
-                print(body.decode(), flush=True)
+                handle(channel, delivery, body)
             if time.monotonic() > catch_up_at:  # Nothing tells you that the queue was purged.
                 catch_up()
                 catch_up_at = time.monotonic() + CATCH_UP_SECONDS
@@ -71,6 +81,6 @@ def subscribe():
 while True:
     try:
         subscribe()
-    except (OSError, AMQPError) as error:
+    except (OSError, AMQPError, sqlite3.Error) as error:
         print(f"Connecting again after {error!r}", file=sys.stderr)
     time.sleep(2)

@@ -47,6 +47,17 @@ async function catchUp() {
   } while (page.has_more);
 }
 
+async function handle(channel, message) {
+  try {
+    keep(JSON.parse(message.content));
+    channel.ack(message);
+  } catch (error) {
+    console.error(`Handing the event back after ${error}`);
+    await sleep(2000); // The event returns at once, so pause first.
+    channel.nack(message);
+  }
+}
+
 // Returns when the connection, the channel or the queue is gone.
 async function subscribe() {
   const broker = await amqp.connect(`${AMQP_URI}?heartbeat=60`);
@@ -59,8 +70,7 @@ async function subscribe() {
     await channel.prefetch(100);
     await channel.consume(AMQP_QUEUE, (message) => {
       if (message === null) return channel.close().catch(console.error);
-      keep(JSON.parse(message.content));
-      channel.ack(message);
+      handle(channel, message).catch(console.error); // The channel may close during a pause.
     });
     await closed;
   } finally {

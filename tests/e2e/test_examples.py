@@ -6,7 +6,7 @@ import sqlite3
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, contextmanager
 from itertools import product
 from pathlib import Path
 from uuid import uuid4
@@ -67,6 +67,25 @@ class Example:
         with sqlite3.connect(self._folder / "conversations.db") as db:
             there = db.execute("SELECT 1 FROM sqlite_master WHERE name = 'conversation'").fetchone()
             return dict(db.execute("SELECT id, count FROM conversation")) if there else {}
+
+    @contextmanager
+    def unable_to_store(self) -> Iterator[None]:
+        """Make the example's writes fail at once, as if its database were down."""
+        if self.name == "with_amqplib":
+            file = self._folder / "conversations.jsonl"
+            saved = file.rename(self._folder / "saved")
+            file.symlink_to("missing/file")
+            yield
+            saved.replace(file)
+            return
+        with closing(sqlite3.connect(self._folder / "conversations.db")) as db:
+            db.execute("ALTER TABLE conversation RENAME TO saved")
+            yield
+            db.execute("ALTER TABLE saved RENAME TO conversation")
+
+    def has_failed_to_store(self) -> bool:
+        log = (self._folder / "log").read_text("utf-8")
+        return "no such table" in log or "ENOENT" in log
 
     def _kept_lines(self) -> dict[str, int]:
         file = self._folder / "conversations.jsonl"
@@ -130,6 +149,14 @@ class Site:
             for name, key in product(COMMANDS, KEYS):
                 channel.queue_bind(name, "campaign.events", key)
 
+    def report_while_unable_to_store(self) -> None:
+        with ExitStack() as outages:
+            for example in self.examples:
+                outages.enter_context(example.unable_to_store())
+            self.report()
+            for example in self.examples:
+                eventually(example.has_failed_to_store, f"{example.name} fails")
+
     def check_kept(self, what: str) -> None:
         for example in self.examples:
             eventually(
@@ -175,6 +202,9 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
         example.start()
     site.check_kept("what was before it")
     site.check_consuming()
+
+    site.report_while_unable_to_store()
+    site.check_kept("what it handed back")
 
     site.report_past_the_queues()
     site.deliver_backwards()

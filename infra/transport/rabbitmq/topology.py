@@ -97,5 +97,9 @@ def queues(subscription: str) -> tuple[Queue, Queue]:
 
 
 def subscriber_queue(name: str) -> Queue:
-    """Define the queue from which an external system reads events."""
-    return Queue(name, {"x-delivery-limit": DELIVERY_LIMIT})
+    """Define the queue from which an external system reads events.
+
+    It has no dead-letter queue, so a delivery limit would drop the events that the system hands
+    back, for example while its database is down.
+    """
+    return Queue(name, {"x-delivery-limit": NO_DELIVERY_LIMIT})

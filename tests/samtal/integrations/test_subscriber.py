@@ -20,6 +20,7 @@ from nameko.exceptions import RemoteError
 from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
 
 from infra import config
+from infra.transport.rabbitmq.topology import DELIVERY_LIMIT
 from samtal.backup import subscribers as backup
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
@@ -135,6 +136,19 @@ def test_subscriber_reads_its_queue_and_the_feed(operator: Operator) -> None:
     assert token["scope"] == "broker:subscriber events:read"
     headers = {"Authorization": f"Bearer {token['access_token']}"}
     assert requests.get(f"{settings['CAMPAIGN_URL']}/events", headers=headers, timeout=60).ok
+
+
+def test_event_that_is_handed_back_many_times_stays_in_the_queue(operator: Operator) -> None:
+    settings = operator.add("hesitant")
+    operator.publish("conversation_logged", 1)
+    with connect(settings) as connection:
+        channel = connection.channel()
+        deliveries = channel.consume(settings["AMQP_QUEUE"], inactivity_timeout=30)
+        for _ in range(DELIVERY_LIMIT + 1):
+            delivery, _, _ = next(deliveries)
+            channel.basic_reject(delivery.delivery_tag, requeue=True)
+        _, _, body = next(deliveries)
+    assert body == b"0"
 
 
 def test_token_reads_only_the_granted_events_from_the_feeds(

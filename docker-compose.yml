@@ -157,6 +157,7 @@ services:
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/5672"]
     deploy:
       resources:
+        # Change the memory limit together with the watermark in infra/deploy/rabbitmq/rabbitmq.conf.
         limits: {cpus: "2", memory: 1G}
 
   postgres:

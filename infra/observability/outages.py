@@ -37,6 +37,10 @@ A request may never be repeated, and some jobs run only once a day.
 LASTING_SECONDS = 15.0
 """The time that an outage's failures must span before it is worth an alarm."""
 
+STARTING_SECONDS = 60.0
+"""For how long after a process has started its dependencies may still be starting too."""
+
+STARTING_REMEDY = "None yet, because it may still be starting."
 UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which looks for the cause of `error`."
 
 
@@ -117,8 +121,8 @@ class Dependency:
                 _down.add(self)
                 self._started_at = now
                 self._remind_at = now + REMINDER_INTERVAL_SECONDS
-                self._logged_remedies = {self._otherwise}
-                log.warning("outage_started", **self._fields, **self._diagnosis)
+                self._logged_remedies = {self._otherwise, STARTING_REMEDY}
+                self._log_start()
             elif remedy not in self._logged_remedies:
                 # The first error is often just a lost connection, and a later one shows why.
                 self._log_reminder(now)
@@ -171,6 +175,12 @@ class Dependency:
             if self.is_down and now >= self._remind_at and not self._is_explained():
                 self._log_reminder(now)
 
+    def _log_start(self) -> None:
+        if self._diagnosis["remedy"] == STARTING_REMEDY:
+            log.info("outage_started", **self._fields, **self._diagnosis)
+        else:
+            log.warning("outage_started", **self._fields, **self._diagnosis)
+
     def _log_reminder(self, now: float) -> None:
         self._remind_at = now + REMINDER_INTERVAL_SECONDS
         seconds = round(now - self._started_at, 1)
@@ -180,7 +190,9 @@ class Dependency:
         return any(cause.is_down for cause in self._causes)
 
     def _remedy_for(self, error: Exception) -> str:
-        return self._if_stopped if STOPPED.search(repr(error)) else self._otherwise
+        if not STOPPED.search(repr(error)):
+            return self._otherwise
+        return STARTING_REMEDY if _startup.is_recent else self._if_stopped
 
     def _seconds_to_await(self, _error: Exception, reporter: Hashable) -> float:
         return 0 if reporter is None else math.inf
@@ -208,7 +220,24 @@ class DatabaseDependency(Dependency):
         return 0 if is_unreachable else EXPIRY_SECONDS
 
 
+@dataclass
+class Startup:
+    """When this process started its services, by `time.monotonic()`."""
+
+    began_at: float = -math.inf
+
+    @property
+    def is_recent(self) -> bool:
+        return time.monotonic() - self.began_at < STARTING_SECONDS
+
+
 _down: set[Dependency] = set()
+_startup = Startup()
+
+
+def note_startup() -> None:
+    """Expect refused connections for STARTING_SECONDS, since all containers start together."""
+    _startup.began_at = time.monotonic()
 
 
 @cache

@@ -81,6 +81,7 @@ class Runner:
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, self._request_stop)
         _raise_file_limit()
+        outages.note_startup()
         gc.freeze()
         gc.enable()
         # A copy, since a service that refuses is removed while the next ones start.

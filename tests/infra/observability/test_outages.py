@@ -22,6 +22,7 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> Mock:
     monotonic = Mock(return_value=1000.0)
     monkeypatch.setattr(outages, "time", Mock(monotonic=monotonic))
     monkeypatch.setattr(outages, "_down", set())
+    monkeypatch.setattr(outages, "_startup", outages.Startup())
     return monotonic
 
 
@@ -211,3 +212,14 @@ def test_reminders_name_only_the_cause(clock: Mock, lines: Lines) -> None:
     clock.return_value += outages.REMINDER_INTERVAL_SECONDS
     outages.log_reminders()
     assert [line["down"] for line in lines if line["event"] == "outage_continued"] == ["database"]
+
+
+def test_advice_to_start_a_dependency_waits_until_it_has_had_time_to_start(
+    dependency: Dependency, clock: Mock, lines: Lines
+) -> None:
+    outages.note_startup()
+    dependency.failed(REFUSED, "relay")
+    clock.return_value += outages.STARTING_SECONDS
+    dependency.failed(REFUSED, "relay")
+    assert [line["log_level"] for line in lines] == ["info", "warning"]
+    assert [line["remedy"] for line in lines] == [outages.STARTING_REMEDY, "Start it."]

@@ -22,6 +22,13 @@ DISCONNECTED = re.compile(
 
 HANGING = re.compile("timeout expired|timed out|Timeout")
 
+BROKER_REFUSAL = re.compile("ACCESS_REFUSED|NOT_ALLOWED|INTERNAL_ERROR|Probable(Auth|Access)")
+"""Matches the errors with which a running RabbitMQ refuses or closes a connection.
+
+A full disk stops RabbitMQ 4's store of users and queues, and nothing but a restart starts it again:
+https://github.com/rabbitmq/ra/issues/585. Under Compose, a restart also reloads the passwords.
+"""
+
 
 def is_compose() -> bool:
     return os.environ.get("SAMTAL_INSTALLATION") == "compose"
@@ -43,11 +50,13 @@ def start_command(*names: str) -> str:
 
 
 def explain_outage(container: str, error: Exception) -> str | None:
-    """Return advice for the operator if `error` shows that a Compose container is down or hung."""
+    """Return advice for the operator if `error` shows that a Compose container does not work."""
     if not is_compose() or is_external(container):
         return None
     if STOPPED.search(repr(error)):
         return f"{SERVERS[container]} is not running. Run: {start_command(container)}"
     if HANGING.search(repr(error)):
         return f"{SERVERS[container]} does not answer. Run: docker compose restart {container}"
+    if BROKER_REFUSAL.search(repr(error)):
+        return "RabbitMQ is running, but refuses connections. Run: docker compose restart rabbitmq"
     return None

@@ -1,5 +1,6 @@
 """Records when the last backup was taken, and reports an overdue backup or off-site copy."""
 
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -53,15 +54,32 @@ def finding(settings: Config) -> Finding:
 
 
 def copy_finding(settings: Config, path: Path = COPY_RECORD) -> Finding:
-    """Warn unless the backups were copied recently. That is no failure, as Samtal still works."""
+    """Warn unless the backups were copied recently. That is no failure, as Samtal still works.
+
+    A new installation gets only a note, so that its operator has time to arrange the copying.
+    """
     remedy = 'See "Copy the backups" in docs/operating/back-up.md'
     try:
-        copied_at = datetime.fromtimestamp(path.stat().st_mtime, UTC)
+        copied_at = _modified_at(path)
     except OSError:
         status = "none is recorded, so a lost disk may take all backups with it"
-        return Finding(True, COPY, f"{status}. {remedy}", "backup", "note")
+        is_due = _has_old_backup(path.parent)
+        return Finding(True, COPY, f"{status}. {remedy}", "backup", "to do" if is_due else "note")
     status = f"the last is from {clock.rfc3339(copied_at)[:16]}Z"
     minutes = settings.backup_minutes
     if clock.now() - copied_at > (timedelta(hours=2, minutes=minutes) if minutes else MAX_AGE):
-        return Finding(True, COPY, f"{status}, so copying has stopped. {remedy}", "backup", "note")
+        return Finding(True, COPY, f"{status}, which is too old. {remedy}", "backup", "to do")
     return Finding(True, COPY, status, "backup")
+
+
+def _has_old_backup(folder: Path) -> bool:
+    for backup in folder.glob("*.backup"):
+        # The watcher may be deleting an expired backup.
+        with suppress(FileNotFoundError):
+            if clock.now() - _modified_at(backup) > MAX_AGE:
+                return True
+    return False
+
+
+def _modified_at(path: Path) -> datetime:
+    return datetime.fromtimestamp(path.stat().st_mtime, UTC)

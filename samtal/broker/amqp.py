@@ -22,7 +22,13 @@ TIMEOUT_SECONDS = 10
 CONNECTION_ADVICE = (
     ("vhost .* not found", "The vhost does not exist. Create it: rabbitmqctl add_vhost …"),
     ("access to vhost", "The user has no access to the vhost: rabbitmqctl set_permissions …"),
-    ("ACCESS_REFUSED|Authentication", "The user name or password is wrong"),
+    (
+        "ACCESS_REFUSED|Authentication",
+        (
+            "The login was refused. If RabbitMQ's disk has been full, restart RabbitMQ. Otherwise "
+            "check the user name and password"
+        ),
+    ),
     ("SSL", CERTIFICATE_ADVICE),
     ("gaierror", "The host name does not exist. Start RabbitMQ, or correct it"),
     ("Refused", "The port is closed. Check that RabbitMQ is running, and the host and port"),
@@ -60,7 +66,8 @@ def connect(settings: Config) -> Iterator[Any]:
         yield connection
     except AMQPError as error:
         raise click.ClickException(
-            f"The connection to the broker was lost: {error or type(error).__name__}. Try again"
+            explain_outage("rabbitmq", error)
+            or f"The connection to the broker was lost: {error or type(error).__name__}. Try again"
         ) from error
     finally:
         if connection.is_open:

@@ -94,8 +94,8 @@ def _check_dead_letter_queue(connection: Any, service: str) -> str:
     unchecked_note = _compare_exchange(connection, queue.name, "fanout") or unchecked_note
     if counts[0]:
         raise click.ClickException(
-            f"{counts[0]} in {queue.name}. {service} stopped while it handled them. Show them "
-            f"with: samtal dead-letters broker show {service}"
+            f"{counts[0]} in {queue.name}. Show them, with RabbitMQ's reason for each: "
+            f"samtal dead-letters broker show {service}"
         )
     return f"empty{unchecked_note}"
 

@@ -10,7 +10,14 @@ from infra.core.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
 from samtal.doctor.checks import DoctorRun
-from samtal.doctor.finding import WATCHER_JOBS, Finding, list_causes, list_rows, state_of
+from samtal.doctor.finding import (
+    WATCHER_JOBS,
+    Finding,
+    list_causes,
+    list_needing_attention,
+    list_rows,
+    state_of,
+)
 from services.access.pages.status import PARTS
 
 POLL_SECONDS = 3
@@ -28,7 +35,7 @@ def command(everything: bool, wait: int) -> None:
     """Check the database, broker, services, disk, mail, backup and certificate.
 
     If something is wrong, the output names the cause and the remedy, and the exit status is 1.
-    A note, such as the one about container images older than three months, leaves the status at 0.
+    A line marked "to do" or "note" leaves the status at 0, because Samtal still works.
     One row follows for each service, subscriber and webhook.
     """
     try:
@@ -48,10 +55,8 @@ def command(everything: bool, wait: int) -> None:
     else:
         if not causes:
             click.echo(_summarise(findings))
-        for finding in [
-            *causes,
-            *(candidate for candidate in findings if candidate.remark == "note"),
-        ]:
+        notes = [finding for finding in findings if finding.remark == "note"]
+        for finding in list_needing_attention(findings) + notes:
             finding.print(0)
         _print_rows(doctor_run, findings)
     sys.exit(1 if causes else 0)
@@ -97,7 +102,9 @@ def _watcher_findings(client: Client) -> Iterator[Finding]:
         yield Finding(False, "watcher", error.message)
         return
     if status["watcher"] == "silent" and not client.settings.embedded:
-        text = f"does not run, so nobody is told of problems. Run: {start_command('watch')}"
+        text = (
+            f"has not reported lately, so problems may go unnoticed. Run: {start_command('watch')}"
+        )
         yield Finding(False, "watcher", text)
     for part in status["parts"]:
         for problem in part["problems"]:
@@ -106,8 +113,8 @@ def _watcher_findings(client: Client) -> Iterator[Finding]:
 
 
 def _summarise(findings: list[Finding]) -> str:
-    well, unused = (
-        ", ".join(part for part in PARTS if state_of(part, findings) == state)
-        for state in ("well", "unused")
-    )
+    if tasks := list_needing_attention(findings):
+        return f"Samtal works, but needs attention: {', '.join(task.name for task in tasks)}."
+    well = ", ".join(part for part in PARTS if state_of(part, findings) == "well")
+    unused = ", ".join(part for part in PARTS if state_of(part, findings) == "unused")
     return f"All is well: {well}." + (f" Not in use: {unused}." if unused else "")

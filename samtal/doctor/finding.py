@@ -50,13 +50,16 @@ class Finding(NamedTuple):
     `part` is the row of the status page that shows the result. `time` is set only for the checks of
     the last backup and of the certificate's expiry. `summary` is what the check adds to the
     doctor's row for its service, subscriber or webhook.
+
+    A check that passed can have a `remark`. A "note" only informs. With "to do", Samtal works and
+    /health says so, but the operator must act, as when the backups are no longer copied.
     """
 
     ok: bool
     name: str
     text: str
     part: Part = "services"
-    remark: Literal["unused", "note"] | None = None
+    remark: Literal["unused", "note", "to do"] | None = None
     time: datetime | None = None
     summary: str | None = None
 
@@ -69,8 +72,8 @@ class Finding(NamedTuple):
 
     def print(self, width: int = NAME_WIDTH) -> None:
         mark = click.style("ok    ", fg="green") if self.ok else click.style("not ok", fg="red")
-        if self.remark == "note":
-            mark = click.style("note  ", fg="yellow")
+        if self.remark in ("note", "to do"):
+            mark = click.style(f"{self.remark:<6}", fg="yellow")
         click.echo(f"{mark}  {self.name:<{width}}  {self.text}")
 
 
@@ -94,7 +97,10 @@ def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
 
 
 def list_causes(findings: Iterable[Finding]) -> list[Finding]:
-    """Return the failures that no other failure explains, with one finding per kind of check."""
+    """Return the failures that no other failure explains, with one finding per kind of check.
+
+    A lack of disk space comes first, because the other remedies fail until there is room.
+    """
     by_kind: dict[str, list[Finding]] = {}
     for finding in findings:
         if not finding.ok:
@@ -105,7 +111,13 @@ def list_causes(findings: Iterable[Finding]) -> list[Finding]:
             services = ", ".join(other.name.partition(" ")[0] for other in others)
             text = f"{first.text} (also in {services})" if others else first.text
             causes.append(first._replace(text=text))
-    return causes
+    return sorted(causes, key=lambda cause: cause.part != "disk")
+
+
+def list_needing_attention(findings: Sequence[Finding]) -> list[Finding]:
+    """Return what the operator must act on. The doctor prints this, and the watcher mails it."""
+    tasks = [finding for finding in findings if finding.remark == "to do"]
+    return list_causes(findings) + tasks
 
 
 def list_rows(findings: Iterable[Finding]) -> list[Finding]:

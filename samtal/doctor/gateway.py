@@ -43,7 +43,10 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
         ) from error
     except OSError as error:
         if is_compose():
-            raise click.ClickException(f"is stopped. Run: {start_command('gateway')}") from error
+            raise click.ClickException(
+                f"does not answer. Run: {start_command('gateway')}. If it is running already, "
+                "run: docker compose restart gateway"
+            ) from error
         raise click.ClickException(
             f"no answer at {public or address}. {REMEDY}. If it is elsewhere, set {setting}"
         ) from error

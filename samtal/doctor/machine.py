@@ -50,6 +50,6 @@ def check_disk(folder: Path) -> str:
         remedy = "enlarge the server's disk" if is_compose() else f"move {folder} to a larger disk"
         raise click.ClickException(
             f"{text}. Free some space, or {remedy}. On a full disk, the services refuse writes, "
-            "and lose nothing"
+            "and lose nothing. Afterwards, run samtal doctor again, to see what needs a restart"
         )
     return text

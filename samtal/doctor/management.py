@@ -81,9 +81,8 @@ def check_users(management: ManagementApi, client: Client) -> str:
     ]:
         commands = "; ".join(f"samtal subscriber remove {name}" for name in names)
         raise click.ClickException(
-            "a system has more access to the broker than it was granted, because its connection "
-            "was revoked or narrowed, an event is no longer public, or an exchange was recreated. "
-            f"To keep the system, add it again. Otherwise run: {commands}"
+            "a system has more access to the broker than it was granted. To keep the system, add "
+            f"it again. Otherwise run: {commands}"
         )
     return "each has a connection"
 

@@ -68,7 +68,7 @@ def restart_findings(settings: Config, service: str) -> list[Finding]:
         crashes = count_crashes(session)
     text = (
         f"it keeps restarting, and has crashed {crashes} times in a row. Read its log. If that "
-        "shows no error, it was probably killed for lack of memory, so give it more. Then run: "
+        "shows no error, check whether it was killed for lack of memory. Then run: "
         f"{start_command() if settings.embedded else start_command(service)}"
     )
     finding = Finding(False, f"{service} restarts", text, summary="keeps restarting")

@@ -25,14 +25,13 @@ from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
 from samtal.doctor.checks import DoctorRun
 from samtal.doctor.finding import (
-    COPY,
     NIGHTLY_BACKUP,
     OPERATOR_MAIL,
     RENEWAL,
-    UPDATES,
     VERIFICATION,
     Finding,
     list_causes,
+    list_needing_attention,
     state_of,
 )
 from samtal.keys import certificate
@@ -128,13 +127,7 @@ class Watcher:
             findings = [Finding(False, "watcher", _describe("watcher", error))]
         causes = list_causes(findings)
         if time.monotonic() >= self._quiet_until:
-            # These notes are worth a mail, although they must not make /health fail.
-            outdated = [
-                finding
-                for finding in findings
-                if finding.name in (UPDATES, COPY) and finding.remark
-            ]
-            self._notifier.observe(causes + outdated)
+            self._notifier.observe(list_needing_attention(findings))
         self._mail.start_if_due()
         logging.DEDUPLICATOR.log_repeats()
         if any(cause.name == "database" for cause in causes):

@@ -70,7 +70,7 @@ def test_copies_expire_in_a_full_destination(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("minutes", "hours", "remark"),
-    [(None, 35, None), (None, 37, "note"), (60, 2, None), (60, 4, "note")],
+    [(None, 35, None), (None, 37, "to do"), (60, 2, None), (60, 4, "to do")],
 )
 def test_doctor_warns_of_a_missing_or_old_copy(
     tmp_path: Path,
@@ -86,3 +86,14 @@ def test_doctor_warns_of_a_missing_or_old_copy(
     record.touch()
     os.utime(record, (0, (clock.now() - timedelta(hours=hours)).timestamp()))
     assert copy_finding(settings, record).remark == remark
+
+
+@pytest.mark.parametrize(("hours", "remark"), [(35, "note"), (37, "to do")])
+def test_first_copy_is_due_36_hours_after_the_first_backup(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, hours: int, remark: str
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    fill(tmp_path, "samtal-1.backup")
+    taken_at = clock.now() - timedelta(hours=hours)
+    os.utime(tmp_path / "samtal-1.backup", (0, taken_at.timestamp()))
+    assert copy_finding(config.load(), tmp_path / "record").remark == remark

@@ -12,6 +12,7 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from samtal.broker import rabbitmq_subscribers, users
 from samtal.broker.management_api import ManagementApi
+from samtal.doctor.broker import connection_finding
 from samtal.doctor.finding import NAME_WIDTH
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
@@ -181,7 +182,7 @@ def test_node_outside_cluster_is_reported(site: Site) -> None:
 def test_message_in_dead_letter_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
     channel.basic_publish("", DEAD, b"poison")
     output = site.says("metrics dead-letter queue", ok=False)
-    assert f"1 in {DEAD}" in output
+    assert f"1 in {DEAD}. Show them" in output
     assert "samtal dead-letters broker show metrics" in output
     channel.queue_purge(DEAD)
     site.says("metrics dead-letter queue", ok=True)
@@ -190,7 +191,7 @@ def test_message_in_dead_letter_queue_is_reported(site: Site, channel: BlockingC
 @pytest.mark.parametrize(
     ("uri", "said"),
     [
-        ("amqp://guest:wrong@{address}/", "The user name or password is wrong"),
+        ("amqp://guest:wrong@{address}/", "check the user name and password"),
         ("amqp://guest:guest@{address}/missing", "Create it: rabbitmqctl add_vhost"),
         ("amqp://guest:guest@nowhere.invalid:5672/", "The host name does not exist"),
         ("amqp://guest:guest@127.0.0.1:1/", "The port is closed. Check that RabbitMQ is running"),
@@ -199,6 +200,16 @@ def test_message_in_dead_letter_queue_is_reported(site: Site, channel: BlockingC
 def test_broker_connection_error_is_reported_with_advice(site: Site, uri: str, said: str) -> None:
     address = urlsplit(site.uri).netloc.partition("@")[2]
     assert said in site.says("broker", ok=False, uri=uri.format(address=address))
+
+
+def test_refused_login_under_compose_is_answered_with_a_restart(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SAMTAL_INSTALLATION", "compose")
+    settings = Mock(embedded=False, amqp_uri=site.uri.replace("guest:guest", "forgotten:secret"))
+    assert connection_finding(settings).text == (
+        "RabbitMQ is running, but refuses connections. Run: docker compose restart rabbitmq"
+    )
 
 
 def test_missing_vhost_permission_is_reported_with_advice(site: Site) -> None:

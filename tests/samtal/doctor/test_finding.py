@@ -22,6 +22,11 @@ def test_full_disk_is_not_blamed_on_the_broker() -> None:
     assert [cause.name for cause in list_causes(findings)] == ["disk"]
 
 
+def test_full_disk_is_named_before_what_it_has_broken() -> None:
+    findings = [Finding(False, "broker", "bad", "broker"), Finding(False, "disk", "bad", "disk")]
+    assert [cause.name for cause in list_causes(findings)] == ["disk", "broker"]
+
+
 @pytest.mark.parametrize(
     ("variable", "value", "command"),
     [

@@ -11,13 +11,18 @@ from samtal.doctor import images
 
 
 @pytest.mark.parametrize(
-    ("base_days", "nginx_days", "named"),
-    [(80, 80, []), (100, 80, ["Samtal's base image"]), (80, 100, ["nginx:1.30"])],
+    ("base_days", "nginx_days", "named", "remark"),
+    [
+        (80, 80, [], None),
+        (100, 80, ["Samtal's base image"], "to do"),
+        (80, 100, ["nginx:1.30"], "note"),
+    ],
 )
 def test_only_old_images_are_named(
     base_days: int,
     nginx_days: int,
     named: list[str],
+    remark: str | None,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -29,5 +34,5 @@ def test_only_old_images_are_named(
     monkeypatch.setenv("SAMTAL_IMAGES", f"nginx:1.30={nginx:%Y-%m-%dT%H:%M:%S}.123456789Z ")
     [finding] = images.findings()
     assert finding.ok is True
-    assert finding.remark == ("note" if named else None)
+    assert finding.remark == remark
     assert [name for name in ("Samtal's base image", "nginx:1.30") if name in finding.text] == named

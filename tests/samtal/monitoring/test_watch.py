@@ -8,10 +8,13 @@ from pathlib import Path
 import click
 import pytest
 import requests
+from click.testing import CliRunner
 
 from infra import config
 from infra.config import Config
 from samtal.client import Client
+from samtal.doctor import cli as doctor
+from samtal.doctor.checks import DoctorRun
 from samtal.doctor.finding import COPY, UPDATES, Finding
 from samtal.monitoring import watch
 from samtal.monitoring.watch import Notifier, Watcher
@@ -172,12 +175,21 @@ def test_operator_is_told_only_if_start_takes_long(
     assert subjects(smtp) == ["Samtal needs attention: services"]
 
 
-@pytest.mark.parametrize("name", [UPDATES, COPY])
-def test_old_images_and_copies_are_mailed_to_the_operator(
-    settings: Config, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch, name: str
+def test_doctor_and_watcher_agree_on_what_needs_attention(
+    settings: Config, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    old = Finding(True, name, "too old", remark="note")
+    task = Finding(True, UPDATES, "too old", remark="to do")
+    note = Finding(True, COPY, "none is recorded", remark="note")
     monkeypatch.setattr(watch, "START_SECONDS", 0)
-    monkeypatch.setattr(Watcher, "_examine", lambda _: [old])
+    monkeypatch.setattr(DoctorRun, "check_essentials", lambda _: [task, note])
+
     run_until(Watcher(settings, None), lambda: subjects(smtp), "the operator is told")
-    assert subjects(smtp) == [f"Samtal needs attention: {name}"]
+    result = CliRunner().invoke(doctor.command)
+
+    assert subjects(smtp) == ["Samtal needs attention: security updates"]
+    assert result.stdout.splitlines() == [
+        "Samtal works, but needs attention: security updates.",
+        "to do   security updates  too old",
+        "note    off-site copy  none is recorded",
+    ]
+    assert result.exit_code == 0

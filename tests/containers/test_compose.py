@@ -39,6 +39,13 @@ def test_bare_logs_command_shows_every_service(stack: Stack) -> None:
     assert shown >= {*SERVICES, "secrets", "migrate", "postgres", "rabbitmq"}
 
 
+def test_normal_start_logs_no_error_and_no_routine_connection(stack: Stack) -> None:
+    log = stack.compose("logs", "--no-color")
+    assert "[error]" not in log
+    assert '"level":"error"' not in log
+    assert "accepting AMQP connection" not in log
+
+
 def test_setting_in_env_file_reaches_running_service(stack: Stack) -> None:
     assert stack.compose("exec", "-T", "membership", "printenv", "SAMTAL_YOUNG_AGE") == "31\n"
 

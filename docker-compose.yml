@@ -7,7 +7,12 @@
 # The first start creates secrets/samtal.env. Keep a copy of that file: a backup cannot be read without it.
 # Settings go into .env: docs/operating/configure.md. Apply them with `docker compose up --detach`.
 
-name: samtal
+# The containers, the volumes and the image are named after the project. scripts/install saves a unique name in .env,
+# such as samtal-3f9a61c2, so that no other clone reaches them.
+name: ${SAMTAL_PROJECT:-samtal}
+
+# Only the installed clone has the file .installed-samtal-3f9a61c2.yml, so Compose refuses to run with a copy of its .env.
+include: ["${SAMTAL_PROJECT:+.installed-}${SAMTAL_PROJECT:-infra/deploy/not-installed}.yml"]
 
 x-hardened: &hardened
   read_only: true
@@ -19,7 +24,7 @@ x-hardened: &hardened
 x-samtal: &samtal
   <<: *hardened
   # Built once, by the `secrets` service. The tag never changes, so the operator's commands work in the middle of an upgrade.
-  image: samtal:local
+  image: ${COMPOSE_PROJECT_NAME}:local
   pull_policy: never
   user: "10001:10001"
   init: true

@@ -9,10 +9,45 @@ compose() {
     output=$(docker compose "$@" 2>&1 </dev/null) || { tail -20 <<<"$output" >&2; return 1; }
 }
 
-# Fails unless Docker answers, and no other script is changing this installation. The lock lasts until the script ends.
-claim_installation() {
+# saved NAME: prints the variable's value in .env.
+saved() {
+    [[ -e .env ]] || return 0
+    sed -n "s/^$1=//p" .env | tail -1 | sed -E "s/^'(.*)'$/\1/; t; s/^\"(.*)\"$/\1/; s/\\\\(.)/\1/g"
+}
+
+check_docker() {
     docker compose version >/dev/null 2>&1 || fail "Docker with Compose is missing: see https://docs.docker.com/engine/install/"
     docker version >/dev/null 2>&1 || fail "Docker does not answer: start it, or run this command with sudo."
+}
+
+# Prints the Compose project's name, which is also the name of its image.
+project_name() { docker compose config </dev/null | sed -n 's/^name: //p'; }
+
+# Prints the name that scripts/install has given this clone's project, if any. It is in the marker file's name.
+installed_project() { find . -maxdepth 1 -name '.installed-*.yml' | sed 's/^\.\/\.installed-//; s/\.yml$//'; }
+
+# Fails unless Compose will act on this clone's own project. A folder that was moved passes, but a copy does not.
+check_project() {
+    local name marker folder
+    name=$(installed_project)
+    if [[ -z $name ]]; then
+        [[ $(saved SAMTAL_PROJECT) ]] || return 0
+        fail "The file .env belongs to an installation in another clone. To make this clone a separate installation, remove SAMTAL_PROJECT from .env." \
+            "See \"Several clones on one machine\" in docs/operating/install.md."
+    fi
+    marker=.installed-$name.yml
+    folder=$(sed -n 's/^# folder: //p' "$marker")
+    if [[ -e $folder/$marker && ! $folder -ef . ]]; then
+        fail "This folder is a copy of the installation in $folder, and docker compose would act on that installation. Delete $marker and .env in this folder."
+    fi
+    [[ ! -e .env || -r .env ]] || fail "$PWD/.env cannot be read. Run this command with sudo."
+    [[ $(saved SAMTAL_PROJECT) == "$name" ]] || fail "$PWD/.env has lost this installation's name. Set SAMTAL_PROJECT=$name there."
+}
+
+# Fails unless Docker answers, and no other script is changing this installation. The lock lasts until the script ends.
+claim_installation() {
+    check_docker
+    check_project
     exec 9<.
     flock --nonblock 9 || fail "scripts/install, scripts/upgrade or scripts/rotate-secrets is running already: let it finish, or stop it."
 }

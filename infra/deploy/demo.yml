@@ -1,12 +1,11 @@
 # Turns docker-compose.yml into the demo. Start it with scripts/compose-demo, which also keeps Compose from reading .env.
 #
 # This file overrides everything that the demo would otherwise share with a real installation in the same clone: the project's
-# name (and so the volumes), the image, the ports, the settings, the secrets and the backups.
+# name (and so the volumes and the image), the ports, the settings, the secrets and the backups.
 
 name: samtal-demo
 
 x-demo: &demo
-  image: samtal-demo:local
   env_file: !override []
   environment: &settings
     SAMTAL_INSTALLATION: demo

@@ -16,6 +16,7 @@ from tests.servers.smtp import SmtpServer
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     # These remove their own stacks before the shared one starts under the same project name.
     first = (
+        "test_clones.py",
         "test_external_servers.py",
         "test_guide.py",
         "test_second_year.py",

@@ -23,7 +23,7 @@ from tests.support.process import PROJECT, eventually
 BASE = ("docker-compose.yml", "tests/containers/ports.yml")
 CLUSTER = (*BASE, "tests/containers/cluster.yml")
 NAME = os.environ.get("COMPOSE_PROJECT_NAME", "samtal-test")
-"""The name of the Compose project and of its image, which must not be those of a real one."""
+"""Replaces `samtal` in the names of Compose projects, which must not be those of real ones."""
 CLONED = (
     "docker-compose.yml",
     ".dockerignore",
@@ -76,6 +76,12 @@ class Stack:
             yield stack
         finally:
             stack.compose("down", "--volumes", "--timeout", "5")
+            # Each run of the installer makes a new name, so these tags would pile up.
+            project = stack.config()["name"]
+            if project != NAME:
+                listed = ("docker", "image", "ls", "--format", "{{.Repository}}:{{.Tag}}", project)
+                for image in stack.run(*listed).split():
+                    stack.run("docker", "image", "rm", image)
 
     def copy(self) -> None:
         """Copy the project's files into the clone."""
@@ -85,9 +91,14 @@ class Stack:
                 shutil.copytree(path, self.folder / path.relative_to(PROJECT), ignore=ignored)
             else:
                 shutil.copy(path, self.folder)
-        compose = self.folder / BASE[0]
-        text = compose.read_text("utf-8").replace("image: samtal:", f"image: {NAME}:")
-        compose.write_text(text, "utf-8")
+        self._replace("docker-compose.yml", "PROJECT:-samtal}", f"PROJECT:-{NAME}}}")
+        self._replace("scripts/rehearse", "=samtal-rehearsal", f"={NAME}-rehearsal")
+
+    def _replace(self, file: str, old: str, new: str) -> None:
+        path = self.folder / file
+        text = path.read_text("utf-8")
+        assert old in text, f"{file} would use the name of a real project"
+        path.write_text(text.replace(old, new), "utf-8")
 
     def add_remote(self) -> None:
         """Make the folder a git clone of a repository beside it, to which `publish` commits."""
@@ -134,8 +145,9 @@ class Stack:
     def env(self) -> dict[str, str]:
         """The environment variables, including the ports that the test compose files publish."""
         ports = {f"{name.upper()}_PORT": str(port) for name, port in self.ports.items()}
-        project = {"COMPOSE_PROJECT_NAME": NAME, "COMPOSE_FILE": ":".join(self.files)}
-        return {**os.environ, **ports, **project}
+        env = {**os.environ, **ports, "COMPOSE_FILE": ":".join(self.files)}
+        env.pop("COMPOSE_PROJECT_NAME", None)
+        return env
 
     def up(self, *arguments: str) -> None:
         """Start all containers and wait until they are healthy."""

@@ -67,7 +67,8 @@ def test_demo_shares_nothing_with_a_real_installation(demo: Demo) -> None:
     assert REAL not in json.dumps(services)
     assert all(volume["name"].startswith("samtal-demo") for volume in config["volumes"].values())
     for name, service in services.items():
-        assert service["image"] == "samtal-demo:local" or "samtal" not in service["image"], name
+        if "samtal" in service["image"]:
+            assert service["image"] == "samtal-demo-test:local", name
         for port in service.get("ports", []):
             assert port["host_ip"] == "127.0.0.1"
             assert port["published"] in map(demo.env.get, PORTS)

@@ -14,7 +14,8 @@ from tests.support.process import eventually
 
 pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 
-BLOCKS = shell_blocks()
+BLOCKS = {name: block for name, block in shell_blocks().items() if "scripts/rehearse" not in block}
+"""The guide's commands, except those of the rehearsal, which test_story.py follows."""
 CHAIR = ("Petra Partsson", "petra@example.org")
 
 

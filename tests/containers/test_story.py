@@ -4,6 +4,7 @@ import re
 import socket
 import ssl
 from pathlib import Path
+from urllib.parse import urljoin
 
 import pika
 import pytest
@@ -11,6 +12,15 @@ from authlib.integrations.requests_client import OAuth2Session, OAuthError
 from playwright.sync_api import Page, expect
 
 from tests.containers.machine import OPERATOR, SENDER, Machine
+from tests.containers.rehearsal import (
+    REHEARSAL_PROJECT,
+    REHEARSER_EMAIL,
+    describe_installation,
+    reaches_relay,
+    rehearse,
+    type_in_clone,
+)
+from tests.containers.stack import BRANCH, DAY, NAME, Caller
 from tests.servers.pebble import self_signed
 from tests.servers.smtp import PASSWORD, USER
 from tests.support.browser import headless_browser
@@ -23,8 +33,16 @@ from tests.web.steps.sign_in import create_passkey
 pytestmark = pytest.mark.timeout(1800)
 
 
+@pytest.fixture(scope="module")
+def early_member_id(machine: Machine) -> str:
+    """A member who was registered after a plain `docker compose up`, before the installer ran."""
+    member = {"name": "Tora Tidig", "email": "tora@example.org", "unit": BRANCH}
+    body = {**member, "source": "import", "joined_on": DAY}
+    return str(Caller(machine.stack).post("/membership/members", body).json()["id"])
+
+
 @pytest.fixture(scope="module", autouse=True)
-def installed(machine: Machine) -> str:
+def installed(machine: Machine, early_member_id: str) -> str:
     """Run the installer, with two wrong answers on the way, and return what it printed."""
     keys = machine.stack.folder / "secrets/samtal.env"
     before = keys.read_bytes()
@@ -38,6 +56,50 @@ def installed(machine: Machine) -> str:
     assert result.returncode == 0, result.stdout
     assert keys.read_bytes() == before
     return result.stdout
+
+
+def test_installer_moves_the_data_out_of_the_shared_project(
+    machine: Machine, early_member_id: str
+) -> None:
+    url = f"{machine.site}/membership/members/{early_member_id}/export"
+    root = str(machine.authority.root)
+    export = machine.stack.http.get(url, headers={"X-Purpose": "Request"}, verify=root, timeout=60)
+    assert "Tora Tidig" in export.text
+    assert f"{NAME}_" not in machine.stack.run("docker", "volume", "ls")
+
+
+def test_installer_leaves_the_default_broker_port_to_other_clones(machine: Machine) -> None:
+    settings = machine.stack.config()["services"]["migrate"]["environment"]
+    assert int(settings["SAMTAL_BROKER_PORT"]) > 5672
+
+
+@pytest.mark.extended
+@pytest.mark.containers("chromium")
+def test_rehearsal_shows_a_member_and_leaves_the_installation_unchanged(machine: Machine) -> None:
+    events = "--events campaign.conversation_logged,campaign.conversation_voided"
+    type_in_clone(machine, f"samtal connection add map --scope events:read {events}")
+    type_in_clone(machine, f"samtal webhook add map https://map.example/hooks {events}")
+    type_in_clone(machine, f"samtal subscriber add warehouse {events}")
+    type_in_clone(machine, "samtal backup backups")
+    assert reaches_relay(machine, machine.stack.containers("mail")[0])
+    before = describe_installation(machine)
+
+    expect.set_options(timeout=120_000)
+    with rehearse(machine) as link, headless_browser() as browser:
+        assert not reaches_relay(machine, f"{REHEARSAL_PROJECT}-mail-1")
+        assert not reaches_relay(machine, f"{REHEARSAL_PROJECT}-access-1")
+        page = browser.new_page(locale="sv-SE")
+        page.set_default_timeout(120_000)
+        add_authenticator(page)
+        create_passkey(page, link, "Ordförande i hela partiet")
+        page.goto(urljoin(link, "/members?list=all"))
+        page.get_by_role("searchbox").fill("Tidig")
+        page.get_by_role("link", name="Tora Tidig").first.click()
+        expect(page.get_by_role("main")).to_contain_text("tora@example.org")
+
+    assert describe_installation(machine) == before
+    assert not machine.relay.received(REHEARSER_EMAIL)
+    assert machine.health() == 200
 
 
 def connect_fee_system(page: Page, machine: Machine) -> OAuth2Session:

@@ -12,6 +12,7 @@ def test_settings_are_covered_in_every_shared_folder(tmp_path: Path) -> None:
     clone = tmp_path / "clone"
     (clone / "scripts").mkdir(parents=True)
     script = shutil.copy(PROJECT / "scripts/samtal", clone / "scripts")
+    shutil.copy(PROJECT / "scripts/installation.sh", clone / "scripts")
     (tmp_path / "docker").write_text('#!/bin/sh\necho "$@"\n')
     (tmp_path / "docker").chmod(0o755)
     env = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}

@@ -14,7 +14,7 @@ from samtal.backup.take import FILE_NAME
 from tests.containers.stack import GIT, Stack
 from tests.support.process import PROJECT
 
-COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\nimage: samtal:local\n"
+COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\n"
 # Shell functions, since the temporary folder may forbid programs. Docker fails at a command that
 # contains FAILING, and Ctrl-C is pressed during one that contains INTERRUPTED.
 FAKES = {
@@ -23,12 +23,13 @@ FAKES = {
         if [[ ${3:-} == "{{.Config.Image}}" || $* == *"${FAILING:-never}"* ]]; then return 1; fi
         if [[ $* == *"${INTERRUPTED:-never}"* ]]; then kill -TERM $$; fi
         case $* in
+            "compose config") echo "name: samtal-1f" ;;
             info*) echo . ;;
             inspect*) echo "${HEALTH:-healthy} id name hash ${STARTED_AT:-9999-01-01}" ;;
             "image inspect"*) echo "${IMAGE_ID:-id}" ;;
-            "image ls"*) (cd .. && ls samtal:commit-*) ;;
+            "image ls"*) (cd .. && ls samtal-1f:commit-*) ;;
             "image rm"*) rm "../$3" ;;
-            "tag samtal:local"*) cp ../image "../$3" ;;
+            "tag samtal-1f:local"*) cp ../image "../$3" ;;
             tag*) cp "../$2" ../image ;;
             *--services) echo rabbitmq mail ;;
             *--hash*) echo "$4 ${HASH:-hash}" ;;
@@ -134,7 +135,7 @@ def test_only_the_previous_image_is_kept_and_saves_a_build(clone: Clone) -> None
     clone.publish({"code": "third"})
     clone.upgrade()
     clone.upgrade()
-    [image] = clone.folder.parent.glob("samtal:commit-*")
+    [image] = clone.folder.parent.glob("samtal-1f:commit-*")
     assert image.read_text().strip() == previous
     clone.upgrade("--rollback", FAILING="compose build")
     image.unlink()

@@ -28,3 +28,13 @@ def test_swedish_constants_are_reported_with_their_lines(tmp_path: Path) -> None
         *("found.js:3", "found.js:4"),
         *("found.py:1", "found.py:2", "found.py:3", "found.py:4"),
     ]
+
+
+def test_synonym_is_reported_with_the_name_to_use(tmp_path: Path) -> None:
+    (tmp_path / "docs/sv").mkdir(parents=True)
+    (tmp_path / "docs/sv/guide.md").write_text("# Mål\nMåltalen sätts i januari.\n", "utf-8")
+
+    command = [sys.executable, str(PROJECT / "scripts/check-swedish"), str(tmp_path)]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert result.stdout == 'docs/sv/guide.md:2: Write "mål" instead of "måltal".\n'

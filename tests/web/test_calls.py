@@ -80,7 +80,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
 
     page.goto("/calls?list=newcomers")
     first = page.get_by_role("row").filter(has=page.get_by_role("rowheader")).first
-    expect(first).to_contain_text(re.compile(f"{name}.*Välkomstringning", re.DOTALL))
+    expect(first).to_contain_text(re.compile(f"{name}.*Välkomstsamtal", re.DOTALL))
     expect(first.get_by_role("link", name=name)).to_have_attribute("href", f"/members/{member}")
     answer(page, name, "Vi pratade")
     add_interest(page, "Skola")
@@ -271,7 +271,7 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
     expect(row_with(page, "Alex Avgift")).to_contain_text("Obetald avgift")
     check_accessibility(page)
     press_last(page, "Ring nästa")
-    expect(page.get_by_role("dialog", name="Nora Nykvist")).to_contain_text("Välkomstringning")
+    expect(page.get_by_role("dialog", name="Nora Nykvist")).to_contain_text("Välkomstsamtal")
 
 
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:

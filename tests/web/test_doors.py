@@ -73,13 +73,13 @@ def test_canvass_hands_out_areas_that_the_officer_follows(
         click(phone, "Börja")
         expect(phone.get_by_text("0 av 40 dörrar")).to_be_visible()
     page.reload()
-    name = row_of(page, "Kvällens telefoner", "Byn").get_by_role("rowheader").inner_text()
+    name = row_of(page, "Dörrknackningens telefoner", "Byn").get_by_role("rowheader").inner_text()
     page.goto("/doors/phones")
     expect(row_of(page, "Volontärernas telefoner", name)).to_contain_text("Byn")
     page.go_back()
-    click(row_of(page, "Kvällens telefoner", name), "Ta tillbaka området")
+    click(row_of(page, "Dörrknackningens telefoner", name), "Ta tillbaka området")
     click(dialog, "Ta tillbaka")
-    expect(row_of(page, "Kvällens telefoner", name)).to_contain_text("Har inget område")
+    expect(row_of(page, "Dörrknackningens telefoner", name)).to_contain_text("Har inget område")
 
     link_token = address.partition("#k=")[2]
     token = take_area(embedded, link_token)["token"]
@@ -100,9 +100,9 @@ def test_canvass_hands_out_areas_that_the_officer_follows(
     expect(page.get_by_text("Byn är ledigt.")).to_be_visible()
     take_area(embedded, link_token)
 
-    click(page, "Avsluta kvällen")
-    click(dialog, "Avsluta kvällen")
-    expect(page.get_by_role("button", name="Starta kvällen")).to_be_visible()
+    click(page, "Avsluta dörrknackningen")
+    click(dialog, "Avsluta dörrknackningen")
+    expect(page.get_by_role("button", name="Starta dörrknackningen")).to_be_visible()
     page.goto(f"/doors{path}")
     expect(row_of(page, "Historik", name)).to_contain_text("Togs tillbaka")
     click(page, "Börja nästa omgång")

@@ -54,12 +54,12 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     follow(page, "Ett annat mål ligger efter")
     conversations = page.locator("[data-goal=conversations]")
     expect(conversations.locator(".figure")).to_have_text("1 av 1")
-    behind = page.locator("[data-goal]", has=page.get_by_text("Efter", exact=True))
-    expect(behind).to_have_text([re.compile(r"Medlemsansvarig finns\s+Efter\s+0 av 1")])
+    behind = page.locator("[data-goal]", has=page.get_by_text("Ligger efter", exact=True))
+    expect(behind).to_have_text([re.compile(r"Medlemsansvarig\s+Ligger efter\s+0 av 1")])
     expect(page.locator(".goal-rows .ds-tag")).to_have_count(1)
     check_accessibility(page)
 
-    follow(page, "Ändra måltal")
+    follow(page, "Ändra mål")
     target = page.get_by_role("spinbutton", name="Eget mål: Väljarsamtal")
     expect(target).to_have_value("10")
     expect(page.get_by_role("link", name="Fördela")).to_have_count(0)
@@ -135,9 +135,7 @@ def test_pause_holds_on_the_overview_until_it_is_resumed(
 def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System) -> None:
     page.goto(with_token(embedded, f"?unit={BRANCH}"))
     cards = page.locator(".goal-card")
-    expect(cards.locator("h2")).to_have_text(
-        ["Värvade medlemmar", "Väljarsamtal", "Lokala aktiviteter"]
-    )
+    expect(cards.locator("h2")).to_have_text(["Värvade medlemmar", "Väljarsamtal", "Lokala möten"])
     assert "token" not in page.url
     value = cards.nth(1).locator(".figure b")
     link = cards.nth(1).get_by_role("link")

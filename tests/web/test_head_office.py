@@ -42,7 +42,7 @@ def draft_next_annual_plan(page: Page, year: int) -> None:
     press_last(page, f"Kopiera Årshjul {year - 1}")
     press_last(page, "Skapa utkast")
 
-    press_last(page, "Ny aktivitet")
+    press_last(page, "Ny punkt")
     page.get_by_role("combobox", name="Mall").select_option(label="Öppet temamöte")
     page.get_by_role("textbox", name="Namn").fill("Kongressmöte")
     page.get_by_label("Första dag").fill(f"{year}-03-01")
@@ -52,12 +52,12 @@ def draft_next_annual_plan(page: Page, year: int) -> None:
     check_accessibility(page)
     page.get_by_label("Sista dag").fill(f"{year}-04-30")
     press_last(page, "Spara")
-    expect(page.get_by_text("Aktiviteten finns i årshjulet.")).to_be_visible()
+    expect(page.get_by_text("Punkten finns i årshjulet.")).to_be_visible()
 
     press_last(page, f"Ändra: {FIKA}")
     page.get_by_role("textbox", name="Namn").fill("Välkomstfika")
     press_last(page, "Spara")
-    expect(page.get_by_text("Aktiviteten är ändrad.")).to_be_visible()
+    expect(page.get_by_text("Punkten är ändrad.")).to_be_visible()
     press_last(page, "Ta bort: Planera nästa år")
     expect(page.get_by_text("Borttagna (1)")).to_be_visible()
 

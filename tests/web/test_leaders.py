@@ -95,7 +95,7 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         assert correction.value.ok
         check_accessibility(phone)
         phone.get_by_role("link", name="Så leder du ett möte").click()
-        expect(phone.locator("h1")).to_have_text("Aktivitetsledare")
+        expect(phone.locator("h1")).to_have_text("Mötesledare")
 
     held = ok(embedded.call("GET", "campaign", path))
     assert held["status"] == "held"

@@ -92,7 +92,7 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
     page.wait_for_url("/members/*")
     page.goto("/members?list=new")
     page.get_by_label("Välj Nils Provén").check()
-    expect(page.get_by_text("Välkomstringning")).to_be_visible()
+    expect(page.get_by_text("Välkomstsamtal")).to_be_visible()
     expect(page.get_by_text("Förening")).to_have_count(0)
     expect(page.get_by_role("button", name="Skriv")).to_have_count(0)
     for kind, title in (("möte", "Byskolan"), ("kurs", "Tala")):

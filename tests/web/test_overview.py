@@ -32,7 +32,7 @@ def test_district_sees_the_path_from_prospect_to_active(page: Page, embedded: Sy
     page.goto("/")
     path = page.locator(".card", has_text="Från intresserad till aktiv")
     expect(path.get_by_role("listitem")).to_have_count(6)
-    expect(path).to_contain_text("importerad")
+    expect(path).to_contain_text("inläst")
     page.route("**/membership/path?*", lambda to: to.abort())
     page.reload()
     expect(path.get_by_role("alert")).to_be_visible()
@@ -106,7 +106,7 @@ def test_each_reader_gets_only_the_cards_that_they_may_read(page: Page, embedded
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": [topic]}))
     titles = page.locator(".card:not(.goal) h2")
     join(embedded, str(today()), unit=BORAS)
-    own = ["Ditt att göra", "Från intresserad till aktiv"]
+    own = ["Att göra", "Från intresserad till aktiv"]
     welcome = [own[0], "Kommande", own[1], "Det här tar folk upp"]
     for role, address, expected in (
         ("welcome_officer", "/", welcome),

@@ -166,23 +166,30 @@ def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: Sys
         undo(page)
         expect(details(page)).not_to_contain_text("070-174 06 53")
 
-    press(page, "Anteckna ringning")
+    press(page, "Anteckna telefonsamtal")
     page.get_by_label("Tackade nej").check()
     submit(page, "Spara", "Sparat")
     press(page, "Ta tillbaka nejet")
     submit(page, "Ta tillbaka nejet", "Ångrat.")
-    expect(page.get_by_role("button", name="Anteckna ringning")).to_be_visible()
+    expect(page.get_by_role("button", name="Anteckna telefonsamtal")).to_be_visible()
 
 
 def test_page_shows_each_role_what_its_scopes_allow(page: Page, embedded: System) -> None:
     contact = {"phone": "+46701740655", "email": "omar.i.laxa@example.org", "interests": ["skola"]}
     address = {"street": "Provgatan 12", "postal_code": "60300", "city": "Norrköping"}
     member = add_member(embedded, BRANCH, "Omar Provberg", **contact, **address)
-    parts = ("070-174 06 55", "Anteckna ringning", "Provgatan 12", "Radera", "Kurser", "Bjud in")
+    parts = (
+        "070-174 06 55",
+        "Anteckna telefonsamtal",
+        "Provgatan 12",
+        "Radera",
+        "Kurser",
+        "Bjud in",
+    )
     for role, shown in {
         "union_leader": set(),
         "study_organiser": {"Kurser", "Bjud in"},
-        "welcome_officer": {"070-174 06 55", "Anteckna ringning", "Bjud in"},
+        "welcome_officer": {"070-174 06 55", "Anteckna telefonsamtal", "Bjud in"},
         "chair": set(parts),
     }.items():
         page.context.clear_cookies()

@@ -68,7 +68,7 @@ def test_district_publishes_and_unpublishes_its_own_annual_plan(
     page.get_by_role("link", name="Vårt eget årshjul").click()
     press_last(page, "Börja med ett tomt")
     press_last(page, "Skapa utkast")
-    press_last(page, "Ny aktivitet")
+    press_last(page, "Ny punkt")
     page.get_by_role("combobox", name="Mall").select_option(label="Färjemöte")
     press_last(page, "Spara")
     press_last(page, "Publicera")

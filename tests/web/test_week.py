@@ -41,7 +41,7 @@ def set_scene(system: System) -> None:
 
 
 def week_card(page: Page) -> Locator:
-    return page.locator(".card", has=page.get_by_role("heading", name="Ditt att göra"))
+    return page.locator(".card", has=page.get_by_role("heading", name="Att göra"))
 
 
 def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: System) -> None:

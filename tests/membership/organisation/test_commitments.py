@@ -74,7 +74,7 @@ def test_commitments_have_swedish_and_english_text(small_database: Database) -> 
         for row in commitments_of(small_database, "SE")
     }
 
-    assert texts["campaign.break_down"] == ("break the goals down", "bryta ner målen")
+    assert texts["campaign.break_down"] == ("break the goals down", "fördela målen")
     assert texts["organise.weak_areas"][1] == "ta ansvar där den lokala organisationen är svag"
     assert len({commitment.undertaking["sv"] for commitment in CATALOGUE.values()}) == 32
 

@@ -25,13 +25,13 @@ def take_area(system: System, link_token: str) -> dict[str, Any]:
 def start_canvass(page: Page) -> str:
     """Start a canvass, close its code with Back, and return the code's address."""
     dialog = page.get_by_role("dialog")
-    click(page, "Starta kvällen")
-    click(dialog, "Starta kvällen")
+    click(page, "Starta dörrknackningen")
+    click(dialog, "Starta dörrknackningen")
     expect(dialog.get_by_role("img", name="Kod med länken")).to_be_in_viewport()
     address = dialog.get_by_role("textbox").input_value()
     page.go_back()
     expect(dialog).to_have_count(0)
-    expect(page.get_by_role("heading", name="Kvällen slutar")).to_contain_text("21:00")
+    expect(page.get_by_role("heading", name="Dörrknackningen slutar")).to_contain_text("21:00")
     return address
 
 

@@ -150,7 +150,7 @@ export default {
   "goals.waves": "Omgångar",
   "goals.state.met": "Nått",
   "goals.state.on_pace": "I takt",
-  "goals.state.behind": "Efter",
+  "goals.state.behind": "Ligger efter",
   "goals.state.missed": "Missat",
   "goals.state.too_early": "För tidigt att säga",
   "goals.state.not_measured": "Inte mätt i år",
@@ -165,7 +165,7 @@ export default {
   "goals.name.workplace": "På arbetsplatsen",
   "goals.name.neighbourhood": "I bostadsområdet",
   "goals.name.online": "Digitalt",
-  "goals.name.member_activity": "På medlemsaktivitet",
+  "goals.name.member_activity": "På medlemsmöte",
   "goals.name.own_network": "I eget nätverk",
   "goals.name.phone": "Per telefon",
   "guides.text": "Text",
@@ -264,7 +264,7 @@ export default {
   "members.source.union": "Facket",
   "mentors.tell": "Berätta det för mentorn, för inget mejl går ut.",
   "nominations.elect": "Registrera val",
-  "overview.week.activities": { one: "{count} aktivitet", other: "{count} aktiviteter" },
+  "overview.week.activities": { one: "{count} möte", other: "{count} möten" },
   "overview.week.conversations": { one: "{count} samtal", other: "{count} samtal" },
   "overview.week.recruited": { one: "{count} ny medlem", other: "{count} nya medlemmar" },
   "own_activities.link": "Länk",
@@ -373,7 +373,7 @@ export default {
   "rights.erase": "Radera för alltid",
   "rights.erase_title": "Radera {name}?",
   "rights.erase_about.member":
-    "Namn, kontaktuppgifter, uppdrag, ringningar, anmälningar och utskick raderas i hela Samtal, tidigast 14 dagar efter att utträdet registrerades eller en dubblett slogs ihop. En genomförd radering går inte att ångra. Datum, kurser och loggar finns kvar utan namn, så att siffrorna stämmer. Vill personen ha ett registerutdrag måste du hämta det först.",
+    "Namn, kontaktuppgifter, uppdrag, telefonsamtal, anmälningar och utskick raderas i hela Samtal, tidigast 14 dagar efter att utträdet registrerades eller en dubblett slogs ihop. En genomförd radering går inte att ångra. Datum, kurser och loggar finns kvar utan namn, så att siffrorna stämmer. Vill personen ha ett registerutdrag måste du hämta det först.",
   "rights.erase_about.prospect":
     "Namn, kontaktuppgifter, anmälningar och utskick raderas i hela Samtal. Det går inte att ångra. Siffrorna ändras inte. Vill personen ha ett registerutdrag måste du hämta det först.",
 

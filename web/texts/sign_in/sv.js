@@ -64,9 +64,9 @@ export default {
     "Ditt konto hos {party.the} är inte kopplat till ditt medlemskap. Fråga {party.the}s support.",
   "canvass.go_on": "Fortsätt knacka dörr i {unit}",
   "canvass.have_code": "Jag knackar dörr och har en kod",
-  "canvass.title": "Fortsätt kvällen här",
+  "canvass.title": "Fortsätt dörrknackningen här",
   "canvass.about":
-    "Du får koden under Meny i telefonen där du började. Har du inte börjat? Skanna koden hos den som leder kvällen.",
+    "Du får koden under Meny i telefonen där du började. Har du inte börjat? Skanna koden hos den som leder dörrknackningen.",
   "canvass.open": "Öppna",
   "canvass.wrong_code": "Koden är fel, använd eller äldre än tio minuter. Hämta en ny.",
   "task.welcome": "Ring nya och intresserade",

@@ -1,7 +1,7 @@
 export default {
   "purpose.applications": "Pröva ansökningar om medlemskap",
   "purpose.attendance": "Anmälan och närvaro vid möte",
-  "purpose.call_search": "Sökning inför en ringning",
+  "purpose.call_search": "Sökning inför ett telefonsamtal",
   "purpose.correction": "Rättelse av uppgifter",
   "purpose.course_offer": "Erbjudande om utbildning",
   "purpose.duplicate_search": "Sökning efter en dubblett",
@@ -10,7 +10,7 @@ export default {
   "purpose.fee_calls": "Ringa om medlemsavgiften",
   "purpose.fee_system": "Export till avgiftssystemet",
   "purpose.fees": "Medlemsavgifter",
-  "purpose.follow_up": "Uppföljning av ringning",
+  "purpose.follow_up": "Uppföljning av telefonsamtal",
   "purpose.history": "Personens historik",
   "purpose.import": "Inläsning av registret",
   "purpose.leader": "Val av ledare för ett möte",

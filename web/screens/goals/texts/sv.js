@@ -9,7 +9,7 @@ export default {
   "goals.at_most": "högst {target}",
   "goals.below": "Per enhet",
   "goals.change": "Förändring",
-  "goals.change_targets": "Ändra måltal",
+  "goals.change_targets": "Ändra mål",
   "goals.chart": "Diagram: {name}. Värdena finns i tabellen nedanför.",
   "goals.day": "Dag",
   "goals.download": "Ladda ned som kalkylark",
@@ -32,7 +32,7 @@ export default {
   "goals.none_due": "En medlem räknas det år då erbjudandet senast ska ges.",
   "goals.nothing_below": "Det finns inga enheter att dela upp det på.",
   "goals.called_on_time": "Uppringda i tid",
-  "goals.offered_on_time": "Erbjudna i tid",
+  "goals.offered_on_time": "Erbjudits i tid",
   "goals.other_figures": "Fler siffror för {year}",
   "goals.other_unit": "Sök enhet",
   "goals.over_time": "Utveckling",
@@ -61,7 +61,7 @@ export default {
     "I bokstavsordning. Summan kan skilja sig från helheten, där också det som inte hör till någon av de här enheterna ingår.",
   "annual_report.answers": "{count} svar",
   "annual_report.baseline": "Utgångsläge",
-  "annual_report.chapter.activities": "Samtal och aktiviteter",
+  "annual_report.chapter.activities": "Samtal och möten",
   "annual_report.chapter.education": "Utbildning",
   "annual_report.chapter.members": "Medlemmar",
   "annual_report.chapter.organisation": "Organisation",
@@ -69,7 +69,7 @@ export default {
   "annual_report.commitments": "Åtaganden",
   "annual_report.coverage": "{part} av {whole} {branch.other} har rapporterat något under året.",
   "annual_report.coverage_kinds":
-    "Samtal har rapporterats av {conversations}, aktiviteter av {activities} och kurser av {courses}.",
+    "Samtal har rapporterats av {conversations}, möten av {activities} och kurser av {courses}.",
   "annual_report.due": "gäller {count}",
   "annual_report.fulfilled": "Uppfyllt",
   "annual_report.heading": "Uppföljningsrapport {year}",
@@ -87,7 +87,7 @@ export default {
   "annual_report.moved":
     "{name} flyttades från {from} till {to} den {day}. Medlemmarna följde med. Det som hände före flytten räknas till {from}, men enhetens egna siffror gäller hela året.",
   "annual_report.no_data":
-    "Det finns inga uppgifter om {unit} för {year}, så det finns ingen rapport. Ett inläst register räcker inte för tidigare år, eftersom det saknar dem som hade lämnat. Välj ett år då ni har rapporterat samtal, aktiviteter eller kurser.",
+    "Det finns inga uppgifter om {unit} för {year}, så det finns ingen rapport. Ett inläst register räcker inte för tidigare år, eftersom det saknar dem som hade lämnat. Välj ett år då ni har rapporterat samtal, möten eller kurser.",
   "annual_report.no_panel":
     "Panelens svar visas bara för {district.other} och hela {party.the}, så att ingen enskild kan kännas igen.",
   "annual_report.no_wave": "Ej rapporterat: ingen omgång med svar var avslutad.",
@@ -113,7 +113,7 @@ export default {
 
   "targets.about_local":
     "Ert utfall jämförs med det tilldelade målet, som bestäms högre upp. Siktar ni på något annat skriver ni in ett eget mål, så visas båda.",
-  "targets.about_party": "Spara måltalen, och fördela dem sedan på {district.other}.",
+  "targets.about_party": "Spara målen, och fördela dem sedan på {district.other}.",
   "targets.assigned": "Tilldelat mål",
   "targets.background": "Utgångslägen och tidigare ändringar",
   "targets.baseline": "Utgångsläge",
@@ -145,7 +145,7 @@ export default {
   "targets.divided": "Allt är fördelat",
   "targets.edit": "Ändra",
   "targets.from.programme": "Från programmet",
-  "targets.heading": "Måltal för {year}",
+  "targets.heading": "Mål för {year}",
   "targets.save_before_year": "Spara innan du byter år",
   "targets.save_first": "Spara innan du fördelar",
   "targets.to_exceed": "{label}, mer än",
@@ -158,15 +158,15 @@ export default {
   "targets.goal": "Vad",
   "targets.history": "Ändringar",
   "targets.import_first":
-    "Enheterna har inga medlemmar i registret. Importera medlemmarna först, eller fördela på ett annat sätt.",
-  "targets.in_breakdown": "Vid nedbrytning",
+    "Enheterna har inga medlemmar i registret. Läs in medlemmarna först, eller fördela på ett annat sätt.",
+  "targets.in_breakdown": "Vid fördelning",
   "targets.in_per_cent": "{label}, i procent",
   "targets.incomplete":
     "Registret kan vara ofullständigt: det saknar medlemmar i {count} av {branches} {branch.other}. En fördelning efter medlemmar ger dem ingenting.",
   "targets.invalid": "Ett mål är inte ett heltal. Rätta det markerade fältet.",
   "targets.left": "{rest} kvar att fördela",
   "targets.no_history": "Inget är ändrat än. Här syns varje mål och utgångsläge som sätts.",
-  "targets.no_members": "Registret har inga medlemmar här än. Importera dem innan ni fördelar efter medlemmar.",
+  "targets.no_members": "Registret har inga medlemmar här än. Läs in dem innan ni fördelar efter medlemmar.",
   "targets.no_population": "Invånarantal saknas för någon enhet. Fördela på ett annat sätt.",
   "targets.nothing_to_divide":
     "Det finns inget mål att fördela det här året. {Party.the} sätter sitt eget, och andra enheter får sitt från enheten ovanför.",

@@ -25,7 +25,7 @@ export default {
   "calls.reason.come": "Vill komma på möte",
   "calls.reason.know_more": "Vill veta mer",
   "calls.reason.offer": "Erbjud utbildning",
-  "calls.welcome_call": "Välkomstringning",
+  "calls.welcome_call": "Välkomstsamtal",
   "calls.interests": "Intressen",
   "calls.interest_add": "Lägg till intresse",
   "calls.interest_search": "Sök bland intressena",

@@ -9,7 +9,7 @@ export default {
   "roles.address.details": "Namnet eller andra uppgifter ändrades {time} av {who}.",
   "roles.address.edit": "Adressen ändrades {time} av {who}.",
   "roles.address.goes_to": "Inbjudan går till",
-  "roles.address.import": "Adressen ändrades {time} i en import, av {who}.",
+  "roles.address.import": "Adressen ändrades {time} i en inläsning, av {who}.",
   "roles.address.is": "E-postadressen är",
   "roles.address.joining": "Uppgifterna kom {time} via formuläret som vem som helst kan fylla i.",
   "roles.address.lower": "Någon med lägre behörighet än du har lagt in eller ändrat medlemmen de senaste 90 dagarna.",
@@ -57,12 +57,12 @@ export default {
     "{name} får göra allt i {unit}: se, ändra, exportera och radera alla medlemmars personuppgifter, göra utskick, sätta mål, ändra inställningarna, och utse och avsätta andra, även dig.",
   "roles.rights.campaigns": "{name} får planera möten, dörrknackning och rådslag i {unit} och ge volontärer åtkomst.",
   "roles.rights.register":
-    "{name} får se, ändra, importera, exportera och radera alla personuppgifter om medlemmarna i {unit}.",
+    "{name} får se, ändra, läsa in, exportera och radera alla personuppgifter om medlemmarna i {unit}.",
   "roles.rights.training": "{name} får ordna kurser i {unit}, följa medlemmarnas utbildning och bjuda in dem.",
   "roles.rights.union":
     "{name} får planera möten, arbetsplatsbesök, dörrknackning och rådslag i {unit} och ge volontärer åtkomst, och ser kontaktuppgifter till medlemmar som har sagt ja till facklig kontakt.",
   "roles.rights.welcome":
-    "{name} får se namn, telefon och e-post till medlemmar och intresserade i {unit}, anteckna ringningar, registrera nya medlemmar, bjuda in dem och ge dem mentor och sysslor.",
+    "{name} får se namn, telefon och e-post till medlemmar och intresserade i {unit}, anteckna telefonsamtal, registrera nya medlemmar, bjuda in dem och ge dem mentor och sysslor.",
   "roles.other_titles": "Gäller det ett annat uppdrag, som revisor eller folkvald?",
   "roles.rights.activities": "{name} får planera möten i {unit}, bjuda in medlemmar och pricka av vilka som kom.",
   "roles.rights.mailings": "{name} får göra utskick till medlemmarna.",

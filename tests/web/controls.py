@@ -1,8 +1,10 @@
 """Finds and uses the buttons, links, dialogs and tables that all screens have."""
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Dialog, Locator, Page, expect
 
 
 def field(page: Page, label: str) -> Locator:
@@ -58,3 +60,24 @@ def submit(page: Page, name: str, notice: str) -> None:
 def submit_form(page: Page) -> None:
     page.get_by_role("dialog").locator("form > .buttons button").first.click()
     expect(page.get_by_role("dialog")).to_have_count(0)
+
+
+@contextmanager
+def asked_about_input(page: Page, *, discard: bool) -> Iterator[None]:
+    """Expect the block to cause the browser's question about unsaved input, and answer it.
+
+    Outside such a block, Playwright agrees to leave a page, but refuses to close a dialog.
+    """
+
+    def answer(question: Dialog) -> None:
+        if discard:
+            question.accept()
+        else:
+            question.dismiss()
+
+    page.on("dialog", answer)
+    try:
+        with page.expect_event("dialog"):
+            yield
+    finally:
+        page.remove_listener("dialog", answer)

@@ -151,7 +151,6 @@ def set_targets(page: Page) -> None:
     follow(page, "Sätt mål")
     for goal, target in {"members_recruited": "120", "members_total": "900"}.items():
         page.locator(f"[name={goal}]").fill(target)
-    expect(page.get_by_role("link", name="Fördela")).to_have_count(0)
     click(page, "Spara")
     expect(page.locator(".notice")).to_contain_text("Målen är sparade.")
     follow(page, "Fördela: Värvade medlemmar")

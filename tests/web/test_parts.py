@@ -4,16 +4,20 @@ from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.web.conftest import DESK, check_accessibility, wait_until_loaded
+from tests.conftest import System
+from tests.support.branches import unused_branch
+from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
+from tests.web.controls import asked_about_input, expect_notice, follow, press
 
 SCREEN = """async () => {
   const main = document.querySelector("script[src]").src;
   const web = (name) => import(new URL(`../${name}.js`, main));
   const names = ["api/client", "parts/drawing", "frame/frame", "parts/form", "parts/html",
     "parts/dialog", "parts/layout", "parts/table", "texts/formats"];
-  Object.assign(window, ...(await Promise.all(names.map(web))));
+  // The dialogs export a `confirm` too, which must not replace the built-in one.
+  Object.assign(window, ...(await Promise.all(names.map(web))), { confirm });
   const people = ["Örjan", "Åsa", "Zara", ...Array.from({ length: 57 }, (_, n) => `Ada ${n}`)];
   window.table = new Table({ label: "People", key: String, selectAs: String, empty: "",
     columns: [{ label: "Namn", cell: String, sortBy: String }] });
@@ -29,6 +33,7 @@ SCREEN = """async () => {
   const heading = { title: "Test", actions: button("Ny", add), more };
   show(publicFrame(() => page(heading, table.view(people))));
 }"""
+WOULD_ASK = "!dispatchEvent(new Event('beforeunload', { cancelable: true }))"
 
 
 @pytest.fixture
@@ -122,6 +127,62 @@ def test_back_and_escape_close_only_the_dialog(screen: Page) -> None:
     screen.evaluate("void (openDialog('A', () => ''), openDialog('B', () => ''))")
     screen.evaluate("document.querySelectorAll('dialog').forEach((dialog) => dialog.close())")
     expect(screen.locator("dialog")).to_have_count(0)
+
+
+def test_dialog_asks_before_its_input_is_lost(screen: Page) -> None:
+    press(screen, "Ny")
+    screen.get_by_role("textbox").fill("Åsa")
+    for leave in (
+        lambda: screen.evaluate("history.back()"),
+        lambda: screen.keyboard.press("Escape"),
+        lambda: screen.evaluate("document.querySelector('dialog').close()"),
+        lambda: press(screen, "Stäng"),
+        lambda: press(screen, "Avbryt"),
+    ):
+        with asked_about_input(screen, discard=False):
+            leave()
+        expect(screen.get_by_role("textbox")).to_have_value("Åsa")
+
+    with asked_about_input(screen, discard=True):
+        screen.keyboard.press("Escape")
+    expect(screen.locator("dialog")).to_have_count(0)
+    assert not screen.evaluate(WOULD_ASK)
+
+
+@pytest.mark.parametrize("has_touch", [False, True])
+def test_page_asks_only_between_typing_and_saving(
+    browser: Browser, embedded: System, has_touch: bool
+) -> None:
+    with new_page(browser, embedded, has_touch=has_touch) as page:
+        sign_in(page, embedded, unit=unused_branch())
+        page.goto("/goals/targets")
+        target = page.get_by_role("spinbutton", name="Väljarsamtal")
+        target.click()
+        assert not page.evaluate(WOULD_ASK)
+
+        target.fill("30")
+        with asked_about_input(page, discard=False), page.expect_event("dialog") as question:
+            follow(page, "Alla mål")
+        assert question.value.type == ("confirm" if has_touch else "beforeunload")
+        expect(target).to_have_value("30")
+
+        press(page, "Spara")
+        expect_notice(page, "Målen är sparade.")
+        assert not page.evaluate(WOULD_ASK)
+
+
+def test_unsaved_input_cannot_keep_a_signed_out_page(browser: Browser, embedded: System) -> None:
+    with new_page(browser, embedded, viewport=DESK) as page:
+        page.on("dialog", lambda question: question.dismiss())
+        sign_in(page, embedded, unit=unused_branch())
+        page.goto("/goals/targets")
+        page.get_by_role("spinbutton", name="Väljarsamtal").press("3")
+
+        other_tab = page.context.new_page()
+        other_tab.goto("/goals/targets")
+        press(other_tab, "Logga ut")
+
+        page.wait_for_url("/start*")
 
 
 def test_times_are_stockholms_on_every_day(screen: Page) -> None:

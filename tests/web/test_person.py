@@ -17,7 +17,7 @@ from tests.web.conftest import (
     sign_in,
     wait_until_loaded,
 )
-from tests.web.controls import press, submit
+from tests.web.controls import asked_about_input, press, submit
 from tests.web.steps.goal_board import figures
 from tests.web.steps.members import add_member, choose_more_option, choose_search_result, create
 
@@ -161,7 +161,8 @@ def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: Sys
         press(second, "Spara")
         expect(second.get_by_role("alert")).to_contain_text("Någon annan har just ändrat")
         check_accessibility(second)
-        press(second, "Avbryt")
+        with asked_about_input(second, discard=True):
+            press(second, "Avbryt")
         expect(details(second)).to_contain_text("070-174 06 53")
         undo(page)
         expect(details(page)).not_to_contain_text("070-174 06 53")

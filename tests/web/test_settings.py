@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import DESK, check_accessibility, sign_in
-from tests.web.controls import click, expect_notice
+from tests.web.controls import asked_about_input, click, expect_notice
 from tests.web.menus import choose_list
 
 LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
@@ -83,7 +83,8 @@ def test_chair_adds_words(page: Page, embedded: System) -> None:
         dialog.get_by_label("Ord").fill(word)
         click(dialog, "Lägg till")
         expect(dialog.get_by_role("alert")).to_contain_text(error)
-    click(dialog, "Avbryt")
+    with asked_about_input(page, discard=True):
+        click(dialog, "Avbryt")
     for kind, word in {"Ämnen": "Färjetrafik", "Intressen": "Körsång"}.items():
         click(page, f"Lägg till: {kind}")
         dialog.get_by_label("Ord").fill(word.lower())

@@ -5,6 +5,7 @@ from playwright.sync_api import Page, expect
 from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
+from tests.web.controls import asked_about_input
 from tests.web.menus import choose_more
 
 
@@ -69,7 +70,8 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     create.click()
     name_it("östra")
     expect(page.get_by_role("alert")).to_contain_text("Namnet används redan")
-    page.get_by_role("button", name="Avbryt").click()
+    with asked_about_input(page, discard=True):
+        page.get_by_role("button", name="Avbryt").click()
 
     [association] = embedded.call("GET", "membership", "/units?parent=2085").json()["items"]
     member = join(embedded, association["code"])

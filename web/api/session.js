@@ -10,6 +10,8 @@ import { forgetPerson, signOuts } from "./visitor.js";
 
 export { IS_DEMO } from "./demo.js";
 
+import { forgetUnsaved, hasUnsaved } from "./unsaved.js";
+
 export const PARTY = programme.root;
 
 const WATCH_INTERVAL_MS = 10_000;
@@ -144,13 +146,15 @@ export const holdsScope = (scope) => pinned !== null && hasScope(sessionOf(pinne
 /** Opens the page for signing in, which leads back here. */
 export function goToStart() {
   const here = location.pathname + location.search;
+  forgetUnsaved();
   location.replace(`/start${here === "/" ? "" : `?next=${encodeURIComponent(here)}`}${location.hash}`);
 }
 
 /** Leaves a page whose session has ended. An open form stays while its user can sign in again in another tab. */
 export function leaveEndedSession() {
   const isAttended = pinned?.is_own_device || Date.now() - times.activeAt < AT_WORK_MS;
-  if (!(isAttended && document.querySelector("dialog form"))) goToStart();
+  const hasOpenForm = hasUnsaved(document) || document.querySelector("dialog form");
+  if (!(isAttended && hasOpenForm)) goToStart();
 }
 
 /** Renews the token even if the screen asks for nothing, so that names leave the screen when the session ends. */
@@ -167,6 +171,7 @@ document.addEventListener("visibilitychange", watchSession);
 signOuts?.addEventListener("message", () => {
   if (!pinned) return;
   sessionStorage.clear();
+  forgetUnsaved();
   location.replace("/start");
 });
 
@@ -174,10 +179,12 @@ signOuts?.addEventListener("message", () => {
 export async function forgetSession() {
   await send("/access/sign-out", {}).catch(() => {});
   forgetPerson();
+  forgetUnsaved();
 }
 
 export async function signOut() {
   await send("/access/sign-out", {});
   forgetPerson();
+  forgetUnsaved();
   location.replace("/start");
 }

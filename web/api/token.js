@@ -1,6 +1,7 @@
 /** The token of the person who has signed in. It lives 45 seconds, so rights end soon after their role. */
 
 import { hasCode, request, send } from "./requests.js";
+import { forgetUnsaved } from "./unsaved.js";
 
 const RENEW_MS = 30_000;
 
@@ -48,6 +49,7 @@ async function fetchGrant(unit) {
   times.endsAt = Date.now() + Date.parse(grant.ends_at) - Date.parse(grant.now);
   if (isActive) times.activeAt = Date.now();
   if (pinned && rightsOf(grant) !== rightsOf(pinned)) {
+    forgetUnsaved();
     location.reload();
     await new Promise(() => {});
   }

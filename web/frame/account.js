@@ -7,6 +7,7 @@ import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { button, rows, tag } from "../parts/layout.js";
+import { mayDiscard, mayLeave } from "../parts/leaving.js";
 import { load } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
 /** @import { Content, IconName, HeldRole, Session } from "../types.js" */
@@ -24,7 +25,7 @@ export const languageButton = () =>
 
 /** @param {Close} close */
 export const signOutButton = (close = async () => {}) => html`
-  <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>`;
+  <button class="entry" @click=${() => mayDiscard(document) && close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>`;
 
 /** @type {(session: Session, unit: string) => HeldRole[]} */
 const rolesIn = ({ roles }, unit) => roles.filter((role) => role.is_open && role.unit === unit);
@@ -34,6 +35,7 @@ const roleNames = (roles) => roles.map((role) => roleName(role.role)).join(", ")
 
 /** Opens the first page of the roles in a unit. @param {string} unit */
 export function switchRole(unit) {
+  if (!mayLeave()) return;
   rememberRole(unit);
   location.assign("/");
 }

@@ -7,6 +7,7 @@ import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { setPlace, tabs } from "../parts/layout.js";
+import { mayLeave } from "../parts/leaving.js";
 import { notice } from "../parts/notice.js";
 import { logoImage, nameIn, organisation } from "../parts/organisation.js";
 import { pickUnit } from "../parts/pickers.js";
@@ -72,7 +73,7 @@ function unitSwitch(session, unit, entries) {
     const chosen = await pickUnit(t("frame.switch_unit"), session.unit);
     if (!chosen) return;
     const path = entries.find((entry) => entry.isCurrent)?.path ?? "/";
-    location.assign(addressOf(path, { unit: chosen.code === session.unit.code ? null : chosen.code }));
+    if (mayLeave()) location.assign(addressOf(path, { unit: chosen.code === session.unit.code ? null : chosen.code }));
   };
   return html`
     <button class="unit-switch" @click=${choose}>

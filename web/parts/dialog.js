@@ -5,6 +5,7 @@ import { t } from "../texts/common/index.js";
 import { redraw } from "./drawing.js";
 import { html, repeat } from "./html.js";
 import { button } from "./layout.js";
+import { mayDiscard } from "./leaving.js";
 
 /** @typedef {{title: string, view: () => Content, isWide: boolean, onClosed: () => void, isClosing?: boolean}} Dialog */
 /** @typedef {{title: string, consequence: Content, action: string, isDestructive?: boolean}} Question */
@@ -25,6 +26,11 @@ addEventListener("popstate", () => {
   // "Forward" leads to the step of a dialog that has closed.
   if (history.state?.dialogs > stack.length) history.replaceState({ dialogs: stack.length }, "");
   while (stack.length > (history.state?.dialogs ?? 0)) {
+    if (!mayClose(stack[stack.length - 1])) {
+      // "Back" has already left the dialog's step.
+      history.pushState({ dialogs: stack.length }, "");
+      return;
+    }
     // Closing the element returns the focus to the button that opened it.
     elementAt(stack.length - 1)?.close();
     const dialog = stack.pop();
@@ -41,11 +47,29 @@ function goBack() {
   history.back();
 }
 
-/** Closes a dialog, and those above it. @param {Dialog} dialog */
+/** Asks if the dialog has unsaved input, unless it or a dialog below it is already closing. @param {Dialog | undefined} dialog */
+function mayClose(dialog) {
+  const index = dialog ? stack.indexOf(dialog) : -1;
+  return stack.slice(0, index + 1).some(({ isClosing }) => isClosing) || mayDiscard(elementAt(index));
+}
+
+/** Closes a dialog, and those above it. Returns false if the user chose to keep its input. @param {Dialog} dialog */
 function close(dialog) {
+  if (!mayClose(dialog)) return false;
   dialog.isClosing = true;
   goBack();
+  return true;
 }
+
+/**
+ * Handles Escape. A browser may refuse to let the page prevent it, and the dialog then has to be opened again.
+ * @type {(dialog: Dialog) => (event: Event & {target: HTMLDialogElement}) => void}
+ */
+const onEscape = (dialog) => (event) => {
+  if (event.type === "close") {
+    if (!close(dialog)) event.target.showModal();
+  } else if (event.cancelable && !close(dialog)) event.preventDefault();
+};
 
 /**
  * Opens a dialog. When it has closed, returns what its view passed to `close`, or undefined.
@@ -61,8 +85,9 @@ export function openDialog(title, view, { isWide = false } = {}) {
   const closed = new Promise((resolve) => {
     /** @param {T} [value] */
     const closeWith = (value) => {
+      // If the dialog stays open, whatever was to follow its closing must not happen.
+      if (!close(dialog)) return new Promise(() => {});
       result = value;
-      close(dialog);
       return Promise.resolve().then(() => closed);
     };
     /** @type {Dialog} */
@@ -108,7 +133,8 @@ export const dialogs = (notice) =>
     stack,
     (dialog) => dialog,
     (dialog, index) => html`
-      <dialog class="ds-dialog ${dialog.isWide ? "wide" : ""}" aria-labelledby="dialog-${index}" @close=${() => close(dialog)}>
+      <dialog class="ds-dialog ${dialog.isWide ? "wide" : ""}" aria-labelledby="dialog-${index}"
+        @cancel=${onEscape(dialog)} @close=${onEscape(dialog)}>
         <div class="heading">
           <h2 id="dialog-${index}">${dialog.title}</h2>
           ${button(t("action.close"), () => close(dialog), { icon: "x", variant: "tertiary", isIconOnly: true })}

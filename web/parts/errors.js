@@ -53,3 +53,6 @@ export function describeFailedChange(error, explain) {
   if (error instanceof Unreachable) return error.isOften ? describeLimit(error) : t("error.not_saved");
   return (error instanceof ApiError && explain?.(error)) || describeError(error);
 }
+
+/** The user said no to a question that a form asked while saving. The form stays as it is, and shows no error. */
+export class Declined extends Error {}

@@ -1,13 +1,17 @@
-/** The form. It shows the browser's and the API's errors at their fields, and keeps its input when it is rejected. */
+/**
+ * The form. It shows the browser's and the API's errors at their fields, and keeps its input when it is rejected.
+ * From the first input until it is saved, leaving its page or closing its dialog asks first.
+ */
 
 /** @import { Content } from "../types.js" */
 /** @import { Explain } from "./errors.js" */
 /** @import { Outcome } from "./notice.js" */
 import { ApiError, hasCode, Unreachable } from "../api/requests.js";
+import { noteInput, setUnsaved } from "../api/unsaved.js";
 import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
-import { describeFailedChange, Invalid } from "./errors.js";
+import { Declined, describeFailedChange, Invalid } from "./errors.js";
 import { checkFields, Fields, Values } from "./fields.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
@@ -17,7 +21,7 @@ import { report, reportFailure } from "./notice.js";
 /**
  * @typedef {object} FormOptions
  * @property {(fields: Fields) => Content} fields
- * @property {(values: Values) => Promise<Outcome | void>} save Can raise Invalid, as well as the API's errors.
+ * @property {(values: Values) => Promise<Outcome | void>} save Can raise Invalid or Declined, as well as the API's errors.
  * @property {string | (() => string)} [submit] The button's text, or a function if the text follows a choice in the form.
  * @property {Content} [secondary] Another button, beside the one that saves.
  * @property {Explain} [explain]
@@ -43,7 +47,8 @@ export class Form {
     const fields = this.options.fields(this.#fields);
     const { submit = t("action.save") } = this.options;
     return html`
-      <form class="stack" novalidate @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
+      <form class="stack" novalidate @input=${noteInput}
+        @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
         ${this.#summary()} ${fields}
         <div class="buttons">
           <button class="ds-button" aria-busy=${this.#isBusy}>${typeof submit === "string" ? submit : submit()}</button>
@@ -85,10 +90,11 @@ export class Form {
       checkFields(form);
       this.#showError(null);
       const outcome = await this.options.save(new Values(form));
+      setUnsaved(form, false);
       await close?.();
       await report(outcome);
     } catch (error) {
-      this.#showError(error);
+      this.#showError(error instanceof Declined ? null : error);
       /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
       // The user may have closed the dialog while it was saving.
       if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
@@ -117,6 +123,14 @@ export class Form {
     redraw();
   }
 }
+
+const topForm = () => [...document.querySelectorAll("form.stack")].pop();
+
+/** Tells the topmost form of a change that a button has made, such as picking a person. It notices typing by itself. */
+export const noteChange = () => setUnsaved(topForm(), true);
+
+/** Lets the topmost form close without a question, when another of its buttons has settled the matter. */
+export const dropChanges = () => setUnsaved(topForm(), false);
 
 /**
  * Returns the values that a form has changed, and what they were. Sending only these keeps what others have changed.

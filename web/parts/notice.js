@@ -1,5 +1,6 @@
 /** Changes, and the notice that reports them and offers to undo them. */
 
+import { forgetUnsaved } from "../api/unsaved.js";
 import { t } from "../texts/common/index.js";
 import { confirm, isOpen, topDialog } from "./dialog.js";
 /** @import { Content } from "../types.js" */
@@ -112,6 +113,7 @@ export async function askAndAct(question, ...change) {
  */
 export function leaveFor(address, done) {
   sessionStorage.setItem(CARRIED, done);
+  forgetUnsaved();
   location.assign(address);
   return new Promise(() => {});
 }

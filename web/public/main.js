@@ -1,5 +1,6 @@
 /** Starts a public page. The page is complete without this script, except that its forms cannot be sent. */
 
+import { noteInput } from "../api/unsaved.js";
 import { attempt } from "../api/visitor.js";
 import { resumeConfirming } from "./confirming.js";
 import { resumeSignup } from "./interest.js";
@@ -64,6 +65,7 @@ function start() {
     // After the first click of a double click, something else may be under the pointer.
     if (button instanceof HTMLElement && detail < 2) actions[button.dataset.action ?? ""]?.(button);
   });
+  addEventListener("input", noteInput);
   addEventListener("submit", (event) => {
     event.preventDefault();
     submit(/** @type {HTMLFormElement} */ (event.target));

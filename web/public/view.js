@@ -3,6 +3,7 @@
  * The server has rendered every text, in `services/access/public_pages/templates`.
  */
 
+import { forgetUnsaved, setUnsaved } from "../api/unsaved.js";
 import {
   attempt,
   conversation,
@@ -170,11 +171,15 @@ export async function submit(form) {
   }
   const invalid = all(":invalid", form).filter((field) => !field.closest("[hidden]"));
   const names = invalid.map((field) => field.id);
+  const wasUnsaved = "unsaved" in form.dataset;
   form.setAttribute("aria-busy", "true");
   try {
     if (names.length) throw new Refusal("invalid", names);
+    // Sending may open another page.
+    setUnsaved(form, false);
     await forms[form.dataset.form ?? ""]?.(form);
   } catch (error) {
+    setUnsaved(form, wasUnsaved);
     explain(form, error instanceof Refusal ? error : new Refusal("refused"));
     if (!(error instanceof Refusal)) throw error;
   } finally {
@@ -219,7 +224,10 @@ onShow.push(() => {
     }
 });
 
-const startAfresh = () => location.replace(location.origin + location.pathname + location.search);
+function startAfresh() {
+  forgetUnsaved();
+  location.replace(location.origin + location.pathname + location.search);
+}
 
 /** The next person at a shared screen gets neither this one's details nor the session that joining opened. */
 actions.forget = async () => {

@@ -9,7 +9,7 @@ import { isSelf } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
-import { Form, openForm } from "../../parts/form.js";
+import { Form, noteChange, openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
 import { button, card, page } from "../../parts/layout.js";
@@ -131,7 +131,8 @@ function seatView(fields, row, unit) {
 }
 
 /** Adds a row for a further holder of a role, or for a title such as auditor. @param {Row[]} rows */
-function addSeat(rows) {
+async function addSeat(rows) {
+  const rowCount = rows.length;
   let choice = "party";
   const choices = [
     ...SPHERES.map((value) => ({ value, label: t(`board.title.${value}`) })),
@@ -143,7 +144,7 @@ function addSeat(rows) {
   };
   const chosenSphere = () => SPHERES.find((sphere) => sphere === choice) ?? null;
   const look = { maxLength: 80, hint: t("board.title_hint") };
-  return openForm({
+  await openForm({
     title: t("board.add"),
     submit: t("board.add_submit"),
     fields: (f) => html`${f.select("role", t("roles.role"), choices, { value: choice, onChange })}
@@ -161,6 +162,7 @@ function addSeat(rows) {
       });
     },
   });
+  if (rows.length > rowCount) noteChange();
 }
 
 /** Says what saving will do. @type {(rows: Row[], electedOn: string) => Content} */

@@ -6,7 +6,7 @@ import { get, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { describeError } from "../../parts/errors.js";
-import { Form } from "../../parts/form.js";
+import { Form, noteChange } from "../../parts/form.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
@@ -80,6 +80,7 @@ class Sheet {
     if (row) row.isTicked = true;
     else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isTicked: true });
     this.#search = {};
+    noteChange();
     const input = /** @type {HTMLInputElement} */ (document.getElementById("add-member"));
     input.value = "";
     input.focus();
@@ -136,6 +137,7 @@ class Sheet {
         const input = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("guests")));
         input.value = String(Math.max(0, this.guests + change));
         onChange(input.value);
+        noteChange();
       };
       return button(label, onClick, { icon, isIconOnly: true, isRepeatable: true });
     };

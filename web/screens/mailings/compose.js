@@ -8,7 +8,7 @@ import { hasCode, newId } from "../../api/requests.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { confirm } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
-import { Invalid } from "../../parts/errors.js";
+import { Declined, Invalid } from "../../parts/errors.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, page } from "../../parts/layout.js";
@@ -143,7 +143,7 @@ class Composer {
       action: t("mailings.send_to", { count }),
       isDestructive: false,
     });
-    if (!isConfirmed) return;
+    if (!isConfirmed) throw new Declined();
     this.#change({});
     try {
       await this.extras.send((extras) =>

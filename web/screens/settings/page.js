@@ -7,7 +7,7 @@ import { textColourOn } from "../../canvass/colours.js";
 import { addressWith } from "../../parts/address.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
-import { Form } from "../../parts/form.js";
+import { Form, noteChange } from "../../parts/form.js";
 import { html, keyed, nothing } from "../../parts/html.js";
 import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
@@ -80,6 +80,7 @@ class Editor {
   #fields(fields) {
     const removeLogo = () => {
       this.#logoRemovals += 1;
+      noteChange();
       this.#isLogoRead = Promise.resolve(true);
       this.#change({ logo: null });
     };

@@ -80,6 +80,11 @@ class Editor {
     this.#preview = stored.preview;
   }
 
+  get isChanged() {
+    const { draft, stored } = this;
+    return draft.subject.trim() !== stored.subject.trim() || draft.text.trim() !== stored.text.trim();
+  }
+
   async #render() {
     const { draft: body, stored } = this;
     const [result] = await Promise.allSettled([
@@ -158,7 +163,8 @@ export function templatesCard() {
       value: template.kind,
       label: `${t(`mail.kind.${template.kind}`)}${template.is_replaced ? ` ${t("templates.changed")}` : ""}`,
     }));
-    return html`<div class="split">
+    const hasHiddenDraft = [...editors.values()].some((other) => other !== editor && other.isChanged);
+    return html`<div class="split" ?data-unsaved=${hasHiddenDraft}>
         ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}
         ${languageField(chooser, t("templates.language"), choice("language"))}
       </div>

@@ -1,6 +1,7 @@
 /** One sentence on what voters said, for the board. It is sent at once, and is not stored with the phone's reports. */
 
 import { ApiError, newId, sendSigned } from "../../api/requests.js";
+import { hasUnsaved, noteInput } from "../../api/unsaved.js";
 import { html } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession } from "./sender.js";
@@ -45,13 +46,16 @@ export function proposalForm(unit, ask) {
     const values = new FormData(event.target);
     ask(() => send(unit, values));
   };
-  return html`<form @submit=${submit}>
+  const cancel = () => {
+    if (!hasUnsaved(document) || confirm(t("proposal.discard"))) ask(() => setForm(null));
+  };
+  return html`<form @input=${noteInput} @submit=${submit}>
     <div class="card">
       <label for="heard"><strong>${t("proposal.text")}</strong></label>
       <p id="heard-hint">${t("proposal.hint")}</p>
       <textarea id="heard" name="text" rows="3" maxlength="300" required aria-describedby="heard-hint"></textarea>
     </div>
     <button class="primary">${t("proposal.send")}</button>
-    <button type="button" @click=${() => ask(() => setForm(null))}>${t("proposal.cancel")}</button>
+    <button type="button" @click=${cancel}>${t("proposal.cancel")}</button>
   </form>`;
 }

@@ -34,6 +34,7 @@ const FILES = [
   "/web/canvass/offline.js",
   "/web/api/demo.js",
   "/web/api/requests.js",
+  "/web/api/unsaved.js",
   "/web/canvass/phone_code.js",
   "/web/texts/language.js",
   "/web/texts/programme.js",

@@ -7,6 +7,7 @@ import { getUnit } from "../../api/session.js";
 import { openDialog } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
 import { Fields } from "../../parts/fields.js";
+import { noteChange } from "../../parts/form.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button, empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
@@ -108,6 +109,7 @@ export function hostFields(draft, unit) {
     if (!leader) return;
     draft.leader_id = leader.id;
     chosenName = leader.name;
+    noteChange();
     redraw();
     document.querySelector(/** @type {"button"} */ (".leader-field button"))?.focus();
   }

@@ -3,6 +3,7 @@
 /** @import { Fields } from "../../parts/fields.js" */
 import { getAll } from "../../api/client.js";
 import { redraw } from "../../parts/drawing.js";
+import { noteChange } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { pick } from "../../parts/pickers.js";
@@ -47,7 +48,9 @@ export class InterestsField {
     const title = t("calls.interest_add");
     const label = t("calls.interest_search");
     const picked = await pick({ title, label, search, name: (interest) => interest.label });
-    if (picked) this.#chosen.add(picked.word);
+    if (!picked) return;
+    this.#chosen.add(picked.word);
+    noteChange();
     redraw();
   }
 
@@ -56,6 +59,7 @@ export class InterestsField {
     const label = this.#words?.find((interest) => interest.word === word)?.label ?? topicName(word);
     const remove = () => {
       this.#chosen.delete(word);
+      noteChange();
       redraw();
     };
     return button(label, remove, { variant: "tertiary", icon: "x", about: t("calls.remove") });

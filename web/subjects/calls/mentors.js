@@ -4,6 +4,7 @@
 import { get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
+import { noteChange } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { pick } from "../../parts/pickers.js";
@@ -40,6 +41,7 @@ export class MentorField {
     const title = t("calls.mentor_choose");
     const none = t("calls.mentor_not_found");
     this.chosen = (await pick({ title, label, none, search, name: nameOf, about })) ?? this.chosen;
+    if (this.chosen) noteChange();
     redraw();
   }
 

@@ -110,7 +110,8 @@ export class Answering {
    * @param {{isMain?: boolean}} options Whether this is the screen's primary action.
    */
   form(question, { isMain = true } = {}) {
-    return html`<div class="stack">${this.#state(question) ?? this.#buttons(question, isMain)}</div>`;
+    const isUnsent = Boolean(this.#ballot?.answers.size) || this.#progress === "waiting";
+    return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#state(question) ?? this.#buttons(question, isMain)}</div>`;
   }
 
   /** @param {Question} question */

@@ -7,7 +7,7 @@ import { newId } from "../../api/requests.js";
 import { openDialog } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
-import { Form } from "../../parts/form.js";
+import { dropChanges, Form, noteChange } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
@@ -102,10 +102,12 @@ function completionForm(session, participants, close) {
     if (!choices.some(({ value }) => value === member.id))
       choices.push({ value: member.id, label: member.name, hint: "" });
     ticked.push(member.id);
+    noteChange();
     redraw();
   };
   const reportNobody = async () => {
     await setNobodyCompleted(session.id, true);
+    dropChanges();
     await close();
     const done = t(session.completed ? "courses.nobody_else_saved" : "courses.nobody_saved");
     return { done, undo: () => setNobodyCompleted(session.id, false) };

@@ -143,6 +143,7 @@ export default {
   "form.already_saved": "Your first attempt seems to have been saved. Close the form and have a look.",
   "form.check": "Correct this and try again",
   "form.choose": "Choose an option.",
+  "form.discard": "What you have entered is not saved. Discard it?",
   "form.email": "Enter an email address, such as name@example.org.",
   "form.invalid": "Check the value.",
   "form.max": "Enter at most {limit}.",

@@ -143,6 +143,7 @@ export default {
   "form.already_saved": "Ditt första försök verkar ha sparats. Stäng formuläret och se efter.",
   "form.check": "Rätta det här och försök igen",
   "form.choose": "Välj ett alternativ.",
+  "form.discard": "Det du har fyllt i är inte sparat. Vill du slänga det?",
   "form.email": "Skriv en e-postadress, som namn@example.org.",
   "form.invalid": "Kontrollera värdet.",
   "form.max": "Ange högst {limit}.",

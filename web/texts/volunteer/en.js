@@ -76,6 +76,7 @@ export default {
   "proposal.hint":
     "One sentence, with nothing that points to a person or an address. We store which week it was sent, but not from which phone or door.",
   "proposal.send": "Send to the board",
+  "proposal.discard": "Discard what you have written?",
   "proposal.cancel": "Cancel",
   "proposal.sent": "Thank you! The board will read it.",
   "proposal.sent_earlier": "Your first version had already reached the board.",

@@ -76,6 +76,7 @@ export default {
   "proposal.hint":
     "En mening, utan något som pekar ut en person eller en adress. Vi sparar vilken vecka den skickades, men inte från vilken telefon eller dörr.",
   "proposal.send": "Skicka till styrelsen",
+  "proposal.discard": "Vill du slänga det du har skrivit?",
   "proposal.cancel": "Avbryt",
   "proposal.sent": "Tack! Styrelsen läser det.",
   "proposal.sent_earlier": "Din första version hade redan kommit fram till styrelsen.",

@@ -167,7 +167,7 @@ class Editor {
     const total = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
     // Parts that were carried over can be confirmed as they are.
     const canSave = draft.isChanged || stored.children.some((row) => row.carried_from);
-    return html`<div class="buttons list-actions chosen">
+    return html`<div class="buttons list-actions chosen" ?data-unsaved=${draft.typed.size > 0}>
       <p role="status"><b>${total}</b> ${remainderTag(remainder)}${carriedNote(stored.carried_from)}</p>
       ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(basis)) : nothing}
       ${draft.isChanged ? button(t("targets.discard"), discard, { variant: "tertiary" }) : nothing}

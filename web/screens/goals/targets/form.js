@@ -8,7 +8,6 @@
 /** @import { Rights } from "./rights.js" */
 import { get } from "../../../api/client.js";
 import { addressWith } from "../../../parts/address.js";
-import { redraw } from "../../../parts/drawing.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
@@ -54,9 +53,6 @@ const explain = ({ more: { goal, left } }) =>
     : undefined;
 
 export class TargetForm {
-  /** Whether something is typed but not saved. Leaving the page would lose it. */
-  #isChanged = false;
-
   /**
    * @param {View} view
    * @param {Rights} rights
@@ -73,17 +69,9 @@ export class TargetForm {
     this.form = new Form({
       fields: (fields) => this.#tables(fields),
       save: (values) => this.#save(values),
+      secondary: this.background,
       explain,
     });
-  }
-
-  /**
-   * Returns a control that leaves the page, or the reminder in its place while something is unsaved.
-   * @param {Content} control
-   * @param {string} reminder
-   */
-  whenSaved(control, reminder) {
-    return this.#isChanged ? html`<span class="soft">${reminder}</span>` : control;
   }
 
   get #goals() {
@@ -112,9 +100,7 @@ export class TargetForm {
         settings[column] = fromField(values, fieldName(goal, column), goal, startValue(goal, column));
       entered.push([goal, settings]);
     }
-    const outcome = await saveGoals(this.period, entered);
-    this.#isChanged = false;
-    return outcome;
+    return saveGoals(this.period, entered);
   }
 
   /** @type {(goal: Target, column: Column, fields: Fields | null) => Content} */
@@ -123,14 +109,10 @@ export class TargetForm {
     const name = fieldName(goal, column);
     const label = `${this.#heading(column)}: ${labelOf(goal)}`;
     const field = fields.declare(name, label, { apiNames: [`goals.${this.#goals.indexOf(goal)}.${column}`] });
-    const noteChange = () => {
-      this.#isChanged = true;
-      redraw();
-    };
     return html`<input class="ds-input part" id=${field.id} name=${name} type="number" min="0" max=${maxOf(goal)}
       autocomplete="off" .value=${String(toField(goal, startValue(goal, column)) ?? "")}
       placeholder=${toField(goal, goal[column]) ?? nothing} aria-label=${label} aria-invalid=${field.isInvalid}
-      aria-describedby=${field.describedBy} @input=${noteChange}>${field.error}`;
+      aria-describedby=${field.describedBy}>${field.error}`;
   }
 
   /** The way to a target's breakdown, named by how far that has come. @param {Target} goal */
@@ -143,7 +125,7 @@ export class TargetForm {
       variant,
       about: nameOf(key),
     });
-    return this.whenSaved(html`${link}${carriedNote(parts_carried_from)}`, t("targets.save_first"));
+    return html`${link}${carriedNote(parts_carried_from)}`;
   }
 
   /** @param {Target} goal */
@@ -186,7 +168,6 @@ export class TargetForm {
   view() {
     const { canEdit, canAssign, hasLocal } = this.rights;
     if (!canEdit) return card({}, html`${this.#tables(null)}<div class="buttons">${this.background}</div>`);
-    this.form.options.secondary = this.whenSaved(this.background, t("targets.unsaved"));
     const about = t(hasLocal ? "targets.about_local" : "targets.about_party");
     return card(
       {},

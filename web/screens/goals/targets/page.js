@@ -47,7 +47,7 @@ export default function targetsScreen(context) {
     const heading = { title: t("targets.heading", { year: String(view.year) }), subtitle: unit.name, back };
     return () =>
       page(
-        { ...heading, actions: form.whenSaved(yearMenu(view.year), t("targets.save_before_year")) },
+        { ...heading, actions: yearMenu(view.year) },
         part(targets, () => form.view()),
       );
   }

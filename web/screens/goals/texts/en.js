@@ -147,8 +147,6 @@ export default {
   "targets.edit": "Edit",
   "targets.from.programme": "From the programme",
   "targets.heading": "Targets for {year}",
-  "targets.save_before_year": "Save before changing the year",
-  "targets.save_first": "Save before dividing",
   "targets.to_exceed": "{label}, more than",
   "targets.year_without": "The programme has no target for this year, but you can set one.",
   "targets.exceeds": "The parts add up to more than the target. Lower one of them, or have the target raised.",

@@ -146,8 +146,6 @@ export default {
   "targets.edit": "Ändra",
   "targets.from.programme": "Från programmet",
   "targets.heading": "Mål för {year}",
-  "targets.save_before_year": "Spara innan du byter år",
-  "targets.save_first": "Spara innan du fördelar",
   "targets.to_exceed": "{label}, mer än",
   "targets.year_without": "Programmet har inget mål för det här året, men ni kan sätta ett.",
   "targets.exceeds": "Delarna är större än målet. Sänk någon av dem, eller få målet höjt.",

@@ -3,7 +3,7 @@
 import { get, post } from "../../../api/client.js";
 import { openDialog } from "../../../parts/dialog.js";
 import { loadStyles, redraw } from "../../../parts/drawing.js";
-import { Form } from "../../../parts/form.js";
+import { dropChanges, Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
@@ -140,9 +140,10 @@ export async function compareAndMerge(firstId, secondId, unit) {
       ${warnings(...chosen())}
       <p>${t("duplicates.consequence", { name: nameOf(chosen()[0]) })}</p>`,
     submit: t("duplicates.merge"),
-    secondary: button(t("duplicates.dismiss"), () =>
-      closeDialog().then(() => dismiss({ first: firstId, second: secondId })),
-    ),
+    secondary: button(t("duplicates.dismiss"), () => {
+      dropChanges();
+      return closeDialog().then(() => dismiss({ first: firstId, second: secondId }));
+    }),
     save: async () => {
       const outcome = await merge(...chosen());
       remainingId = keptId;

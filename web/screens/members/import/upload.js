@@ -5,6 +5,7 @@
 import { download, getAll, getBlob, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { IS_DEMO } from "../../../api/session.js";
+import { forgetUnsaved } from "../../../api/unsaved.js";
 import { addressOf } from "../../../parts/address.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
@@ -68,6 +69,7 @@ async function send(file, target, onProgress) {
     const content = await readBase64(file.slice(offset, offset + upload.part_bytes));
     await post("/membership/imports/{import_id}/parts", { ...pathOf(upload), body: { offset, content } });
   }
+  forgetUnsaved();
   location.assign(addressOf("/members/import", { id: upload.id }));
   return new Promise(() => {});
 }

@@ -13,8 +13,8 @@ from infra.security import context
 from infra.validation.fields import HEX_ID, Text
 
 NUMBER = re.compile(r"[0-9]{1,20}")
-MIN_DIGITS_WITHOUT_ZERO = 9
-"""From this length, a number may be a telephone or personal number that has lost its first zero."""
+MIN_DIGITS_WITHOUT_PREFIX = 9
+"""From this length, a number may be a telephone or personal number that has lost its `0` or `+`."""
 
 REMEDY = (
     "Send the person's id (a UUID), a number that is no personal or telephone number, "
@@ -49,4 +49,6 @@ def normalise_reference(text: str) -> str:
 def _is_impersonal_number(text: str) -> bool:
     if not NUMBER.fullmatch(text) or find_contact_details(text):
         return False
-    return len(text) < MIN_DIGITS_WITHOUT_ZERO or not find_contact_details(f"0{text}")
+    if len(text) < MIN_DIGITS_WITHOUT_PREFIX:
+        return True
+    return not any(find_contact_details(prefix + text) for prefix in ("0", "+"))

@@ -61,6 +61,12 @@ class Rejected(Invalid):
         """The rejection itself, and then any questions whose answers led to it."""
 
     @classmethod
+    def as_repeat(cls, field: str, first_row: int) -> "Rejected":
+        """Return the rejection of a row whose `field` identifies the person of an earlier row."""
+        text = f"Row {first_row} is the same person. Keep one of them."
+        return cls("same_person", field, text, example=str(first_row))
+
+    @classmethod
     def as_no_member(cls, questions: Sequence[Finding]) -> "Rejected":
         """Return the rejection of a person who is no member, by the answers to `questions`."""
         rejection = cls("not_member", "reason", "The person is no member. Remove the row.")

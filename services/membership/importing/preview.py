@@ -1,10 +1,12 @@
 """Previews an import: imports its rows, rolls the changes back, and stores each row's result."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
+from uuid import UUID
 
+from infra.core.errors import describe_errors
 from infra.database import insert_all
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
@@ -18,8 +20,10 @@ from services.membership.importing.chunks import (
 )
 from services.membership.importing.comparison import count_absent
 from services.membership.importing.erasure import index_row
+from services.membership.importing.findings import Rejected
 from services.membership.importing.leading_zeros import restore_zeros
-from services.membership.importing.models import ImportRow, findings_of
+from services.membership.importing.member_numbers import find_people
+from services.membership.importing.models import ImportRow, RowContent, findings_of
 from services.membership.importing.other_numbering import report_other_numbering
 from services.membership.importing.totals import add_row
 
@@ -34,6 +38,7 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
     restore_zeros(chunk, [read_row["content"]["values"] for read_row in read_rows])
     planned = {code: unit for read_row in read_rows for code, unit in read_row["new_units"].items()}
     contents = {read_row["number"]: read_row["content"] for read_row in read_rows}
+    _reject_unmerged_repeats(chunk, contents.values())
     with session.begin_nested() as savepoint:
         rows = import_chunk(_with_units(chunk, planned), contents)
         savepoint.rollback()
@@ -62,6 +67,25 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
     upload.count({"mailed": sum(row.is_mailed for row in rows)})
     upload.rows_done += len(rows)
     upload.rows_listed = upload.rows_done
+
+
+def _reject_unmerged_repeats(chunk: Chunk, contents: Iterable[RowContent]) -> None:
+    """Reject a person's second row, unless both rows' member numbers lead to the same record."""
+    repeated = [content for content in contents if "repeats" in content["values"]]
+    if not repeated:
+        return
+    numbers = {content["values"].get("member_number", "") for content in repeated}
+    numbers |= {content["values"]["repeats"]["member_number"] for content in repeated}
+    people = find_people(chunk, numbers)
+    for content in repeated:
+        first = content["values"].pop("repeats")
+        person = people.get(content["values"].get("member_number", ""))
+        if not isinstance(person, UUID) or person != people.get(first["member_number"]):
+            rejection = Rejected.as_repeat(first["field"], first["row"])
+            content["values"] = {}
+            content["fields"] = list(rejection.errors)
+            content["problem"] = describe_errors("", rejection.errors)
+            content["findings"] = [vars(finding) for finding in rejection.findings]
 
 
 def finish_preview(chunk: Chunk) -> None:

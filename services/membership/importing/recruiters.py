@@ -8,35 +8,20 @@ recruiter may be registered by a later row:
     2       Zelda  Anna Ek        a warning, and Zelda is imported without a recruiter
 """
 
-from collections import defaultdict
-from collections.abc import Collection
-from itertools import chain
-from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
 
-from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.findings import Finding
+from services.membership.importing.member_numbers import Person, find_people, person_of
 from services.membership.importing.models import ImportRow, RowContent
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.totals import add_row, id_of
-from services.membership.member_details.formats import other_paddings
 from services.membership.member_details.member import Member
-from services.membership.member_details.merged_records import remaining_record
 
 BATCH_SIZE = 200
 UNKNOWN_RECRUITER = Finding("unknown_recruiter", "recruited_by")
-
-
-class Newcomer(NamedTuple):
-    """Stands in a preview for the id of a member whom a row will register."""
-
-    row_number: int
-
-
-Person = UUID | Newcomer
 
 
 def link_next_recruiters(chunk: Chunk) -> bool:
@@ -52,7 +37,7 @@ def link_next_recruiters(chunk: Chunk) -> bool:
         for row, content in contents.items()
         if "recruiter_number" in content["values"]
     }
-    recruiters = _find_recruiters(chunk, set(numbers.values()))
+    recruiters = find_people(chunk, set(numbers.values()))
     for row, number in numbers.items():
         _link(chunk, row, contents[row], recruiters.get(number))
         row.content = chunk.vault.encrypt(contents[row])
@@ -74,7 +59,7 @@ def _link(chunk: Chunk, row: ImportRow, content: RowContent, recruiter: Person |
 
     A number that changes nothing is removed, so that applying never does more than the preview.
     """
-    if recruiter is None or recruiter == _person_of(row):
+    if recruiter is None or recruiter == person_of(row):
         del content["values"]["recruiter_number"]
         content["findings"].append(vars(UNKNOWN_RECRUITER))
         row.finding_ids += f" {id_of(chunk.vault, UNKNOWN_RECRUITER.key)}"
@@ -98,43 +83,3 @@ def _link(chunk: Chunk, row: ImportRow, content: RowContent, recruiter: Person |
 def _may_change(chunk: Chunk, member: Member) -> bool:
     is_editable = member.status in ("member", "left") and not member.has_code_name
     return is_editable and chunk.upload.uploader.can_access(chunk.tree, member.unit)
-
-
-def _person_of(row: ImportRow) -> Person:
-    return row.member_id or Newcomer(row.number)
-
-
-def _find_recruiters(chunk: Chunk, numbers: set[str]) -> dict[str, Person]:
-    """Return the person for each number that exactly one person in the uploader's units has."""
-    holders = _find_holders(chunk, numbers)
-    # A spreadsheet may have turned 007 into 7.
-    paddings = {number: other_paddings(number) for number in numbers - holders.keys()}
-    padded_holders = _find_holders(chunk, set(chain(*paddings.values())))
-    for number, spellings in paddings.items():
-        for spelling in spellings:
-            holders[number] |= padded_holders[spelling]
-    return {number: people.pop() for number, people in holders.items() if len(people) == 1}
-
-
-def _find_holders(chunk: Chunk, numbers: Collection[str]) -> defaultdict[str, set[Person]]:
-    """Map member numbers to those who have them, or whom the previewed file will give them."""
-    upload = chunk.upload
-    by_index: dict[bytes | None, str] = {
-        chunk.vault.index("member_number", number): number for number in numbers
-    }
-    holders = defaultdict[str, set[Person]](set)
-    number_condition = among_condition(chunk.session, Member.member_number_index, by_index)
-    members = select(Member.member_number_index, Member).where(number_condition)
-    for blind_index, member in chunk.session.execute(members).all():
-        holder = remaining_record(chunk.session, member)
-        if upload.uploader.can_access(chunk.tree, holder.unit):
-            holders[by_index[blind_index]].add(holder.id)
-    if upload.status == "previewing":
-        rows = select(ImportRow).where(
-            upload.current_row_condition(),
-            ImportRow.status != "rejected",
-            among_condition(chunk.session, ImportRow.member_number_index, by_index),
-        )
-        for row in chunk.session.scalars(rows):
-            holders.setdefault(by_index[row.member_number_index], {_person_of(row)})
-    return holders

@@ -6,6 +6,7 @@ from typing import Final
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.database.change_log import record_effects
 from infra.security import context
 from infra.validation.partial_dates import last_day, updated
@@ -62,6 +63,12 @@ def update_member(
     Raises Duplicate if the new details match another member. The member must be locked.
     A payment also confirms the member, and a new e-mail address mails a notice to the old one.
     """
+    if member.status == "merged" and changes.paid_until:
+        raise Conflict(
+            "member_erased_or_merged",
+            "The member has been merged. Send the payment with `PUT /members/{member_id}/fee`, "
+            "which takes this id and credits the record that remains.",
+        )
     check_not_erased_or_merged(member)
     member.check_no_code_name()
     with nullcontext() if cause == "import" else note_update(session, vault, member):

@@ -129,6 +129,24 @@ def test_file_may_have_both_numbers(chain: Chain, caller: Caller, number: str) -
     assert chain.read(chain.kept).paid_until == PAID
 
 
+@pytest.mark.parametrize("numbers", [("07001", "7003"), ("07003", "07001")])
+def test_both_rows_may_have_the_same_details(chain: Chain, numbers: tuple[str, str]) -> None:
+    details = {"name": "Ada Ek", "email": "ada@example.se", "personal_number": "199001010017"}
+    first = {**details, "member_number": numbers[0], "paid_until": OLD}
+    second = {**details, "member_number": numbers[1], "paid_until": PAID}
+    unknown = {**details, "member_number": "9", "paid_until": PAID}
+
+    upload = preview_rows(chain, [first, second, unknown], REGISTRAR).apply()
+
+    assert upload.statuses[1:] == ["changed", "rejected"]
+    assert chain.read(chain.kept).paid_until == PAID
+
+
+def test_patch_of_a_retired_id_names_the_request_for_payments(chain: Chain) -> None:
+    with pytest.raises(Conflict, match=r"PUT /members/\{member_id\}/fee"):
+        chain.edit(chain.retired, paid_until=PAID)
+
+
 @pytest.mark.parametrize("caller", [TREASURER, REGISTRAR])
 def test_file_pays_for_nobody_outside_the_callers_units(chain: Chain, caller: Caller) -> None:
     chain.transfer(chain.kept)

@@ -281,6 +281,10 @@ class Person(NamedTuple):
     words: list[str]
     personal_number: str | None
     born: PartialDate | None
+    member_number: str | None
+
+    def has_other_member_number(self, other: "Person") -> bool:
+        return bool(self.member_number) and other.member_number not in (None, self.member_number)
 
     def differs(self, other: "Person") -> bool:
         if self.personal_number and other.personal_number not in (None, self.personal_number):
@@ -300,11 +304,19 @@ class People:
         self._first: dict[tuple[str, str], Person] = {}
 
     def add(self, number: int, cells: Cells) -> None:
-        """Reject a repeated person's row, and drop the values that identify an earlier person."""
+        """Reject a repeated person's row, and drop the values that identify an earlier person.
+
+        Two rows with different member numbers may be about merged records, which only the register
+        knows. The second row then gets the value `repeats`, and the preview decides.
+        """
         values = cells.values
         name = fold_name(values.get("name", ""))
         person = Person(
-            number, name.split(), values.get("personal_number"), values.get("birth_date")
+            number,
+            name.split(),
+            values.get("personal_number"),
+            values.get("birth_date"),
+            values.get("member_number"),
         )
         keys = []
         for field in [key_field for key_field in MEMBER_KEYS if key_field in values]:
@@ -316,8 +328,10 @@ class People:
             if (first := self._first.get(key)) is None:
                 keys.append(key)
             elif field == "id" or not person.differs(first):
-                text = f"Row {first.row} is the same person. Keep one of them."
-                raise Rejected("same_person", field, text, example=str(first.row))
+                if field == "id" or not person.has_other_member_number(first):
+                    raise Rejected.as_repeat(field, first.row)
+                repeat = {"row": first.row, "field": field, "member_number": first.member_number}
+                values.setdefault("repeats", repeat)
             # A father and son may share a name and a phone. Personal numbers keep them apart.
             elif not (is_contact and person.personal_number and first.personal_number):
                 cells.findings.append(Finding("repeated", field))

@@ -131,10 +131,10 @@ class Register:
         return [member for member in self.members(unit) if member.last_paid < a_year_ago]
 
     def merge_branch(self, branch: str, successor: str) -> None:
-        """Move all the branch's records to the successor, except of those who left today."""
+        """Move all the branch's records to the successor, also those of former members."""
         for person in self.people:
             for record in person.with_duplicates():
-                if record.branch == branch and record.left_on != self.today:
+                if record.branch == branch:
                     record.arrivals.append(BranchMerge(self.today, successor))
         self.open_branches.remove(branch)
 

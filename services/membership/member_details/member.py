@@ -309,7 +309,11 @@ class Member(Joining, Base):
 
 
 class PastMembership(Joining, Base):
-    """An earlier membership of a member who rejoined. `number` starts at 1."""
+    """An earlier membership of a member who rejoined. `number` starts at 1.
+
+    `later_transfers` has the transfers that were dated after `left_on` when the member rejoined.
+    They do not count, but voting rolls and corrections need them (see `transfers.py`).
+    """
 
     __tablename__ = "past_membership"
 
@@ -322,6 +326,7 @@ class PastMembership(Joining, Base):
     reason: Mapped[str] = mapped_column(String(20))
     unlisted_on: Mapped[date | None]
     is_fee_exempt: Mapped[bool] = mapped_column(server_default=false())
+    later_transfers: Mapped[list[dict[str, str]]] = mapped_column(JSON, server_default="[]")
 
 
 class Transfer(Base):

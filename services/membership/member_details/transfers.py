@@ -13,7 +13,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from services.membership.member_details.member import Member, Transfer
+from infra.validation.schema import not_none
+from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.unit_versions import UnitVersion
 
 OLDEST_FIRST = (Transfer.on, Transfer.id)
@@ -31,6 +32,43 @@ def transfers_after(session: Session, member: Member, day: date) -> Sequence[Tra
     """Return the member's transfers that are dated after `day`, oldest first."""
     query = select(Transfer).where(Transfer.member_id == member.id, Transfer.on > day)
     return session.scalars(query.order_by(*OLDEST_FIRST)).all()
+
+
+def archive_later_transfers(session: Session, member: Member, past: PastMembership) -> None:
+    """Move the transfers after a departure into `past`, apart from the new membership's."""
+    transfers = transfers_after(session, member, past.left_on)
+    past.later_transfers = [
+        {"from_unit": move.from_unit, "to_unit": move.to_unit, "on": move.on.isoformat()}
+        for move in transfers
+    ]
+    for transfer in transfers:
+        session.delete(transfer)
+
+
+def archived_transfers(past: PastMembership, until: date = date.max) -> list[Transfer]:
+    """Return the archived transfers up to and including `until`, as unsaved rows, oldest first."""
+    transfers = [
+        Transfer(
+            member_id=past.member_id,
+            from_unit=move["from_unit"],
+            to_unit=move["to_unit"],
+            on=date.fromisoformat(move["on"]),
+        )
+        for move in past.later_transfers
+    ]
+    return [transfer for transfer in transfers if transfer.on <= until]
+
+
+def follow_unit_merges(session: Session, member: Member) -> None:
+    """Give a former member's record to the successor, if its unit has been merged."""
+    merges = select(UnitVersion).where(UnitVersion.merged_into.is_not(None))
+    while merge := session.scalar(merges.filter_by(unit=member.unit)):
+        member.unit = not_none(merge.merged_into)
+        session.add(
+            Transfer(
+                member_id=member.id, from_unit=merge.unit, to_unit=member.unit, on=merge.valid_from
+            )
+        )
 
 
 def find_unit_on(session: Session, member: Member, day: date) -> str:

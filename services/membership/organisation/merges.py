@@ -1,6 +1,7 @@
 """Merges a unit into another. A merge is never backdated, so past statistics do not change."""
 
 from collections.abc import Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass
 from datetime import date
 
@@ -28,7 +29,10 @@ from services.membership.organisation.units import (
     get_unit,
     update_unit,
 )
-from services.membership.register.published_history import republish_if_outdated
+from services.membership.register.published_history import (
+    republish_if_outdated,
+    republishing_history,
+)
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import OFFICER_CONDITION, check_may_change
 from services.membership.roles.models import HeldRole
@@ -136,17 +140,16 @@ def _move_former_records(session: Session, code: str, into: str, on: date) -> No
 
     Its officers can then reinstate a late payer, and its imports don't register anybody again. The
     transfers have no events, because they count only if the departure or the merge is voided.
+    The exception is a departure on the day of the merge. It is published again for the successor,
+    so that it counts there whether it was recorded before or after the merge.
     """
-    # A transfer on the day of a departure would move that departure to the successor's figures.
-    former_condition = (
-        (Member.unit == code)
-        & Member.status.in_(("left", "merged"))
-        & Member.left_on.is_distinct_from(on)
-    )
+    former_condition = (Member.unit == code) & Member.status.in_(("left", "merged"))
     query = select(Member).where(former_condition).order_by(Member.id).with_for_update()
     for member in session.scalars(query).all():
-        session.add(Transfer(member_id=member.id, from_unit=code, to_unit=into, on=on))
-        member.unit = into
+        has_left_today = member.status == "left" and member.left_on == on
+        with republishing_history(session, member) if has_left_today else nullcontext():
+            session.add(Transfer(member_id=member.id, from_unit=code, to_unit=into, on=on))
+            member.unit = into
 
 
 def _move_prospects(session: Session, code: str, into: str) -> None:

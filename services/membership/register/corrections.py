@@ -37,6 +37,8 @@ from services.membership.member_details.schemas import (
     check_not_erased_or_merged,
 )
 from services.membership.member_details.transfers import (
+    archived_transfers,
+    follow_unit_merges,
     is_unit_merge,
     transfers_since_joining,
     update_moved_on,
@@ -167,13 +169,16 @@ def void_rejoin(session: Session, member: Member) -> None:
     end_roles_and_mentorships(session, member.id, today)
     with republishing_history(session, member):
         _delete_transfers_after(session, earlier)
+        restored = archived_transfers(earlier)
+        session.add_all(restored)
         _restore_start(session, member, past)
         member.status = "left"
-        member.unit = earlier.left_unit
+        member.unit = restored[-1].to_unit if restored else earlier.left_unit
         member.left_on = earlier.left_on
         member.departure_reason = earlier.reason
         member.unlisted_on = earlier.unlisted_on
         member.is_fee_exempt = earlier.is_fee_exempt
+        follow_unit_merges(session, member)
         update_moved_on(session, member)
 
 
@@ -248,7 +253,7 @@ def _combine_memberships(
     earlier = past[-1]
     for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
         require_access(unit)
-    if earlier.left_unit != member.joined_unit:
+    if earlier.later_transfers or earlier.left_unit != member.joined_unit:
         _connect_memberships(session, tree, member, earlier)
     member.is_fee_exempt |= earlier.is_fee_exempt
     _restore_start(session, member, past)
@@ -258,13 +263,16 @@ def _combine_memberships(
 def _connect_memberships(
     session: Session, tree: Tree, member: Member, earlier: PastMembership
 ) -> None:
-    """Store a transfer from the unit that the member left to the unit that they rejoined."""
+    """Store the transfers from the unit that the member left to the unit that they rejoined."""
     day = member.joined_on
-    left_unit = tree.check_known(earlier.left_unit)
-    if not left_unit.open and earlier.left_on <= left_unit.valid_from < day:
+    restored = archived_transfers(earlier, until=day)
+    moves = [(move.from_unit, move.to_unit, move.on) for move in restored]
+    last_unit = tree.check_known(restored[-1].to_unit if restored else earlier.left_unit)
+    if not last_unit.open and earlier.left_on <= last_unit.valid_from < day:
         # A unit has no members after it has closed.
-        day = left_unit.valid_from
-    moves = [(earlier.left_unit, member.joined_unit, day)]
+        day = last_unit.valid_from
+    if last_unit.code != member.joined_unit:
+        moves.append((last_unit.code, member.joined_unit, day))
     # The later transfers are stored again, because ids give the order within a day.
     later = _delete_transfers_after(session, earlier)
     moves += [(move.from_unit, move.to_unit, move.on) for move in later]

@@ -26,6 +26,7 @@ from services.membership.member_details.events import (
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.schemas import Revised
 from services.membership.member_details.transfers import (
+    archive_later_transfers,
     find_unit_on,
     transfers_after,
     transfers_since_joining,
@@ -259,9 +260,7 @@ def rejoin_member(
     ):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         session.add(past)
-    # Transfers after the departure never counted, and must not pass as the new membership's.
-    for transfer in transfers_after(session, member, past.left_on):
-        session.delete(transfer)
+    archive_later_transfers(session, member, past)
     # Consents ended when the member left. They were kept only in case the departure was voided.
     erase_consents(session, member.id)
     erase_union_consent(session, member.id)

@@ -1,6 +1,6 @@
 """Departures, lapses and transfers that are reported after a later merge of units."""
 
-from datetime import date
+from datetime import date, timedelta
 from uuid import UUID
 
 import pytest
@@ -16,12 +16,19 @@ from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import preview_lapses
+from services.membership.register.lists.voting_roll import RollQuery, read_roll
 from services.membership.register.merges import MergeRequest, merge_as_rejoin
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from tests.membership.factories.changes import LATER, LEFT, Changes
 from tests.membership.factories.held_roles import create_role, role_request
-from tests.membership.factories.members import JOINED, published_events, stored_member, transfer
+from tests.membership.factories.members import (
+    JOINED,
+    leave,
+    published_events,
+    stored_member,
+    transfer,
+)
 
 CLOSED = "1281"
 SUCCESSOR = "1280"
@@ -32,6 +39,18 @@ class Register(Changes):
     def merge_units(self) -> None:
         with self.database.transaction() as session:
             merge_on_request(session, lock_tree(session), CLOSED, SUCCESSOR)
+
+    def merge_return(self, duplicate_id: UUID, former_id: UUID) -> None:
+        request = MergeRequest(into=former_id, rejoins=True)
+        with self.database.transaction() as session:
+            tree = load_tree(session)
+            merge_as_rejoin(session, tree, self.vault, duplicate_id, request, lambda _: None)
+
+    def voters(self, unit: str, day: date) -> list[UUID]:
+        query = RollQuery(unit=unit, day=day)
+        with self.database.read_only() as session:
+            roll = read_roll(session, load_tree(session), self.vault, query, lambda _: True)
+        return [voter.id for voter in roll.voters]
 
     def history(self) -> list[tuple[str, str, date]]:
         """Return the transfers and departures that were published and not voided."""
@@ -115,14 +134,63 @@ def test_return_under_a_new_record_counts_for_the_unit_of_its_day(do: Register) 
     duplicate_id = do.join(unit=CLOSED, joined_on=LATER)
     do.merge_units()
 
-    request = MergeRequest(into=former_id, rejoins=True)
-    with do.database.transaction() as session:
-        merge_as_rejoin(
-            session, load_tree(session), do.vault, duplicate_id, request, lambda _: None
-        )
+    do.merge_return(duplicate_id, former_id)
 
     assert stored_member(do.database, former_id).joined_unit == CLOSED
     assert do.history() == [(OTHER, "left", LEFT), (CLOSED, SUCCESSOR, clock.today())]
+
+
+@pytest.mark.parametrize("is_voided", [False, True])
+def test_return_after_a_late_departure_changes_no_past_roll(do: Register, is_voided: bool) -> None:
+    moved_on = clock.today() - timedelta(days=10)
+    member_id = do.join(unit=OTHER)
+    transfer(do.database, member_id, SUCCESSOR, moved_on)
+    do.leave(member_id)
+
+    do.merge_return(do.join(unit=OTHER, joined_on=clock.today()), member_id)
+    if is_voided:
+        do.void_departure(member_id)
+
+    assert do.voters(SUCCESSOR, moved_on) == [member_id]
+    assert do.voters(OTHER, moved_on) == []
+    assert do.voters(OTHER, moved_on - timedelta(days=1)) == [member_id]
+
+
+def test_voided_return_gives_back_a_transfer_after_the_departure(do: Register) -> None:
+    member_id = do.join(unit=OTHER)
+    transfer(do.database, member_id, CLOSED, LATER)
+    do.leave(member_id)
+    duplicate_id = do.join(unit=OTHER, joined_on=clock.today())
+    do.merge_return(duplicate_id, member_id)
+
+    do.void_merge(duplicate_id)
+
+    assert stored_member(do.database, member_id).unit == CLOSED
+    assert do.history() == [(OTHER, "left", LEFT)]
+
+
+def test_voided_return_leaves_no_record_in_a_merged_unit(do: Register) -> None:
+    member_id = do.join(unit=CLOSED)
+    do.leave(member_id)
+    duplicate_id = do.join(unit=OTHER, joined_on=LATER)
+    do.merge_return(duplicate_id, member_id)
+    do.merge_units()
+
+    do.void_merge(duplicate_id)
+
+    assert stored_member(do.database, member_id).unit == SUCCESSOR
+    assert do.history() == [(CLOSED, "left", LEFT)]
+
+
+def test_successor_gets_a_member_who_left_earlier_on_the_same_day(do: Register) -> None:
+    today = clock.today()
+    member_id = do.join(unit=CLOSED)
+    leave(do.database, member_id, today)
+
+    do.merge_units()
+
+    assert stored_member(do.database, member_id).unit == SUCCESSOR
+    assert do.history() == [(CLOSED, SUCCESSOR, today), (SUCCESSOR, "left", today)]
 
 
 @pytest.fixture

@@ -157,6 +157,7 @@ export default {
   "label.leader_is_public": "Name shown in public",
   "label.departure_reason": "Reason for leaving",
   "label.left_on": "Left",
+  "label.later_transfers": "Transfers dated after leaving",
   "label.left_unit": "Left from",
   "label.made_at": "Created",
   "label.place": "Place",

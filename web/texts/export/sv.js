@@ -157,6 +157,7 @@ export default {
   "label.leader_is_public": "Namnet visas öppet",
   "label.departure_reason": "Orsak till utträdet",
   "label.left_on": "Utträde",
+  "label.later_transfers": "Flyttar daterade efter utträdet",
   "label.left_unit": "Lämnade",
   "label.made_at": "Skapad",
   "label.place": "Plats",

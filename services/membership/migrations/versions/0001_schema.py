@@ -657,6 +657,7 @@ def upgrade() -> None:
         sa.Column("reason", sa.String(20), nullable=False),
         sa.Column("is_fee_exempt", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("unlisted_on", sa.Date),
+        sa.Column("later_transfers", sa.JSON, nullable=False, server_default="[]"),
     )
     op.create_index("past_membership_by_unit", "past_membership", ["unit", "joined_on", "left_on"])
     op.create_index("past_membership_by_start", "past_membership", ["joined_on"])

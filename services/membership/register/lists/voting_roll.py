@@ -5,7 +5,17 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, func, null, or_, select, union_all
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    SQLColumnExpression,
+    case,
+    func,
+    null,
+    or_,
+    select,
+    union_all,
+)
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -17,7 +27,7 @@ from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.permissions import UnitAccessCheck
-from services.membership.member_details.transfers import unit_on
+from services.membership.member_details.transfers import archived_transfers, unit_on
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
 
@@ -67,7 +77,7 @@ def read_roll(
     first, last = (clock.add_months(today, sign * MAX_MONTHS_AWAY) for sign in (-1, 1))
     if not first <= day <= last:
         raise invalid("day", f"Use a day within {MAX_MONTHS_AWAY} months of today.")
-    on_day = union_all(_latest_memberships(day), _earlier_memberships(day)).subquery()
+    on_day = union_all(_latest_memberships(day), _earlier_memberships(session, day)).subquery()
     statement = (
         select(on_day, Member.unit, Member.status, Member.confirmed_at, Member.personal)
         .join(Member, Member.id == on_day.c.id)
@@ -110,17 +120,39 @@ def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
     )
 
 
-def _earlier_memberships(day: date) -> Select[UUID, str, Any, bool]:
+def _earlier_memberships(session: Session, day: date) -> Select[UUID, str, Any, bool]:
     """Select the memberships of people who have since rejoined. Their fees are no longer known."""
     past = PastMembership
     own_transfer_condition = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
-    unit_on_day = func.coalesce(_unit_left_after(day, own_transfer_condition), past.left_unit)
+    unit_on_day = func.coalesce(
+        _unit_left_after(day, own_transfer_condition), _unit_since_leaving(session, day)
+    )
     backdated_condition = (past.unlisted_on > day) & (Member.joined_on > day)
     return select(past.member_id, unit_on_day, null(), past.is_fee_exempt).where(
         past.member_id == Member.id,
         past.joined_on <= day,
         (past.left_on > day) | backdated_condition,
     )
+
+
+def _unit_since_leaving(session: Session, day: date) -> SQLColumnExpression[str]:
+    """SQL expression: the unit that an earlier membership ended in, or had moved to by `day`.
+
+    For example, Eva moves from A to B in May, and votes there in June. In July, her departure is
+    recorded for April, and in August she rejoins. She left A, but stays on B's roll for June.
+    """
+    backdated = select(PastMembership).where(
+        PastMembership.left_on < day,
+        PastMembership.unlisted_on > day,
+        func.json_array_length(PastMembership.later_transfers) > 0,
+    )
+    moved = []
+    for past in session.scalars(backdated):
+        if transfers := archived_transfers(past, until=day):
+            same_member_condition = PastMembership.member_id == past.member_id
+            same_row_condition = same_member_condition & (PastMembership.number == past.number)
+            moved.append((same_row_condition, transfers[-1].to_unit))
+    return case(*moved, else_=PastMembership.left_unit) if moved else PastMembership.left_unit
 
 
 def _unit_left_after(day: date, own_transfer_condition: ColumnElement[bool]) -> ColumnElement[str]:

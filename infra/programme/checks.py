@@ -230,12 +230,8 @@ def _goal_target(goal: Goal) -> Iterator[tuple[str, str]]:
             yield name, "The goal is a share. Write a number from 0 to 1, such as 0.9."
         elif not is_share and not (0 <= value <= MAX_TARGET and value % 1 == 0):
             yield name, f"The goal is a count. Write a whole number from 0 to {MAX_TARGET}."
-    if counter.counts_units:
-        message = "Does not apply, since the number of units gives the target. Remove it."
-        is_set = {"target": goal.target is not None, "must_exceed": goal.must_exceed}
-        yield from ((name, message) for name in is_set if is_set[name])
-    elif goal.must_exceed and goal.counter in ("left", "obligations"):
-        yield "must_exceed", "Does not apply to this counter. Remove it."
+    if counter.counts_units and goal.target is not None:
+        yield "target", "Does not apply, since the number of units gives the target. Remove it."
     if goal.must_grow and (is_share or counter.counts_units or goal.counter == "left"):
         yield "must_grow", "Does not apply to this counter. Remove it."
     elif goal.must_grow and goal.target is not None:

@@ -194,9 +194,8 @@ class Goal:
     target: Annotated[float, Number()] | None = None
     """The default yearly target for the whole party. A percentage applies to each unit too."""
     baseline: Annotated[float, Number()] | None = None
-    must_exceed: bool = False
     must_grow: bool = False
-    """Whether each unit's target for this goal is the unit's result from the year before."""
+    """Whether each unit's default target is its result from the year before, plus one."""
     levels: list[LevelKey] = field(default_factory=list)
     """For a goal about filling a role, the unit levels (such as branch) that need the role."""
     first_year: Year | None = None

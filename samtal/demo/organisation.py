@@ -23,7 +23,7 @@ FEE_TEXT = "200 kr per kalenderår."
 COLOUR = "#b5122e"
 """The invented party is red, because the default colour is the teal that marks good results."""
 
-TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
+TARGETS = {"members_recruited": 10_000, "members_total": 100_001, "conversations": 200_000}
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
 """The targets of an election year. The conversation target is invented for the demo."""
 
@@ -128,7 +128,7 @@ def targets(plan: Plan) -> Iterator[StoryEvent]:
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
         steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
         yield StoryEvent(date(year - 1, 1, 1), steps)
-    # A year's target is normally the year before, but the first two years have no complete one.
+    # A target normally follows from the year before, but the first two years have no complete one.
     for year in plan.years[:2]:
         counts: Counter[str] = Counter()
         for branch in activities.yearly_counts(plan, year):

@@ -116,6 +116,11 @@ def count_last_years_members(people: list[Person], unit: str, day: date) -> int:
     )
 
 
+def growth_target(people: list[Person], unit: str, day: date) -> int | None:
+    last_year = count_last_years_members(people, unit, day)
+    return last_year + 1 if last_year else None
+
+
 def count_departures(people: list[Person], unit: str, day: date) -> int:
     left = []
     for person in people:
@@ -144,7 +149,7 @@ def judge(goal: str, value: int, target: int | None, day: date, *, is_over: bool
             return "missed" if value > target else "met"
         is_on_pace = value <= share
     else:
-        if value > target or (value == target and goal != "growth"):
+        if value >= target:
             return "met"
         if is_over:
             return "missed"
@@ -255,7 +260,7 @@ class Party:
         figures = {}
         for goal, value in values.items():
             target, carried_from = (
-                (count_last_years_members(people, unit, day), None)
+                (growth_target(people, unit, day), None)
                 if goal == "growth"
                 else self.target(goal, unit, day)
             )

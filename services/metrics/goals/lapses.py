@@ -35,5 +35,5 @@ def status_without_lapsed(
         value -= lapsed
         if origin == "year_before":
             # A target of zero would mean that the goal has none.
-            target = max(0.5, target - lapsed + measures.get(LAPSED_IN_YEAR, 0))
+            target = max(1, target - lapsed + measures.get(LAPSED_IN_YEAR, 0))
     return pace_of_goal(goal, value, target, period.year, period.day).status

@@ -124,7 +124,7 @@ def _status(goal: Goal, value: float, target: float, expected: float, *, is_over
         if is_over:
             return "met"
         return "on_pace" if value <= expected else "behind"
-    if value > target or (value == target and goal.is_met_at_target):
+    if value >= target:
         return "met"
     if is_over:
         return "missed"

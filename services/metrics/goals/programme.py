@@ -84,12 +84,6 @@ class Goal(model.Goal):
             return None
         return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target
 
-    @property
-    def is_met_at_target(self) -> bool:
-        """Whether a value equal to the target meets the goal, or the value must exceed it."""
-        must_improve = self.kind is Kind.PANEL and self.target is None
-        return not (self.must_exceed or self.must_grow or must_improve)
-
     def is_followed_in(self, unit_kind: str) -> bool:
         return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
 

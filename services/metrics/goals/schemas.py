@@ -58,14 +58,14 @@ class GoalResponse:
     main: bool
     """Whether it is one of the programme's main goals."""
     kind: Annotated[str, ChoiceField(*(kind.value for kind in Kind))]
-    """`flow`: a yearly sum to reach. `ceiling`: a yearly sum to stay below.
+    """`flow`: a yearly sum to reach. `ceiling`: a yearly sum not to exceed.
 
     `stock` is a running total, such as the number of members. The other kinds are ratios.
     """
     value: Number
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
-    """The year's target, if any. For a `ceiling`, it is an upper limit."""
+    """The year's target, if any, which is met when it is reached. A `ceiling` has a limit."""
     target_from: Annotated[str | None, ChoiceField(*ORIGINS)]
     """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
     carried_from: int | None

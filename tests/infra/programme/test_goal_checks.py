@@ -25,8 +25,6 @@ def faulty_keys(**goals: Goal) -> list[str]:
         ("roles.treasurer", {}, "levels"),
         ("members", {"levels": ["branch"]}, "levels"),
         ("roles.treasurer", {"levels": ["branch"], "target": 0}, "target"),
-        ("commitments", {"must_exceed": True}, "must_exceed"),
-        ("left", {"must_exceed": True}, "must_exceed"),
         ("left", {"must_grow": True}, "must_grow"),
         ("panel.voice_matters", {"must_grow": True}, "must_grow"),
         ("activities", {"must_grow": True, "target": 5}, "target"),

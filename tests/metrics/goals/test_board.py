@@ -138,7 +138,7 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
     }
     expected = {
         "members_recruited": (10_000, 9_237),
-        "members_total": (100_000, 95_000),
+        "members_total": (100_001, 95_000),
         "members_left": (None, None),
         "conversations": (200_000, None),
         "members_welcomed": (None, None),

@@ -115,7 +115,7 @@ def test_annual_report_keeps_the_marks(metrics: Metrics) -> None:
     assert marked == {MEMBERS.key: (2, False), LEFT.key: (2, True)}
 
 
-@pytest.mark.parametrize(("lapsed_in_year", "status"), [(0, "met"), (5, "missed")])
+@pytest.mark.parametrize(("lapsed_in_year", "status"), [(4, "met"), (5, "missed")])
 def test_growth_is_judged_without_lapsed_members_in_both_years(
     lapsed_in_year: int, status: str
 ) -> None:
@@ -123,4 +123,4 @@ def test_growth_is_judged_without_lapsed_members_in_both_years(
     goal = replace(MEMBERS, must_grow=True)
     period = Period(LAST_YEAR, TODAY)
 
-    assert status_without_lapsed(goal, measures, 100, "year_before", period) == status
+    assert status_without_lapsed(goal, measures, 101, "year_before", period) == status

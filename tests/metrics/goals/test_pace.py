@@ -43,8 +43,8 @@ def test_recruitment_goal_is_met_when_value_equals_target(
         (100_001, NEXT_YEAR, "met"),
     ],
 )
-def test_membership_goal_is_met_only_above_target(value: int, today: date, status: str) -> None:
-    assert pace_of_goal(TOTAL, value, 100_000, 2025, today).status == status
+def test_membership_goal_is_met_at_its_target(value: int, today: date, status: str) -> None:
+    assert pace_of_goal(TOTAL, value, 100_001, 2025, today).status == status
 
 
 @pytest.mark.parametrize(

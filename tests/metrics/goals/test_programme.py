@@ -91,7 +91,7 @@ def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -
         span = (LAST_YEAR, TODAY, "month")
         points = goal_series(session, load_tree(session), goal, "north", span, TODAY).points
     assert result.value == 3
-    assert result.target == 2
+    assert result.target == 3
     assert result.status == "met"
     assert points[0].total == 2
     assert points[-1].total == 3
@@ -156,7 +156,7 @@ def test_goal_is_on_board_only_in_its_years(metrics: Metrics) -> None:
 @pytest.mark.parametrize(
     ("counts", "decisions", "unit", "target"),
     [
-        ("members", {"must_grow": True}, "north", 7),
+        ("members", {"must_grow": True}, "north", 8),
         ("left", {"target": 40.0, "baseline": 100}, "SE", 40),
         ("left", {"baseline": 100}, "SE", 80),
         ("obligations.welcome_call", {"target": 0.9}, "1001", 0.9),

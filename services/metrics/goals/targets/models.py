@@ -186,7 +186,8 @@ class EffectiveTargets:
             total = sum(goal.per_unit.get(self._tree.check_known(code).kind, 0) for code in started)
             return Resolved(total, "units") if total else None
         last_result = self._year_before.get(goal.key, {}).get(unit)
-        return Resolved(last_result, "year_before") if last_result else None
+        # After 27 activities, the target is 28. A zero may only mean that nothing was recorded.
+        return Resolved(last_result + 1, "year_before") if last_result else None
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
         """Return the goal's baseline: its value before the party began to work on the goal.

@@ -162,13 +162,13 @@ def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
     with added_goals(MORE_MEMBERS):
         goal = board(metrics, "1001", 2027, SUMMER)[MORE_MEMBERS.key]
         assert goal.value == 10
-        assert goal.target == 10
+        assert goal.target == 11
         assert goal.status == "behind"
         of_branch = target(metrics, MORE_MEMBERS.key, 2028, "1001")
-        assert of_branch.value == 10
+        assert of_branch.value == 11
         assert of_branch.carried_from is None
         of_district = target(metrics, MORE_MEMBERS.key, 2027, "north")
-        assert of_district.value == 10
+        assert of_district.value == 11
         assert of_district.carried_from is None
 
 
@@ -178,7 +178,7 @@ def test_growth_target_from_before_a_merge_is_not_met_by_the_merge(metrics: Metr
         give(metrics, MORE_MEMBERS.key, 2026, "1001", 6)
         merge(metrics, "1002", "1001", 5)
         targets = [target(metrics, MORE_MEMBERS.key, year, "1001") for year in (2026, 2027)]
-    assert targets == [(6, None), (10, None)]
+    assert targets == [(6, None), (11, None)]
 
 
 def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> None:
@@ -190,7 +190,7 @@ def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> No
     with added_goals(MORE_MEMBERS):
         new, closed = (board(metrics, unit, 2027, SUMMER)[MORE_MEMBERS.key] for unit in "dc")
     assert new.value == 15
-    assert new.target == 15
+    assert new.target == 16
     assert closed.target is None
     assert closed.status == "no_target"
 
@@ -202,7 +202,7 @@ def test_branch_that_changes_district_is_not_growth(metrics: Metrics) -> None:
         targets = [
             target(metrics, MORE_MEMBERS.key, 2027, u).value for u in ("north", "south", "SE")
         ]
-    assert targets == [5, 10, 15]
+    assert targets == [6, 11, 16]
 
 
 def test_yearly_sum_is_compared_for_both_merged_units(metrics: Metrics) -> None:
@@ -210,7 +210,7 @@ def test_yearly_sum_is_compared_for_both_merged_units(metrics: Metrics) -> None:
     count(metrics, "activities.social", date(2027, 3, 1), u1001=11, u1002=3)
     merge(metrics, "1002", "1001", 0)
     targets = [target(metrics, "local_activities", year, "1001").value for year in (2027, 2028)]
-    assert targets == [10 + 8 - 3, 11 + 3]
+    assert targets == [(10 + 8 - 3) + 1, (11 + 3) + 1]
 
 
 def test_successor_takes_over_assigned_targets_until_it_gets_new_ones(

@@ -135,8 +135,8 @@ def targets(plan: Plan) -> Iterator[StoryEvent]:
             counts.update(
                 dict.fromkeys(branch.path, activities.usual_count(plan, branch, year - 1))
             )
-        for unit, target in counts.items():
-            steps = [_target("local_activities", year, unit, target)]
+        for unit, usual in counts.items():
+            steps = [_target("local_activities", year, unit, usual + 1 if usual else 0)]
             if year == plan.years[1]:
                 # Otherwise the target would carry over.
                 change = {"key": "local_activities", "target": None}

@@ -1,14 +1,14 @@
+from collections.abc import Mapping
+from typing import Any
 from urllib.parse import urlencode
 
 import click
-from rich.table import Column, Table
+from rich.table import Table
 
 from infra import config
 from infra.programme.tree import ROOT
 from samtal.client import Client, sign_token
 from samtal.terminal import stdout_console
-
-NUMBERS = ("value", "target")
 
 
 @click.command("goals")
@@ -27,17 +27,32 @@ def command(unit: str, year: int | None, link: str | None) -> None:
         click.echo(f"{link.rstrip('/')}/goals?{query}#token={sign_token(settings, 'metrics:read')}")
         return
     board = Client(settings, ["metrics:read"]).get("metrics", "/goals", unit=unit, year=year)
-    table = Table("goal", *(Column(name, justify="right") for name in NUMBERS), "status", box=None)
+    table = Table("goal", "result", "status", box=None)
     for goal in board["goals"]:
-        numbers = [format_number(goal[name], goal["kind"]) for name in NUMBERS]
-        table.add_row(goal["key"], *numbers, goal["status"])
+        if goal["value"] is not None:
+            table.add_row(goal["key"], format_result(goal), goal["status"])
     click.echo(f"{board['name']} {board['year']}, as of {board['as_of']}")
     stdout_console().print(table)
 
 
-def format_number(number: float | None, kind: str) -> str:
-    if number is None:
-        return "-"
+def format_result(goal: Mapping[str, Any]) -> str:
+    """Word a goal from `GET /goals` as the goal board does, such as `23 of 28`."""
+    if goal["yes_or_no"]:
+        return "Yes" if goal["value"] else "No"
+    kind = goal["kind"]
+    value = format_number(goal["value"], kind)
+    if not goal["target"]:
+        return value
+    target = format_number(goal["target"], kind)
+    if kind == "panel" and goal["target"] == goal["baseline"]:
+        direction = "up" if goal["value"] > goal["baseline"] else "down"
+        return f"{value}, unchanged" if value == target else f"{value}, {direction} from {target}"
+    if kind in ("share", "panel"):
+        return value if goal["target"] == 1 else f"{value} (target {target})"
+    return f"{value} of at most {target}" if kind == "ceiling" else f"{value} of {target}"
+
+
+def format_number(number: float, kind: str) -> str:
     if kind not in ("share", "panel"):
         return f"{number:,.1f}".removesuffix(".0")
     # Rounding 0.9996 up to "100.0%" would say that nobody was missed.

@@ -15,7 +15,7 @@ import pytest
 
 from infra.config import SERVICES
 from samtal.main import COMMANDS, cli
-from samtal.party.goals import format_number
+from samtal.party.goals import format_number, format_result
 from tests.samtal import in_process
 from tests.samtal.in_process import operate
 from tests.support import process
@@ -115,9 +115,20 @@ def test_incomplete_share_is_not_printed_as_100_percent() -> None:
     assert format_number(1, "share") == "100.0%"
 
 
-def test_goals_are_printed_as_counts_or_percentages() -> None:
-    cases = ((12000, "flow"), (2.5, "flow"), (0.935, "share"), (None, "panel"))
-    assert [format_number(*case) for case in cases] == ["12,000", "2.5", "93.5%", "-"]
+@pytest.mark.parametrize(
+    ("goal", "text"),
+    [
+        ({"kind": "flow", "value": 12_000, "target": None}, "12,000"),
+        ({"kind": "flow", "value": 23, "target": 28}, "23 of 28"),
+        ({"kind": "ceiling", "value": 2, "target": 7}, "2 of at most 7"),
+        ({"kind": "share", "value": 0.935, "target": 1}, "93.5%"),
+        ({"kind": "share", "value": 0.6, "target": 0.5}, "60.0% (target 50.0%)"),
+        ({"kind": "panel", "value": 0.54, "target": 0.5}, "54.0%, up from 50.0%"),
+        ({"kind": "stock", "value": 0, "target": 1, "yes_or_no": True}, "No"),
+    ],
+)
+def test_goal_is_printed_as_on_the_goal_board(goal: dict[str, object], text: str) -> None:
+    assert format_result({"yes_or_no": False, "baseline": 0.5, **goal}) == text
 
 
 def test_goals_command_accepts_unit_and_year(running: ServiceProcess) -> None:

@@ -248,7 +248,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
     follow(party, "Mål")
     for goal, value in {"members_total": 5, "welcome_officers": 1, "programme_officers": 0}.items():
         expect(party.locator(f"[data-goal={goal}] .figure b")).to_have_text(str(value))
-    for goal, target in {"members_recruited": "av 120", "members_total": "(mål över 900)"}.items():
+    for goal, target in {"members_recruited": "av 120", "members_total": "av 900"}.items():
         expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(target)
 
 

@@ -55,7 +55,7 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     conversations = page.locator("[data-goal=conversations]")
     expect(conversations.locator(".figure")).to_have_text("1 av 1")
     behind = page.locator("[data-goal]", has=page.get_by_text("Ligger efter", exact=True))
-    expect(behind).to_have_text([re.compile(r"Medlemsansvarig\s+Ligger efter\s+0 av 1")])
+    expect(behind).to_have_text([re.compile(r"Medlemsansvarig\s+Ligger efter\s+Nej")])
     expect(page.locator(".goal-rows .ds-tag")).to_have_count(1)
     check_accessibility(page)
 
@@ -216,8 +216,8 @@ def test_unmeasured_and_suppressed_figures_get_no_verdict(page: Page, embedded: 
     expect(page.locator("[data-goal=members_total]")).to_be_visible()
     expect(page.locator("[data-goal=commitments_fulfilled]")).to_have_count(0)
     page.goto("/goals?unit=gotland")
-    expect(page.locator("[data-goal=voice_matters] .figure b")).to_have_text("–")
-    expect(page.locator("[data-goal=voice_matters] :is(.ds-tag, .bar)")).to_have_count(0)
+    expect(page.locator("[data-goal=members_total]")).to_be_visible()
+    expect(page.locator("[data-goal=voice_matters]")).to_have_count(0)
 
 
 def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None:
@@ -231,7 +231,7 @@ def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> N
     embedded.settle()
     page.emulate_media(color_scheme="dark")
     page.goto(with_token(embedded, "?goal=local_participation"))
-    expect(page.locator(".goal-card .figure")).to_have_text("0 % (mål 50 %)")
+    expect(page.locator(".goal-card .figure")).to_have_text("0 %, ned från 50 %")
     page.get_by_text("Visa som tabell").click()
     latest = page.get_by_role("table", name="Omgångar").locator("tbody tr").first
     expect(latest.locator("[data-label=Svar]")).to_have_text("12")

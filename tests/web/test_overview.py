@@ -200,8 +200,8 @@ def test_figures_show_last_years_months_until_march(page: Page, embedded: System
 
     counts = [int(text.rpartition(" ")[2]) for text in months.all_text_contents()]
     assert counts == [1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 1]
-    expect(recruited).to_contain_text("2022: 3")
-    expect(page.locator("[data-goal=conversations]")).to_contain_text("2022, ett valår: 40")
+    expect(recruited).to_contain_text("Hela 2022: 3")
+    expect(page.locator("[data-goal=conversations]")).to_contain_text("Hela valåret 2022: 40")
     check_accessibility(page)
     # The second day is in the unit's first year, which has no earlier months to show.
     for day in ("2023-03-01", "2022-02-28"):

@@ -210,6 +210,7 @@ class GoalReader:
             main=goal.main,
             kind=goal.kind.value,
             value=value,
+            yes_or_no=self._is_yes_or_no(goal, unit),
             target=target or None,
             target_from=origin,
             carried_from=targets.carried_from(goal, unit) if target else None,
@@ -244,6 +245,13 @@ class GoalReader:
             is_from_baseline = targets.origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace
+
+    def _is_yes_or_no(self, goal: Goal, unit: str) -> bool:
+        """Return whether the goal asks one thing of the unit itself, and nothing of those below."""
+        kind = self.tree.check_known(unit).kind
+        if goal.counter == "commitments" or kind not in goal.per_unit:
+            return False
+        return not any(self._counts_units(goal, child) for child in self.tree.children(unit))
 
     def _counts_units(self, goal: Goal, unit: str) -> bool:
         nodes = map(self.tree.get, self.tree.subtree(unit) if goal.per_unit else ())

@@ -64,6 +64,8 @@ class GoalResponse:
     """
     value: Number
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
+    yes_or_no: bool = False
+    """Whether 1 means yes and 0 means no, as for a branch's own officer or attendance."""
     target: Number
     """The year's target, if any, which is met when it is reached. A `ceiling` has a limit."""
     target_from: Annotated[str | None, ChoiceField(*ORIGINS)]
@@ -175,6 +177,10 @@ class ChildResponse(MemberCount):
 
     value: Number
     """The result so far: a count, or a share from 0 to 1."""
+    yes_or_no: bool = False
+    """Whether 1 means yes and 0 means no, as for a branch's own officer or attendance."""
+    baseline: Number
+    """The goal's value before the programme began."""
     target: Number
     """The year's target, if any."""
     carried_from: int | None

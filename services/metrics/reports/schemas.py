@@ -34,7 +34,7 @@ class AnnualReportGoal:
     `part_names` has the display names of the categories in `split`. For a survey goal, `wave` is
     the latest survey's result. `parts_exceed_target` is true if the child units' targets add up to
     more than `target`. `carried_from` is the earlier year for which the target was set, if any.
-    `lapsed` and `provisional` are as on the goal board.
+    `yes_or_no`, `lapsed` and `provisional` are as on the goal board.
     """
 
     key: str
@@ -46,6 +46,7 @@ class AnnualReportGoal:
     chapter: Chapter
     kind: Annotated[str, ChoiceField(*(kind.value for kind in Kind))]
     value: Number
+    yes_or_no: bool = False
     target: Number
     carried_from: int | None = None
     local_target: Number

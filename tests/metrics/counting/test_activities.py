@@ -129,7 +129,7 @@ def test_latest_activity_version_is_counted_regardless_of_event_order(
 def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> None:
     hold_activities(metrics, activity(uuid4(), 1, held_on="2025-03-01"), activity(uuid4(), 1))
     result = goal(metrics, "north")
-    assert result.target == 1
+    assert result.target == 2
     assert result.value == 1
     assert result.status == "on_pace"
 
@@ -162,7 +162,7 @@ def test_changed_decides_flag_applies_to_history_without_rebuild(
 
 def test_decision_meetings_do_not_raise_next_years_target(metrics: Metrics) -> None:
     hold_activities(metrics, *(activity(uuid4(), 1, kind=k, held_on="2025-03-01") for k in KINDS))
-    assert goal(metrics, "north").target == 2
+    assert goal(metrics, "north").target == 3
 
 
 def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> None:

@@ -31,7 +31,7 @@ def count(metrics: Metrics, year: int, unrenewed: int, lapsed: int) -> None:
 def _targets(metrics: Metrics) -> None:
     with metrics.database.transaction() as session:
         increment(session, "1001", "members", date(2020, 3, 1), 100)
-        set_target(session, MEMBERS, TODAY.year, "north", 90, local=False, by="test")
+        set_target(session, MEMBERS, TODAY.year, "north", 91, local=False, by="test")
         for year in (LAST_YEAR, TODAY.year):
             set_target(session, LEFT, year, "north", 9, local=False, by="test")
 

@@ -97,6 +97,22 @@ def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -
     assert points[-1].total == 3
 
 
+@pytest.mark.parametrize(
+    ("unit", "keys"),
+    [
+        (
+            "1001",
+            {"welcome_officers", "programme_officers", "union_leaders", "conference_attendance"},
+        ),
+        ("north", set()),
+    ],
+)
+def test_only_a_single_officer_or_attendance_is_yes_or_no(
+    metrics: Metrics, unit: str, keys: set[str]
+) -> None:
+    assert {key for key, goal in board(metrics, unit).items() if goal.yes_or_no} == keys
+
+
 def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:
     start_units(metrics)
     count(metrics, {"conversations.workplace": 5, "conversations.door": 7, "recruited.digital": 2})

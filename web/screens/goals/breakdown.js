@@ -39,8 +39,7 @@ function unitTable(goal) {
       { label: t("goals.unit"), cell: (row) => unitLink(goal, row), sortBy: (row) => row.name },
       {
         label: t("goals.value"),
-        cell: ({ value, target, carried_from }) =>
-          html`${figure({ ...goal, value, target })}${carriedNote(carried_from)}`,
+        cell: (row) => html`${figure({ ...row, kind: goal.kind })}${carriedNote(row.carried_from)}`,
         sortBy: (row) => row.value,
       },
       {

@@ -71,7 +71,7 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
     if (isPale) hasPale = true;
     const about =
       result &&
-      `${result.name}: ${figureText({ ...goal, value: result.value, target: result.target })}. ${t(`goals.state.${stateOf(result)}`)}`;
+      `${result.name}: ${figureText({ ...result, kind: goal.kind })}. ${t(`goals.state.${stateOf(result)}`)}`;
     const notStarted = isPale && name ? `${name}: ${t("goals.state.not_started")}. ` : "";
     return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
       data-state=${result ? stateOf(result) : nothing}

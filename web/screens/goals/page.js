@@ -12,13 +12,13 @@ import { part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import {
-  appliesTo,
   counterOf,
   definitionOf,
   figure,
   goalAddress,
   goalBar,
   goalLink,
+  hasSomethingToShow,
   isBehind,
   isMeasured,
   isOffer,
@@ -32,7 +32,9 @@ import { freshnessNotice, loadBoard, pauseButton } from "../../subjects/goals/li
 import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { targetsAddress } from "../../subjects/goals/target_links.js";
 import { loadYearMenu } from "../../subjects/years.js";
-import { formatNumber, thisYear } from "../../texts/formats.js";
+import { capitalise, formatNumber, thisYear } from "../../texts/formats.js";
+import { locale, translate } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
 import { goalDetail } from "./detail.js";
 import { rightsOf } from "./targets/rights.js";
 import { t } from "./texts/index.js";
@@ -46,16 +48,37 @@ function groupOf(goal) {
   return "organisation";
 }
 
+/** Names the kinds of units that a goal counts, such as "Districts and branches", or returns "". @param {Goal} goal */
+function countedUnits({ key, counts }) {
+  const levels = counts === "conference" ? ["district", "branch"] : (programme.goals[key]?.levels ?? []);
+  const names = levels.map((level) => translate(programme.levels[level]?.other));
+  return capitalise(new Intl.ListFormat(locale).format(names));
+}
+
+/** What a reader must know to understand a line's figure, or "". @type {(board: Board, goal: Goal) => string} */
+function lineNote(board, goal) {
+  if (goal.status === "no_clear_change" || goal.status === "too_close") return t(`goals.state.${goal.status}`);
+  // An offer that was due last year is still listed as late under Education, but counts only in that year.
+  if (isOffer(goal) && goal.counts !== "obligations.leader_education")
+    return t("goals.due_in", { year: String(board.year) });
+  return goal.yes_or_no ? "" : countedUnits(goal);
+}
+
 /** @type {(board: Board, goal: Goal) => Content} */
-const goalLine = (board, goal) => html`<li class="goal" data-goal=${goal.key}>
-  <span>${goalLink(board, goal)} ${isBehind(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}</span>
-  ${figure(goal)}${goalBar(goal)}${icon("chevron-right")}</li>`;
+function goalLine(board, goal) {
+  const note = lineNote(board, goal);
+  const marks = html`${isBehind(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}`;
+  return html`<li class="goal" data-goal=${goal.key}>
+    <span>${goalLink(board, goal)} ${note ? nothing : marks}</span>
+    ${figure(goal)}${goalBar(goal)}${icon("chevron-right")}
+    ${note ? html`<span class="second-line"><small>${note}</small> ${marks}</span>` : nothing}</li>`;
+}
 
 /** One line for each goal that is not a main goal. @param {Board} board */
 function otherGoals(board) {
   /** @param {ReturnType<typeof groupOf>} name */
   const group = (name) => {
-    const goals = board.goals.filter((goal) => !goal.main && appliesTo(goal) && groupOf(goal) === name);
+    const goals = board.goals.filter((goal) => !goal.main && hasSomethingToShow(goal) && groupOf(goal) === name);
     const lines = html`<ul class="goal-rows">${goals.map((goal) => goalLine(board, goal))}</ul>`;
     return goals.length ? card({ title: t(`goals.group.${name}`) }, lines) : null;
   };

@@ -47,7 +47,7 @@ export function rank({ year, as_of }, { kind }, results) {
 }
 
 /** @type {(goal: Goal, unit: Ranked) => string} */
-const resultText = (goal, { value, target }) => figureText({ ...goal, value, target });
+const resultText = (goal, unit) => figureText({ ...unit, kind: goal.kind });
 
 /** A unit's name, result, state and bar. @type {(goal: Goal, unit: Ranked) => Content} */
 const unitProgress = (goal, unit) => html`

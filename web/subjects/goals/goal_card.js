@@ -60,6 +60,13 @@ export const notMeasured = () => card({}, empty(t("goals.not_measured")));
 export const appliesTo = (goal, { value, status } = goal) =>
   !["roles", "conference", "commitments"].includes(counterOf(goal) ?? "") || Boolean(value) || status !== "no_target";
 
+/** Whether a goal has a result that is worth a row on the goal board. @param {Goal} goal */
+export function hasSomethingToShow(goal) {
+  // "No" would blame a branch for missing a conference that has not been held yet.
+  const awaitsConference = goal.counts === "conference" && !goal.value && goal.status === "too_early";
+  return appliesTo(goal) && goal.value !== null && goal.status !== "not_started" && !awaitsConference;
+}
+
 /**
  * Leaves out the units that have neither members nor a result. Before the register is imported, all are kept.
  * @template {{members?: number, value: number | null}} Result
@@ -143,23 +150,37 @@ export const ownTarget = (goal) =>
     ? html`<small class="nowrap">${t("goals.local_target")}: <b>${formatValue(goal, goal.local_target)}</b></small>`
     : nothing;
 
-/** Whether a result must be higher than the target, and not only reach it. @param {{key: string}} goal */
-export const mustExceed = ({ key }) => Boolean(programme.goals[key]?.must_exceed || programme.goals[key]?.must_grow);
+/** @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure */
 
-/** @typedef {Pick<Goal, "kind" | "value" | "target"> & {key: string}} Figure */
-
-/** `of 23`, `of at most 7`, `(target over 27)` or `(target 75%)`. A target of 100 % goes without saying. @param {Figure} goal */
-function targetWords(goal) {
-  if (!goal.target || (isShare(goal) && goal.target === 1)) return "";
-  const target = formatValue(goal, goal.target);
-  // "96% of 75%" would read as a share of a share.
-  if (isShare(goal)) return t("goals.share_target", { target });
-  if (goal.kind === "ceiling") return t("goals.of_at_most", { target });
-  return t(mustExceed(goal) ? "goals.over_target" : "goals.of", { target });
+/** A result without its target: `23`, `54%` or `Yes`. @param {Pick<Figure, "kind" | "value" | "yes_or_no">} goal */
+export function valueText(goal) {
+  if (goal.yes_or_no) return t(goal.value ? "goals.yes" : "goals.no");
+  return formatValue(goal, goal.value);
 }
 
-/** Words a result with its target, as in `3 of 23`. Every screen uses this wording. @param {Figure} goal */
-export const figureText = (goal) => `${formatValue(goal, goal.value)} ${targetWords(goal)}`.trim();
+/** Compares a panel's result with its baseline. @type {(share: number, baseline: number) => string} */
+function changeWords(share, baseline) {
+  if (formatShare(share) === formatShare(baseline)) return t("goals.unchanged");
+  return t(share > baseline ? "goals.up_from" : "goals.down_from", { baseline: formatShare(baseline) });
+}
+
+/**
+ * What follows a result, with its leading space or comma: ` of 28`, ` of at most 7`, ` (target 75%)` or `, up from 50%`.
+ * A target of 100 % goes without saying.
+ * @param {Figure} goal
+ */
+function targetWords(goal) {
+  if (!goal.target || goal.yes_or_no) return "";
+  if (goal.kind === "panel" && goal.target === goal.baseline)
+    return goal.value === null ? "" : `, ${changeWords(goal.value, goal.baseline)}`;
+  const target = formatValue(goal, goal.target);
+  // "96% of 75%" would read as a share of a share.
+  if (isShare(goal)) return goal.target === 1 ? "" : ` ${t("goals.share_target", { target })}`;
+  return ` ${t(goal.kind === "ceiling" ? "goals.of_at_most" : "goals.of", { target })}`;
+}
+
+/** Words a result with its target, as in `23 of 28`. Every screen uses this wording. @param {Figure} goal */
+export const figureText = (goal) => `${valueText(goal)}${targetWords(goal)}`;
 
 /**
  * As `figureText`, with the result in bold.
@@ -167,8 +188,8 @@ export const figureText = (goal) => `${formatValue(goal, goal.value)} ${targetWo
  * @param {number | null} year Named where another year's results are shown beside it.
  */
 export function figure(goal, year = null) {
-  const words = `${targetWords(goal)} ${year ? t("goals.in_year", { year: String(year) }) : ""}`.trim();
-  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b> ${words}</span>`;
+  const period = year ? ` ${t("goals.in_year", { year: String(year) })}` : "";
+  return html`<span class="figure"><b>${valueText(goal)}</b>${targetWords(goal)}${period}</span>`;
 }
 
 /** What to call those whose deadline has not passed. @param {{counts: string}} goal */

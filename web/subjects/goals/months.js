@@ -10,14 +10,13 @@ import { t } from "./texts/index.js";
 /** Returns whether a day is in January or February. @param {string} day */
 export const isEarlyInYear = (day) => day.slice(5, 7) <= "02";
 
-/**
- * Returns `2025`, or `2026, an election year`. Only conversations need that explanation, as an election multiplies them.
- * @type {(goal: Goal, year: number) => string}
- */
-export function describeYear(goal, year) {
-  const isUnusual = counterOf(goal) === "conversations" && programme.elections?.years.includes(year);
-  return isUnusual ? t("goals.election_year", { year: String(year) }) : String(year);
-}
+/** Only conversations need the explanation, as an election multiplies them. @type {(goal: Goal, year: number) => boolean} */
+const isRaisedByElection = (goal, year) =>
+  counterOf(goal) === "conversations" && Boolean(programme.elections?.years.includes(year));
+
+/** Returns `2025`, or `2026, an election year`. @type {(goal: Goal, year: number) => string} */
+export const describeYear = (goal, year) =>
+  isRaisedByElection(goal, year) ? t("goals.election_year", { year: String(year) }) : String(year);
 
 /** @param {string} day */
 export const shortMonth = (day) => formatDate(day, { month: "short" }).replace(".", "");
@@ -29,7 +28,7 @@ export const shortMonth = (day) => formatDate(day, { month: "short" }).replace("
  * @param {Goal} goal
  * @param {Metrics["PointResponse"][]} points
  */
-export function monthBars({ year, as_of }, goal, points) {
+export function monthBars({ year }, goal, points) {
   const total = points.find(({ to }) => to === `${year - 1}-12-31`)?.total;
   if (!total) return null;
   /** @type {Map<string, number>} */
@@ -42,12 +41,12 @@ export function monthBars({ year, as_of }, goal, points) {
   const bars = [...months].map(([month, value]) => {
     const height = (100 * Math.max(0, value)) / most;
     // The bar reaches below the drawing, which cuts off its lower rounded corners.
-    return html`<svg ?data-this-year=${month >= `${year}-01-01`}>
+    return html`<div ?data-this-year=${month >= `${year}-01-01`}><svg>
       <title>${formatDate(month, { month: "long", year: "numeric" })}: ${formatValue(goal, value)}</title>
-      <rect y="${100 - height}%" width="100%" height="120%" rx="4" /></svg>`;
+      <rect y="${100 - height}%" width="100%" height="120%" rx="4" /></svg>${formatDate(month, { month: "narrow" })}</div>`;
   });
   const label = t("goals.months", { name: nameOf(goal.key), year: String(year - 1) });
+  const caption = isRaisedByElection(goal, year - 1) ? "goals.whole_election_year" : "goals.whole_year";
   return html`<div class="month-bars" role="img" aria-label=${label}>${bars}</div>
-    <p class="axis soft"><span>${describeYear(goal, year - 1)}: <b>${formatValue(goal, total)}</b></span>
-      <span aria-hidden="true">${shortMonth(as_of)}</span></p>`;
+    <p class="last-year soft">${t(caption, { year: String(year - 1) })}: <b>${formatValue(goal, total)}</b></p>`;
 }

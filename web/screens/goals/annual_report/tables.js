@@ -11,7 +11,6 @@ import {
   isOffer,
   labelOf,
   lapseNote,
-  mustExceed,
   statusTag,
   waitingLabel,
 } from "../../../subjects/goals/goal_card.js";
@@ -75,18 +74,18 @@ function missingResult(goal) {
   return t(goal.wave ? "goals.too_few_answers" : "annual_report.nobody_due");
 }
 
-/** A target that has no result beside it: `27`, `more than 27` or `at most 27`. @param {Goal} goal */
+/** A target that has no result beside it: `27` or `at most 27`. @param {Goal} goal */
 function loneTarget(goal) {
   const target = formatValue(goal, goal.target);
-  if (goal.kind === "ceiling") return t("goals.at_most", { target });
-  return mustExceed(goal) ? t("goals.above", { target }) : target;
+  return goal.kind === "ceiling" ? t("goals.at_most", { target }) : target;
 }
 
 /** A goal's result and target. @param {Goal} goal */
 export function result(goal) {
   const carried = carriedNote(goal.carried_from);
   if (hasResult(goal)) return html`${figure(goal)}${carried}`;
-  const target = goal.target ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${carried}` : nothing;
+  const hasTarget = goal.target && !goal.yes_or_no;
+  const target = hasTarget ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${carried}` : nothing;
   return html`${soft(missingResult(goal))}${target}`;
 }
 

@@ -12,7 +12,7 @@ import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { load } from "../../../parts/loading.js";
-import { carriedNote, formatValue, isShare, mustExceed, nameOf } from "../../../subjects/goals/goal_card.js";
+import { carriedNote, formatValue, isShare, nameOf, valueText } from "../../../subjects/goals/goal_card.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
 import { formatNumber, thisYear } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
@@ -30,8 +30,7 @@ const isYearly = ({ key, divisible }) => divisible || programme.goals[key]?.must
 function labelOf(goal) {
   const label = nameOf(goal.key);
   if (isShare(goal)) return t("targets.in_per_cent", { label });
-  if (goal.kind === "ceiling") return t("targets.ceiling", { label });
-  return mustExceed(goal) ? t("targets.to_exceed", { label }) : label;
+  return goal.kind === "ceiling" ? t("targets.ceiling", { label }) : label;
 }
 
 /** @type {(goal: Target, column: Column) => string} */
@@ -136,20 +135,28 @@ export class TargetForm {
     return carried || !this.rights.canAssign ? carriedNote(carried) : originNote(goal);
   }
 
+  /** @param {Target} goal */
+  #lastResult(goal) {
+    const result = this.lastYear.value?.goals.find(({ key }) => key === goal.key);
+    return result ? valueText(result) : "–";
+  }
+
   /** @type {(goals: Target[], fields: Fields | null) => Content} */
   #table(goals, fields) {
     if (!goals.length) return nothing;
     const year = String(this.period.year - 1);
+    const isUnfinished = this.period.year > thisYear();
+    const resultHeading = isUnfinished ? t("annual_report.year_so_far", { year }) : `${t("goals.value")} ${year}`;
     const canDivide = Boolean(this.targets.value?.child_units);
     /** @param {Target} goal */
     const row = (goal) => html`<tr>
       <th scope="row">${labelOf(goal)}${this.#notes(goal)}</th>
-      <td class="soft">${formatValue(goal, this.lastYear.value?.goals.find(({ key }) => key === goal.key)?.value ?? null)}</td>
-      ${this.columns.map((column) => html`<td>${this.#cell(goal, column, fields)}</td>`)}
+      <td class="soft" data-label=${resultHeading}>${this.#lastResult(goal)}</td>
+      ${this.columns.map((column) => html`<td data-label=${this.#heading(column)}>${this.#cell(goal, column, fields)}</td>`)}
       ${canDivide ? html`<td class="division">${this.#division(goal)}</td>` : nothing}</tr>`;
     return html`<table class="target-table">
       <thead><tr>
-        <td></td><th scope="col">${t("goals.value")} ${this.period.year > thisYear() ? t("annual_report.year_so_far", { year }) : year}</th>
+        <td></td><th scope="col">${resultHeading}</th>
         ${this.columns.map((column) => html`<th scope="col">${this.#heading(column)}</th>`)}
         ${canDivide ? html`<td class="division"></td>` : nothing}
       </tr></thead>

@@ -1,7 +1,6 @@
 /** The English texts that only `screens/goals` uses. */
 
 export default {
-  "goals.above": "more than {target}",
   "goals.all": "All goals",
   "goals.answers": "Answers",
   "goals.as_of": "{unit}, as of {day}",
@@ -14,6 +13,7 @@ export default {
   "goals.day": "Day",
   "goals.download": "Download as a spreadsheet",
   "goals.downloaded": "The goals were downloaded as a spreadsheet.",
+  "goals.due_in": "Of the offers due in {year}",
   "goals.expected": "Expected today",
   "goals.file": "goals",
   "goals.group.learning": "Education",
@@ -147,13 +147,12 @@ export default {
   "targets.edit": "Edit",
   "targets.from.programme": "From the programme",
   "targets.heading": "Targets for {year}",
-  "targets.to_exceed": "{label}, more than",
   "targets.year_without": "The programme has no target for this year, but you can set one.",
   "targets.exceeds": "The parts add up to more than the target. Lower one of them, or have the target raised.",
   "targets.first_wave": "The panel's first wave",
   "targets.from.baseline": "From the baseline",
   "targets.from.units": "By the number of units with members",
-  "targets.from.year_before": "More than the year before",
+  "targets.from.year_before": "One more than the year before",
   "targets.goal": "Goal",
   "targets.history": "Changes",
   "targets.import_first":

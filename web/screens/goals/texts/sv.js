@@ -1,7 +1,6 @@
 /** The Swedish texts that only `screens/goals` uses. */
 
 export default {
-  "goals.above": "mer än {target}",
   "goals.all": "Alla mål",
   "goals.answers": "Svar",
   "goals.as_of": "{unit}, till och med {day}",
@@ -14,6 +13,7 @@ export default {
   "goals.day": "Dag",
   "goals.download": "Ladda ned som kalkylark",
   "goals.downloaded": "Målen är nedladdade som kalkylark.",
+  "goals.due_in": "Av dem som ska erbjudas {year}",
   "goals.expected": "Förväntat i dag",
   "goals.file": "mal",
   "goals.group.learning": "Utbildning",
@@ -146,13 +146,12 @@ export default {
   "targets.edit": "Ändra",
   "targets.from.programme": "Från programmet",
   "targets.heading": "Mål för {year}",
-  "targets.to_exceed": "{label}, mer än",
   "targets.year_without": "Programmet har inget mål för det här året, men ni kan sätta ett.",
   "targets.exceeds": "Delarna är större än målet. Sänk någon av dem, eller få målet höjt.",
   "targets.first_wave": "Panelens första omgång",
   "targets.from.baseline": "Från utgångsläget",
   "targets.from.units": "Efter antalet enheter med medlemmar",
-  "targets.from.year_before": "Fler än året före",
+  "targets.from.year_before": "Förra årets utfall plus ett",
   "targets.goal": "Vad",
   "targets.history": "Ändringar",
   "targets.import_first":

@@ -16,8 +16,8 @@ from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import UnitData
 from infra.events.event import Event
 from infra.programme.counters import COUNTERS, Kind
-from services.metrics.counting.board_versions import note_changed
-from services.metrics.counting.measures import Measure
+from services.metrics.counting.board_versions import ALL_UNITS, note_changed
+from services.metrics.counting.measures import Measure, claim_measure
 
 ROLES = "roles."
 """Prefix of the measures `roles.<role>.<level>`, which count the units where a role is filled."""
@@ -36,6 +36,9 @@ STOCKS = frozenset(
 
 The measures of roles are stocks too. All others are flows, which start from zero each year.
 """
+
+CONFERENCE = claim_measure("conference")
+"""Counts attending units. The first one shows every board that the conference has been held."""
 
 FIRST_TASK = "first_task."
 """Prefix of the counters `first_task.<n>`: members who first took a task n days after joining."""
@@ -126,6 +129,8 @@ def add_increments(
     # Later ancestors are included, as for a stock, because past results can set their targets.
     for unit, day in {(unit, day) for unit, _, day in own}:
         note_changed(session, *(code for code, _, _ in history.spread(unit, day, 0, stock=True)))
+    if any(measure == CONFERENCE for _, measure, _ in own):
+        note_changed(session, ALL_UNITS)
 
 
 def move_units(

@@ -10,7 +10,7 @@ from typing import Any
 
 from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.partial_dates import first_day
-from services.metrics.counting.counters import Increment, reversed_increments
+from services.metrics.counting.counters import CONFERENCE, Increment, reversed_increments
 from services.metrics.counting.measures import MeasureFamily, claim_measure
 from services.metrics.counting.obligations import DUE, ON_TIME
 from services.metrics.counting.schemas import (
@@ -36,7 +36,6 @@ CALLS_DUE = DUE.of(WELCOME_CALL)
 CALLS_ON_TIME = ON_TIME.of(WELCOME_CALL)
 CONVERSATIONS = MeasureFamily("conversations.")
 COURSES = MeasureFamily("courses.")
-CONFERENCE = claim_measure("conference")
 ANSWERED_IN_TIME = claim_measure("answered_in_time")
 
 

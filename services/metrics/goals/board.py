@@ -4,21 +4,23 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cached_property
 from statistics import median
 
 from sqlalchemy.orm import Session
 
 from infra.core.green_threads import cooperative_yield
 from infra.programme.counters import SHARES, Kind
-from infra.programme.tree import Node, Tree
+from infra.programme.tree import ROOT, Node, Tree
 from infra.validation.schema import from_attributes, not_none
-from services.metrics.counting.counters import FIRST_TASK, STOCKS
+from services.metrics.counting.counters import CONFERENCE, FIRST_TASK, STOCKS
 from services.metrics.counting.figure_rules import LAPSED
 from services.metrics.counting.panel_answers import latest_answers
 from services.metrics.counting.queries import (
     DECIDING_KINDS,
     Measures,
     changes_after,
+    day_sums,
     first_tasks,
     matches,
     values_in_year,
@@ -194,6 +196,8 @@ class GoalReader:
         has_members = measures.get("members", 0) > (1 if kind == "party" else 0)
         if not has_result and not has_members and (target or self._counts_units(goal, unit)):
             pace = replace(pace, status="not_started", rate_needed=None)
+        if goal.counter == "conference" and pace.status == "behind" and self._awaits_conference:
+            pace = Pace("too_early")
         if goal.kind is Kind.PANEL:
             pace = self._judge_survey(goal, unit, measures, targets, pace)
         if target and self.tree.is_closed_on(unit, self.period.as_of):
@@ -245,6 +249,12 @@ class GoalReader:
             is_from_baseline = targets.origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace
+
+    @cached_property
+    def _awaits_conference(self) -> bool:
+        """Whether no unit has attended the year's conference yet, so that none has missed it."""
+        first = date(self.period.year, 1, 1)
+        return not day_sums(self.session, [ROOT], [CONFERENCE], first, self.period.as_of)
 
     def _is_yes_or_no(self, goal: Goal, unit: str) -> bool:
         """Return whether the goal asks one thing of the unit itself, and nothing of those below."""

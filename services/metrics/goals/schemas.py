@@ -84,7 +84,7 @@ class GoalResponse:
     `too_early` while nothing is due. A survey goal is `not_measured` in a year without a wave. If
     chance can explain its distance from the target, it is `no_clear_change` (the target is the
     baseline) or `too_close` (any other target). From the day on which a unit closes, its goals
-    with a target are `closed`.
+    with a target are `closed`. Nobody is `behind` on the conference before it has been held.
     """
     expected: Number
     """How much of the target should be reached by now."""

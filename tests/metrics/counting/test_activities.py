@@ -173,6 +173,16 @@ def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> N
     assert result.status == "no_target"
 
 
+def test_nobody_is_behind_on_the_conference_before_it_is_held(metrics: Metrics) -> None:
+    start_units(metrics)
+    assert goal(metrics, "north", "conference_attendance").status == "too_early"
+
+    data = {"activity_id": str(IDS[0]), "unit": "south", "held_on": "2026-03-01"}
+    metrics.feeds["campaign"].publish("conference_attended", data)
+    metrics.deliver()
+    assert goal(metrics, "north", "conference_attendance").status == "behind"
+
+
 def test_conference_attendance_is_expected_of_every_district_and_branch(metrics: Metrics) -> None:
     start_units(metrics)
     for unit in ("north", "1001"):

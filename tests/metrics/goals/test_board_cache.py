@@ -114,6 +114,15 @@ def test_late_report_changes_target_of_unit_that_took_over(
     watcher.expect_change()
 
 
+def test_absent_units_board_follows_the_conference(metrics: Metrics, watcher: Watcher) -> None:
+    with metrics.database.transaction() as session:
+        increment(session, "1001", "members", TODAY, 5)
+    watcher.expect_change()
+    with metrics.database.transaction() as session:
+        increment(session, "south", "conference", TODAY, 1)
+    watcher.expect_change()
+
+
 def test_board_follows_targets_and_baselines(metrics: Metrics, watcher: Watcher) -> None:
     goal = GOALS["members_recruited"]
     for target in (5, 6, None):

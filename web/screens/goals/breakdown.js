@@ -58,14 +58,15 @@ export function unitsBelow({ board, goal, request, load }) {
   const table = unitTable(goal);
   /** @param {Metrics["BreakdownResponse"]} value */
   function view({ children, own_part }) {
-    const counted = children.filter((child) => appliesTo(goal, child));
+    const counted = children.filter((child) => appliesTo(goal, child) && child.value !== null);
     const listed = [...withMembers(counted)].sort((a, b) => compareTexts(a.name, b.name));
     const count = listed.reduce((sum, { value }) => sum + (value ?? 0), own_part.value ?? 0);
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
     const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
       ${figure({ ...goal, value: own_part.value, target: own_part.target })}</p>`;
-    const hasRest = own_part.value || own_part.target;
+    // What remains of a panel's answers comes from districts that are too small to show, and not from the unit itself.
+    const hasRest = goal.kind !== "panel" && (own_part.value || own_part.target);
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
     return html`${sum}${hasRest ? rest : nothing}${table.view(listed)}${hidden ? note : nothing}`;

@@ -45,6 +45,7 @@ const DETAILS_INTERVAL_MS = 10_000;
 
 /** @param {Goal} goal */
 function figures(goal) {
+  if (goal.yes_or_no) return nothing;
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
   const { on_time = 0, took_part = 0, waiting = 0 } = goal.split;
   const due = (goal.split.due ?? 0) - waiting;

@@ -70,8 +70,7 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
     const isPale = !own && result && !isOutside;
     if (isPale) hasPale = true;
     const about =
-      result &&
-      `${result.name}: ${figureText({ ...result, kind: goal.kind })}. ${t(`goals.state.${stateOf(result)}`)}`;
+      result && `${result.name}: ${figureText({ ...result, kind: goal.kind })}. ${t(`goals.state.${stateOf(result)}`)}`;
     const notStarted = isPale && name ? `${name}: ${t("goals.state.not_started")}. ` : "";
     return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
       data-state=${result ? stateOf(result) : nothing}

@@ -57,7 +57,7 @@ function countedUnits({ key, counts }) {
 
 /** What a reader must know to understand a line's figure, or "". @type {(board: Board, goal: Goal) => string} */
 function lineNote(board, goal) {
-  if (goal.status === "no_clear_change" || goal.status === "too_close") return t(`goals.state.${goal.status}`);
+  if (goal.status === "no_clear_change" || goal.status === "too_close") return t("goals.within_margin");
   // An offer that was due last year is still listed as late under Education, but counts only in that year.
   if (isOffer(goal) && goal.counts !== "obligations.leader_education")
     return t("goals.due_in", { year: String(board.year) });
@@ -70,7 +70,7 @@ function goalLine(board, goal) {
   const marks = html`${isBehind(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}`;
   return html`<li class="goal" data-goal=${goal.key}>
     <span>${goalLink(board, goal)} ${note ? nothing : marks}</span>
-    ${figure(goal)}${goalBar(goal)}${icon("chevron-right")}
+    ${figure(goal)}${goal.kind === "panel" ? nothing : goalBar(goal)}${icon("chevron-right")}
     ${note ? html`<span class="second-line"><small>${note}</small> ${marks}</span>` : nothing}</li>`;
 }
 

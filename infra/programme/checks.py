@@ -183,7 +183,7 @@ def _roles(programme: Programme) -> Iterator[Fault]:
 
 def _obligations(programme: Programme) -> Iterator[Fault]:
     for key, obligation in programme.obligations.items():
-        needed = {WELCOME_CALL: "within_days", "leader_education": None}.get(key, "within_months")
+        needed = "within_days" if key == WELCOME_CALL else "within_months"
         for name, value in vars(obligation).items():
             if name == needed and value is None:
                 yield Fault(f"obligations.{key}.{name}", "Is missing. Add the deadline.")

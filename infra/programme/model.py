@@ -165,7 +165,7 @@ class Obligation:
     within_days: Annotated[int, StrictInt(1, 365)] | None = None
     """The number of days within which a new member must get a welcome call."""
     within_months: Annotated[int, StrictInt(1, 120)] | None = None
-    """The months within which a new member must be offered the training of this obligation."""
+    """The months within which a new member, or a newly elected one, must be offered training."""
 
 
 @dataclass(frozen=True, kw_only=True)

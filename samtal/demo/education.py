@@ -8,7 +8,7 @@ from infra.localisation.clock import add_months
 from infra.programme.tree import ROOT
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.roles import HeldRole, last_day_of_terms
+from samtal.demo.roles import AUDITOR, HeldRole, last_day_of_terms
 from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
 from services.training.courses.catalogue import first_course_id
 from services.training.courses.models import INTRODUCTION_ID
@@ -95,14 +95,24 @@ def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent
     # A member with several roles counts once, in the unit of the role that started first.
     latest_first = sorted(roles, key=lambda role: (role.started_on, role.id_in(plan)), reverse=True)
     for held_role in {role.member.id: role for role in latest_first if role.is_elected}.values():
-        due = Count(f"{LEADERS}.due", held_role.started_on, held_role.path)
-        yield _expect(held_role.started_on, due)
-        yield _expect(expired_on, Count(due.name, expired_on, due.path, -1))
-        if held_role.started_on < plan.first_day and held_role.member.branch.profile.knocks_doors:
-            day = plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
+        counted_from = add_months(held_role.started_on, 6) + timedelta(days=1)
+        if day := _day_of_leader_offer(plan, held_role):
+            counted_from = min(counted_from, day)
             count = Count(f"{LEADERS}.on_time", day, held_role.path)
             yield StoryEvent(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
             yield _expect(expired_on, Count(count.name, expired_on, count.path, -1))
+        if counted_from < expired_on:
+            due = Count(f"{LEADERS}.due", counted_from, held_role.path)
+            yield _expect(counted_from, due)
+            yield _expect(expired_on, Count(due.name, expired_on, due.path, -1))
+
+
+def _day_of_leader_offer(plan: Plan, held_role: HeldRole) -> date | None:
+    """Return the day of an officer's offer, if any. The visitor is left to invite the auditor."""
+    is_recent = held_role.started_on >= plan.first_day
+    if is_recent or held_role.title == AUDITOR or not held_role.member.branch.profile.knocks_doors:
+        return None
+    return plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
 
 
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:

@@ -18,7 +18,8 @@ MORE_IN_DEMO = (
     "study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader",
     "secretary", "treasurer", "nominating_committee",
 )  # fmt: skip
-ELECTED_IN_DEMO = {"Revisor": "off_board", "Ledamot i fullmäktige": "public"}
+AUDITOR = "Revisor"
+ELECTED_IN_DEMO = {AUDITOR: "off_board", "Ledamot i fullmäktige": "public"}
 COUNTS_OF_ROLE = {
     "welcome_officer": ("welcome_officers",),
     "programme_officer": ("programme_officers", "planning.programme_officer"),

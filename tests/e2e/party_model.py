@@ -7,6 +7,8 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from typing import Any
 
+from infra.localisation.clock import add_months
+
 FIRST_YEAR = 2030
 EXEMPT_YEAR = FIRST_YEAR + 2
 """The year in which the goal `chats` has no target."""
@@ -94,6 +96,9 @@ class Term:
     first: date
     last: date
     ended_on: date | None = None
+
+    def is_held(self, day: date) -> bool:
+        return self.first <= day <= self.last and day < (self.ended_on or date.max)
 
 
 def is_within(branch: str | None, unit: str, day: date) -> bool:
@@ -208,12 +213,19 @@ class Party:
                 term.ended_on = day
 
     def count_elected(self, unit: str, day: date) -> int:
+        """Count the officers who have been in office for over six months without a break."""
         return sum(
-            term.first <= day <= term.last
-            and day < (term.ended_on or date.max)
+            term.is_held(day)
             and is_within(term.unit, unit, day)
+            and add_months(self.in_office_since(term), 6) < day
             for term in self.terms
         )
+
+    def in_office_since(self, term: Term) -> date:
+        for earlier in self.terms:
+            if earlier.person is term.person and earlier.is_held(term.first - timedelta(days=1)):
+                return self.in_office_since(earlier)
+        return term.first
 
     def target(self, goal: str, unit: str, day: date) -> tuple[int | None, int | None]:
         """Return the target on `day`, and the year from which it has carried over, if it has."""

@@ -55,6 +55,7 @@ VISITS = [
 
 GOALS = f"""
 [obligations.leader_education]
+within_months = 6
 
 [goals]
 recruited = {{ name = "Recruits", counts = "recruited", main = true, target = 600 }}

@@ -3,7 +3,6 @@
 Events can arrive in any order.
 """
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
@@ -97,6 +96,19 @@ class ElectedPeriod(RolePeriod):
     def term_days(self) -> list[date]:
         return [date.fromisoformat(day) for day in self.term_changes or ()]
 
+    @property
+    def change_days(self) -> list[date]:
+        """The days on which the result of `is_held` can change."""
+        return [day for day in (self.started_on, self.ended_on, *self.term_days) if day]
+
+    def is_held(self, day: date) -> bool:
+        """Whether the role has started and not ended on `day`, and has a valid term."""
+        has_started = self.started_on is not None and self.started_on <= day
+        has_ended = self.ended_on is not None and self.ended_on <= day
+        # Expiries and renewals alternate, beginning with an expiry.
+        has_expired = sum(changed_on <= day for changed_on in self.term_days) % 2 == 1
+        return has_started and not has_ended and not has_expired
+
     def apply(self, event: Event[RoleData]) -> bool:
         if not isinstance(event.data, TermData):
             return super().apply(event)
@@ -104,9 +116,3 @@ class ElectedPeriod(RolePeriod):
         if len(event.data.term_changes) > len(self.term_days):
             self.term_changes = [str(day) for day in event.data.term_changes]
         return False
-
-
-def has_expired(term_changes: Sequence[date], day: date = date.max) -> bool:
-    """Whether a role's holder lacks a valid term on `day`, by default after the latest change."""
-    # Expiries and renewals alternate, beginning with an expiry.
-    return sum(changed_on <= day for changed_on in term_changes) % 2 == 1

@@ -30,7 +30,12 @@ from services.metrics.counting.counters import (
 from services.metrics.counting.figure_rules import increments_of
 from services.metrics.counting.intervals import unit_states
 from services.metrics.counting.latest_state import apply_latest
-from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_roles
+from services.metrics.counting.leader_education import (
+    apply_merges,
+    apply_offers,
+    apply_roles,
+    recount_leaders,
+)
 from services.metrics.counting.measures import check_all_claimed
 from services.metrics.counting.obligations import LEADER_EDUCATION, CountedObligation
 from services.metrics.counting.officers import units_with_officers
@@ -69,7 +74,8 @@ class CountingEntrypoints(Service):
     def prepare(cls, settings: Config, database: Database) -> None:
         with database.transaction() as session:
             history = VersionCache(load_history).get(session, lock=True)
-            add_increments(session, history, recount_commitments(session))
+            corrections = [*recount_commitments(session), *recount_leaders(session)]
+            add_increments(session, history, corrections)
 
     @subscribe_rules(goal_rules.RULES)
     def count(self, session: Session, events: list[Event[object]]) -> None:

@@ -2,19 +2,21 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
-from datetime import date
-from typing import NamedTuple, Self
+from datetime import date, timedelta
+from typing import Self
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.domain.organisation.held_roles import RoleData, has_expired, may_owe_training
+from infra.database.queries import among_condition
+from infra.domain.organisation.held_roles import RoleData, may_owe_training
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges, store_merges
+from infra.domain.organisation.time_in_office import offer_deadlines
 from infra.events.event import Event
 from services.metrics.counting import obligations
-from services.metrics.counting.counters import Increment, reversed_increments
+from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
 from services.metrics.counting.latest_state import LatestState, store_latest
 from services.metrics.counting.measures import Measure
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
@@ -54,20 +56,6 @@ class CountedOffer(LatestState):
             offered_on=None if event.type == CANCELLED_EVENT else data.offered_on,
             completed_on=None if event.type == CANCELLED_EVENT else data.completed_on,
         )
-
-
-class ElectedOffice(NamedTuple):
-    """An elected office that a member holds. Instances sort by start date, earliest first."""
-
-    started_on: date
-    id: UUID
-    unit: str
-    ended_on: date | None
-    term_changes: list[date]
-
-    def is_held(self, day: date) -> bool:
-        is_open = self.started_on <= day and (self.ended_on is None or day < self.ended_on)
-        return is_open and not has_expired(self.term_changes, day)
 
 
 def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
@@ -122,11 +110,28 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
     return [*reversed_increments(before), *after]
 
 
+def recount_leaders(session: Session) -> list[Increment]:
+    """Return the counter corrections needed after the programme changed a new officer's months.
+
+    The caller must have locked the units.
+    """
+    lock_roles(session)
+    holders = session.scalars(select(CountedRole.member_id).distinct())
+    members = {member_id for member_id in holders if member_id is not None}
+    counted = select(DayCounter.unit, DayCounter.measure, DayCounter.day, DayCounter.own).where(
+        DayCounter.unit.in_(select(CountedRole.unit)),
+        DayCounter.measure.in_((DUE, OFFERED, TOOK_PART)),
+    )
+    before = [Increment._make(row) for row in session.execute(counted)]
+    return [*reversed_increments(before), *counted_leaders(session, members)]
+
+
 def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increment]:
     """Return everything that these members' stored offices and offers add to the counters."""
     first_days: dict[UUID, dict[Measure, date]] = defaultdict(dict)
     query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
-    for member_id, *days in session.execute(query.where(CountedOffer.member_id.in_(members))):
+    query = query.where(among_condition(session, CountedOffer.member_id, members))
+    for member_id, *days in session.execute(query):
         first = first_days[member_id]
         for measure, day in zip((OFFERED, TOOK_PART), days, strict=True):
             if day is not None:
@@ -134,41 +139,48 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
     return [
         increment
         for member_id, offices in _offices(session, members).items()
-        for increment in _increments(sorted(offices), first_days[member_id])
+        for increment in _increments(offices, first_days[member_id])
     ]
 
 
 def _increments(
-    offices: Sequence[ElectedOffice], first_days: dict[Measure, date]
+    offices: Sequence[CountedRole], first_days: dict[Measure, date]
 ) -> Iterator[Increment]:
     """Yield increments that count a member once while they hold any elected office.
 
     A member with several offices is counted in the unit of the office that started first.
+    A new officer is left out until they have had an offer, or their deadline has passed.
     """
+    deadlines = offer_deadlines(offices)
 
     def measures_on(day: date) -> set[tuple[str, Measure]]:
         unit = next((office.unit for office in offices if office.is_held(day)), None)
         if unit is None:
             return set()
         reached = [measure for measure, first in first_days.items() if first <= day]
+        in_office_since = max(start for start in deadlines if start <= day)
+        if OFFERED not in reached and day <= deadlines[in_office_since]:
+            return set()
         return {(unit, measure) for measure in (DUE, *reached)}
 
-    days = {day for office in offices for day in (office.started_on, office.ended_on)}
-    days.update(first_days.values(), *(office.term_changes for office in offices))
+    days = {day for office in offices for day in office.change_days}
+    days.update(first_days.values())
+    days.update(deadline + timedelta(days=1) for deadline in deadlines.values())
     before: set[tuple[str, Measure]] = set()
-    for day in sorted(day for day in days if day is not None):
+    for day in sorted(days):
         after = measures_on(day)
         yield from (Increment(unit, measure, day, -1) for unit, measure in before - after)
         yield from (Increment(unit, measure, day, 1) for unit, measure in after - before)
         before = after
 
 
-def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[ElectedOffice]]:
-    offices: dict[UUID, list[ElectedOffice]] = defaultdict(list)
-    for row in session.scalars(select(CountedRole).where(CountedRole.member_id.in_(members))):
-        if row.member_id is not None and row.started_on is not None:
-            office = ElectedOffice(row.started_on, row.id, row.unit, row.ended_on, row.term_days)
-            offices[row.member_id].append(office)
+def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[CountedRole]]:
+    """Return each member's elected offices, in the order in which they started."""
+    offices: dict[UUID, list[CountedRole]] = defaultdict(list)
+    query = select(CountedRole).where(among_condition(session, CountedRole.member_id, members))
+    for office in session.scalars(query.order_by(CountedRole.started_on, CountedRole.id)):
+        if office.member_id is not None:
+            offices[office.member_id].append(office)
     return offices
 
 

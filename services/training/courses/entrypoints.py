@@ -27,6 +27,7 @@ from services.training.enrolments import unreported
 from services.training.enrolments.queries import count_participants
 from services.training.enrolments.unit_merges import hand_over_courses
 from services.training.enrolments.use_cases import cancel_session, update_participants
+from services.training.obligations.use_cases import update_leader_deadlines
 
 
 def check_visible(caller: Caller, tree: Tree, course_session: CourseSession) -> None:
@@ -43,6 +44,8 @@ class CourseEntrypoints(Service):
         with database.read_only() as session:
             if faults := find_faults(session, PROGRAMME):
                 raise ProgrammeError(PROGRAMME.folder, faults)
+        with database.transaction() as session:
+            update_leader_deadlines(session)
 
     @event_handler("membership", "unit_merged")
     def hand_over_courses(self, session: Session, events: list[Event[UnitMergeData]]) -> None:

@@ -12,7 +12,7 @@ LEADERS = "leader_education"
 MONTHS = {
     kind: obligation.within_months
     for kind, obligation in PROGRAMME.obligations.items()
-    if obligation.within_months is not None
+    if obligation.within_months is not None and kind != LEADERS
 }
 """The months within which a new member must be offered each kind of training."""
 

@@ -1,6 +1,7 @@
 """The elected offices and elected roles, such as chair, that members hold."""
 
-from collections.abc import Collection, Iterable
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -10,13 +11,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.database.queries import among_condition, rows_by_id
-from infra.domain.organisation.held_roles import (
-    ElectedPeriod,
-    RoleData,
-    has_expired,
-    may_owe_training,
-)
+from infra.domain.organisation.held_roles import ElectedPeriod, RoleData, may_owe_training
+from infra.domain.organisation.time_in_office import offer_deadlines
 from infra.events.event import Event
+from infra.validation.schema import not_none
 from services.training.known_members import lock_members, resolve_merged_ids
 
 
@@ -41,12 +39,14 @@ class OfficeSummary:
 
     `since` is the start date of the member's first office. `current` is true if the member still
     holds an office whose term has not expired. `unit` is the unit of the oldest such office, or
-    else of the most recent office.
+    else of the most recent office. `due_on` is the deadline for offering leader education in the
+    latest unbroken time in office, or None if no office lasted a day.
     """
 
     since: date
     unit: str
     current: bool
+    due_on: date | None
 
 
 def store_offices(
@@ -86,14 +86,22 @@ def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, O
     query = (
         select(ElectedOffice)
         .where(among_condition(session, ElectedOffice.member_id, members))
+        .where(ElectedOffice.started_on.is_not(None))
         .order_by(ElectedOffice.started_on, ElectedOffice.role_id)
         .execution_options(populate_existing=True)
     )
-    summaries: dict[UUID, OfficeSummary] = {}
+    by_member: dict[UUID, list[ElectedOffice]] = defaultdict(list)
     for office in session.scalars(query):
-        summary = summaries.get(office.member_id)
-        if office.started_on is not None and (summary is None or not summary.current):
-            since = summary.since if summary else office.started_on
-            current = office.ended_on is None and not has_expired(office.term_days)
-            summaries[office.member_id] = OfficeSummary(since, office.unit, current)
-    return summaries
+        by_member[office.member_id].append(office)
+    return {member_id: _summarise(offices) for member_id, offices in by_member.items()}
+
+
+def _summarise(offices: Sequence[ElectedOffice]) -> OfficeSummary:
+    """Summarise one member's offices, which are in the order in which they started."""
+    still_held = [office for office in offices if office.is_held(date.max)]
+    return OfficeSummary(
+        since=not_none(offices[0].started_on),
+        unit=still_held[0].unit if still_held else offices[-1].unit,
+        current=bool(still_held),
+        due_on=max(offer_deadlines(offices).values(), default=None),
+    )

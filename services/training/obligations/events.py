@@ -67,14 +67,14 @@ class ObligationCancelled(ObligationEvent, subject="obligation/{obligation_id}")
 class ObligationReopened(ObligationEvent, subject="obligation/{obligation_id}"):
     """A member is again owed an offer of training.
 
-    Either the earlier offer was withdrawn, or the member has a new elected office.
+    The earlier offer was withdrawn, the member has a new elected office, or a deadline that had
+    passed was moved.
     """
 
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationMoved(ObligationEvent, subject="obligation/{obligation_id}"):
-    """An obligation to offer a member training got another unit or start date.
+    """An obligation to offer a member training got another unit, start date or deadline.
 
-    Either the member moved to another unit, or an elected office with an earlier start date was
-    recorded.
+    Either the member moved to another unit, or their time in elected office changed.
     """

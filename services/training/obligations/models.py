@@ -153,17 +153,24 @@ class Obligation(Base):
         """
         days_before = (self.offered_on, self.completed_on)
         place_before = (self.unit, self.counted_in, self.opened_on)
+        deadline_before = self.due_on
         self._update_place(member)
+        if self.kind == LEADERS:
+            self.due_on = member.office.due_on if member.office else None
+        has_new_deadline = self.due_on != deadline_before
         self.offered_on = self._first_offer(member)
         self.completed_on = min(self._days(member, member.completion_days(self.kind)), default=None)
         status = self._status_for(member)
+        if status == "overdue" and has_new_deadline:
+            # The job `mark_overdue` marks it again, once the new deadline has passed.
+            status = "open"
         if status != self.status:
             return self._change_status(status)
         if status == "cancelled":
             return None
         if (self.offered_on, self.completed_on) != days_before:
             return self._change_status(status)
-        if (self.unit, self.counted_in, self.opened_on) != place_before:
+        if has_new_deadline or (self.unit, self.counted_in, self.opened_on) != place_before:
             return ObligationMoved
         return None
 
@@ -238,5 +245,5 @@ class Obligation(Base):
                 self.unit = transfer.to_unit
 
 
-LOCK_ORDER = (Obligation.due_order, Obligation.id)
+LOCK_ORDER = (Obligation.member_id, Obligation.id)
 """The order in which transactions lock several obligations, so that they cannot deadlock."""

@@ -1,12 +1,14 @@
 from collections.abc import Callable, Iterable, Sequence
+from datetime import date
 from typing import Any
 
-from sqlalchemy import Row, and_, exists, func, select
+from sqlalchemy import ColumnElement, Row, and_, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, retry_if_stale
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, subtree_condition
+from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
@@ -52,15 +54,8 @@ ERASED_CONDITION = exists().where(
 Lists leave these obligations out, because they would reveal the erased member's unit.
 """
 
-CONDITION_BY_STAGE = {
-    "owed": Obligation.status.in_(OPEN_STATUSES),
-    "offered": Obligation.offered_on.is_not(None)
-    & Obligation.completed_on.is_(None)
-    & ~(DEPARTED_CONDITION | ERASED_CONDITION),
-}
-
-StatusCount = Row[str, str, int, int, int]
-"""A row of training obligation counts: `unit`, `status`, `total`, `offered` and `took_part`."""
+StatusCount = Row[str, str, int, int, int, int, int]
+"""A row of `_count_by_status`: a unit, a status, and counts of their training obligations."""
 
 UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
@@ -72,6 +67,21 @@ def require_any_unit(can_access: UnitAccessCheck, obligations: Iterable[Obligati
         raise retry_if_stale(
             Forbidden("The token does not reach the member's unit. Use one that does.")
         )
+
+
+def _conditions_by_stage() -> dict[str, ColumnElement[bool]]:
+    today = clock.today()
+    owed_condition = Obligation.status.in_(OPEN_STATUSES)
+    return {
+        "owed": owed_condition,
+        # The goals change at midnight, whereas the status `overdue` waits for a job.
+        "late": owed_condition & (Obligation.due_on < today),
+        "due_this_year": owed_condition
+        & Obligation.due_on.between(today, date(today.year, 12, 31)),
+        "offered": Obligation.offered_on.is_not(None)
+        & Obligation.completed_on.is_(None)
+        & ~(DEPARTED_CONDITION | ERASED_CONDITION),
+    }
 
 
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
@@ -90,7 +100,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         status = Obligation.status + "" if is_local else Obligation.status
         obligations = obligations.where(status == query.status)
     if query.stage is not None:
-        obligations = obligations.where(CONDITION_BY_STAGE[query.stage])
+        obligations = obligations.where(_conditions_by_stage()[query.stage])
     return page(session, obligations, DUE_ORDER, query, ascending=True)
 
 
@@ -152,21 +162,22 @@ def summarise_parts(session: Session, tree: Tree, query: SummaryQuery) -> list[S
 
 
 def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Sequence[StatusCount]:
+    conditions = _conditions_by_stage()
     counts = (
         select(
             Obligation.unit,
             Obligation.status,
             func.count().label("total"),
-            func.count().filter(CONDITION_BY_STAGE["offered"]).label("offered"),
+            func.count().filter(conditions["late"]).label("late"),
+            func.count().filter(conditions["due_this_year"]).label("due_this_year"),
+            func.count().filter(conditions["offered"]).label("offered"),
             func.count(Obligation.completed_on).label("took_part"),
         )
         .where(
             subtree_condition(Obligation.unit, tree, query.unit),
             *equality_filters(Obligation, query, "kind"),
         )
-        .where(
-            Obligation.kind.in_(OBLIGATION_KINDS), ~(CONDITION_BY_STAGE["owed"] & ERASED_CONDITION)
-        )
+        .where(Obligation.kind.in_(OBLIGATION_KINDS), ~(conditions["owed"] & ERASED_CONDITION))
         .group_by(Obligation.unit, Obligation.status)
     )
     return session.execute(counts).all()
@@ -180,6 +191,8 @@ def _summary(unit: str, rows: Sequence[StatusCount]) -> SummaryResponse:
     share = by_status["met"] / decided if decided else None
     return SummaryResponse(
         unit=unit,
+        late=sum(row.late for row in rows),
+        due_this_year=sum(row.due_this_year for row in rows),
         offered=sum(row.offered for row in rows),
         took_part=sum(row.took_part for row in rows),
         on_time_share=share,

@@ -29,7 +29,7 @@ class ObligationResponse:
     If only the month or year of joining is known, the first day of that month or year is used.
     """
     due_on: date | None
-    """The deadline for offering the training, or null if this kind of training has no deadline."""
+    """The deadline for offering the training, or null if the member never was in office."""
     offered_on: date | None
     """The day the obligation was met, by an offer of training or by a completed course."""
     completed_on: date | None
@@ -51,8 +51,12 @@ class SummaryQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
-    stage: Annotated[str | None, ChoiceField("owed", "offered")] = None
-    """`owed`: members not yet offered a course. `offered`: offered one, but yet to take it."""
+    stage: Annotated[str | None, ChoiceField("owed", "late", "due_this_year", "offered")] = None
+    """`owed`: members not yet offered a course. `offered`: offered one, but yet to take it.
+
+    `late` are the owed members whose deadline has passed, and `due_this_year` those whose deadline
+    is today or later this year.
+    """
     status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     """Only obligations with this status."""
 
@@ -68,7 +72,8 @@ class SummaryResponse:
 
     `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`, or null if that
     sum is 0. Among the members who got an offer, `took_part` counts those who have completed a
-    course, and `offered` counts the current members who have not.
+    course, and `offered` counts the current members who have not. `late` and `due_this_year` count
+    the stages of `GET /obligations` with those names.
     """
 
     unit: UnitCode
@@ -77,6 +82,8 @@ class SummaryResponse:
     met: int
     met_late: int
     cancelled: int
+    late: int
+    due_this_year: int
     offered: int
     took_part: int
     on_time_share: float | None

@@ -79,8 +79,8 @@ def recompute_obligations(
             events.append((obligation.event(event_cls), causes.get(obligation.member_id)))
         if event_cls is not None or session.is_modified(obligation):
             changed.append(obligation)
-    columns = ("unit", "counted_in", "opened_on", "offered_on", "completed_on", "status", "version")
-    flush_all(session, Obligation, changed, *columns)
+    day_columns = ("opened_on", "due_on", "offered_on", "completed_on")
+    flush_all(session, Obligation, changed, "unit", "counted_in", *day_columns, "status", "version")
     outbox.append_all(session, events)
 
 
@@ -173,13 +173,30 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[obj
     obligations = []
     offices = elected_offices(session, causes) if LEADERS in PROGRAMME.obligations else {}
     for member_id, office in offices.items():
-        obligation = _new_obligation(member_id, office.unit, LEADERS, office.since)
+        obligation = _new_obligation(
+            member_id, office.unit, LEADERS, office.since, due_on=office.due_on
+        )
         # The id does not include the start date, because that date changes if an older elected
         # office is recorded afterwards.
         obligation.id = uuid5(ID_NAMESPACE, f"{member_id}/{LEADERS}")
         obligations.append((obligation, causes[member_id]))
     _insert(session, obligations)
     recompute_members(session, causes)
+
+
+def update_leader_deadlines(session: Session) -> None:
+    """Move the deadlines of leader education, if the programme has changed its months."""
+    if LEADERS not in PROGRAMME.obligations:
+        return
+    query = select(Obligation.member_id, Obligation.due_on).where(Obligation.kind == LEADERS)
+    stored_deadlines = dict(session.execute(query).all())
+    outdated = [
+        member_id
+        for member_id, office in elected_offices(session, stored_deadlines).items()
+        if office.due_on != stored_deadlines[member_id]
+    ]
+    if outdated:
+        recompute_members(session, dict.fromkeys(outdated))
 
 
 def open_introductions(

@@ -10,8 +10,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.domain.organisation import units
+from infra.domain.organisation import time_in_office, units
 from infra.localisation import clock
+from services.metrics.counting.counters import add_increments, load_history
+from services.metrics.counting.leader_education import recount_leaders
 from services.metrics.goals.programme import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.series import goal_series
@@ -88,6 +90,42 @@ def test_education_percentage_includes_only_current_elected_officers(metrics: Me
     assert board(metrics, "SE")[GOAL].value is None
 
 
+def officers_counted_on(metrics: Metrics, day: date) -> int:
+    return board(metrics, "SE", day.year, day)[GOAL].split.get("due", 0)
+
+
+def test_new_officer_counts_from_the_day_after_six_months(metrics: Metrics) -> None:
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", date(2025, 8, 31)))
+    assert officers_counted_on(metrics, date(2026, 2, 28)) == 0
+    assert officers_counted_on(metrics, date(2026, 3, 1)) == 1
+
+
+@pytest.mark.parametrize(
+    ("renewed_on", "deadline"),
+    [("2026-03-01", date(2026, 7, 10)), ("2026-03-02", date(2026, 9, 2))],
+)
+def test_only_a_gap_between_terms_restarts_the_six_months(
+    metrics: Metrics, renewed_on: str, deadline: date
+) -> None:
+    name, start = elected(ROLE_IDS[0], ANNA, "1001", date(2026, 1, 10))
+    deliver(metrics, ("role_term_changed", {**start, "term_changes": ["2026-03-01", renewed_on]}))
+    deliver(metrics, (name, start))
+    Rebuilds(metrics.database, metrics.plan, lambda work: work()).begin(uuid4())
+    assert officers_counted_on(metrics, deadline) == 0
+    assert officers_counted_on(metrics, deadline + timedelta(days=1)) == 1
+
+
+def test_recount_follows_a_changed_programme(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", date(2026, 1, 10)))
+    monkeypatch.setattr(time_in_office, "OFFER_WITHIN_MONTHS", 2)
+    with metrics.database.transaction() as session:
+        add_increments(session, load_history(session), recount_leaders(session))
+    assert officers_counted_on(metrics, date(2026, 3, 11)) == 1
+    assert officers_counted_on(metrics, date(2026, 12, 31)) == 1
+
+
 def test_officer_is_counted_only_in_unit_served_longest(
     metrics: Metrics,
 ) -> None:
@@ -160,8 +198,8 @@ def test_merged_officers_count_as_one_member(metrics: Metrics) -> None:
 
 
 def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
-    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", date(2025, 12, 1)))
-    deliver(metrics, elected(ROLE_IDS[1], BO, "1001", date(2026, 2, 10)))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", date(2025, 6, 1)))
+    deliver(metrics, elected(ROLE_IDS[1], BO, "1001", date(2025, 8, 10)))
     deliver(metrics, leader_obligation(ANNA, 2, date(2026, 1, 20), "met"))
     with metrics.database.read_only() as session:
         tree = units.load_tree(session)
@@ -209,20 +247,29 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     for name, data in sorted((e for e in events if "version" in e[1]), key=version):
         if "obligation_id" in data:
             offers[data["member_id"]] = None if "cancelled" in name else data["offered_on"]
-    held: dict[str, list[tuple[str, str, str]]] = {}
+    offices: dict[str, list[tuple[str, str, str]]] = {}
     for _, data in events:
-        end = ends.get(data.get("role_id"), "9999")
-        if "started_on" in data and data["started_on"] <= str(day) < end:
+        if "started_on" in data:
             person = data["member_id"]
             while person in into:
                 person = into[person]
             role = data["started_on"], data["role_id"], data["unit"]
-            held.setdefault(person, []).append(role)
+            offices.setdefault(person, []).append(role)
+
+    def units_served(person: str, on: date) -> list[str]:
+        roles = sorted(offices[person])
+        return [unit for start, key, unit in roles if start <= str(on) < ends.get(key, "9999")]
+
     own: Counter[tuple[str, str]] = Counter()
-    for person, roles in held.items():
-        unit = min(roles)[2]
-        own[unit, "leader_education.due"] += 1
-        own[unit, "leader_education.on_time"] += (offers.get(person) or "9999") <= str(day)
+    for person in offices:
+        since = day
+        while units_served(person, since - timedelta(days=1)):
+            since -= timedelta(days=1)
+        is_offered = (offers.get(person) or "9999") <= str(day)
+        served = units_served(person, day)
+        if served and (is_offered or clock.add_months(since, 6) < day):
+            own[served[0], "leader_education.due"] += 1
+            own[served[0], "leader_education.on_time"] += is_offered
     return expected_totals(events, own, day)
 
 
@@ -232,15 +279,17 @@ def version(event: SampleEvent) -> int:
 
 
 @max_examples(30)
-@given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
+@given(histories(), st.integers(1, 7))
 def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
-    history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
+    history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int
 ) -> None:
     events, order, duplicates = history
     with TemporaryDirectory() as folder:
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        assert nonzero_counters(metrics, ("leader_education.",), day) == recount(events, day)
+        deadlines = [clock.add_months(day, 6) for day in DAYS]
+        for day in (*DAYS, *deadlines, date(2026, 12, 31)):
+            assert nonzero_counters(metrics, ("leader_education.",), day) == recount(events, day)
         metrics.database.close()
 
 
@@ -249,7 +298,7 @@ def test_officer_counts_as_elected_only_during_a_term(
     metrics: Metrics, order: tuple[int, ...]
 ) -> None:
     name, start = role_started(ROLE_IDS[0], "1001", "union_leader", DAYS[0])
-    start["elected"] = True
+    start |= {"elected": True, "member_id": str(ANNA)}
     role = {key: value for key, value in start.items() if key != "started_on"}
     days = [str(DAYS[3]), str(DAYS[8])]
     events = [(name, start)]
@@ -263,6 +312,7 @@ def test_officer_counts_as_elected_only_during_a_term(
             for goals in boards
         ]
 
+    deliver(metrics, leader_obligation(ANNA, 1, DAYS[0], "met"))
     deliver(metrics, *(events[index] for index in order))
     assert history() == [(1, 1), (0, 1), (0, 1), (1, 1)]
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
@@ -325,7 +375,7 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     response = system.call("POST", "membership", "/roles", request)
     assert response.status_code == 201, response.text
     system.settle()
-    assert fetch_goal(system, GOAL, unit, year)["value"] == 0
+    assert fetch_goal(system, GOAL, unit, year)["value"] is None
 
     session_id = plan_session(system, unit, "leader_education")
     offer = {"member_id": member, "session_id": session_id, "offered_on": day}

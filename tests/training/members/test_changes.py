@@ -91,10 +91,10 @@ def test_member_elected_twice_gets_one_leader_education_obligation(
 
     owed = get_obligation(session, LEADERS)
     assert owed.opened_on == date(2026, 2, 1)
-    assert owed.due_on is None
+    assert owed.due_on == date(2026, 8, 1)
     assert owed.status == "open"
     assert [name for name, _ in published(session)] == ["obligation_opened"]
-    assert mark_overdue(session, date(2036, 1, 1), 500) == 0
+    assert mark_overdue(session, date(2026, 8, 2), 500) == 1
 
 
 def test_imported_veteran_is_owed_no_leader_education(session: Session) -> None:

@@ -203,7 +203,7 @@ def final_state(
             assert last["unit"] == (row.counted_in or row.unit)
             assert last.get("offered_on") == day
     return {
-        key: (row.unit, row.counted_in, row.status, row.opened_on, row.offered_on)
+        key: (row.unit, row.counted_in, row.status, row.opened_on, row.due_on, row.offered_on)
         for key, row in rows.items()
         # Ignore cancelled leader education, because its existence depends on event order. It is
         # never created if the member is merged before the election event arrives.

@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy.event import listen
 from sqlalchemy.orm import Session
 
+from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.training.obligations.models import Obligation
 from services.training.obligations.overdue import mark_overdue
@@ -97,9 +98,10 @@ def test_listing_branch_obligations_uses_index_instead_of_sorting(
 
 
 def test_summary_contains_counts_by_status_and_upcoming_deadlines(
-    session: Session, tree: Tree
+    session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     today = date(2026, 3, 1)
+    monkeypatch.setattr(clock, "today", lambda: today)
     gone = uuid4()
     late = uuid4()
     elsewhere = uuid4()
@@ -127,6 +129,8 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
         met=1,
         met_late=1,
         cancelled=2,
+        late=0,
+        due_this_year=4,
         offered=2,
         took_part=0,
         on_time_share=0.5,
@@ -165,3 +169,18 @@ def test_obligations_at_district_level_get_separate_summary(session: Session, tr
 
     parts = summarise_parts(session, tree, request_of(SummaryQuery, query))
     assert {part.unit: part.open for part in parts} == {"1280": 0, "1281": 0, "skane": 1}
+
+
+@pytest.mark.parametrize(
+    ("stage", "deadlines"),
+    [("late", [date(2026, 10, 14)]), ("due_this_year", [date(2026, 10, 15), date(2026, 12, 30)])],
+)
+def test_stage_selects_owed_members_by_deadline(
+    session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch, stage: str, deadlines: list[date]
+) -> None:
+    monkeypatch.setattr(clock, "today", lambda: date(2026, 10, 15))
+    days = (date(2026, 4, 14), date(2026, 4, 15), date(2026, 6, 30), date(2026, 7, 1))
+    deliver(session, [joined(day, uuid4()) for day in days])
+    query = request_of(ObligationsQuery, {**QUERY, "kind": EDUCATION, "stage": stage})
+    assert [owed.due_on for owed in list_obligations(session, tree, query).items] == deadlines
+    assert getattr(summarise(session, tree, query), stage) == len(deadlines)

@@ -154,8 +154,8 @@ def test_oldest_deadline_is_marked_overdue_first(session: Session) -> None:
     assert mark_overdue(session, date(2026, 3, 1), limit=1) == 0
 
 
-def test_obligation_without_deadline_is_never_overdue(session: Session) -> None:
-    deliver(session, [elected(date(2020, 1, 1), uuid4())])
+def test_new_officer_is_not_overdue_on_the_deadline(session: Session) -> None:
+    deliver(session, [elected(date(2025, 9, 1), uuid4())])
     assert mark_overdue(session, date(2026, 3, 1), 500) == 0
     offer_training(session, date(2026, 3, 1), "leader_education")
     assert obligation_statuses(session) == {"leader_education": "met"}

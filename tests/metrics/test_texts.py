@@ -25,3 +25,20 @@ def test_every_counter_is_in_the_documented_table() -> None:
     first_cells = " ".join(re.findall(r"^\| ([^|]+)", page, re.MULTILINE))
     missing = set(COUNTERS) - set(re.findall(r"`(\w+)", first_cells))
     assert missing == set(), "Add these counters to the table in docs/goals.md."
+
+
+def test_every_counter_has_a_button_on_its_goals_page() -> None:
+    source = (PROJECT / "web/screens/goals/next_step.js").read_text(encoding="utf-8")
+    table = source.partition("const STEPS = {")[2].partition("\n};")[0]
+    counters = set(re.findall(r"^  (\w+):", table, re.MULTILINE))
+    assert counters == set(COUNTERS), "Give each counter an entry in STEPS."
+
+
+def test_every_goals_button_needs_the_scope_of_its_screen() -> None:
+    def screens_in(file: str) -> set[tuple[str, str]]:
+        source = (PROJECT / file).read_text(encoding="utf-8")
+        return set(re.findall(r'path: "(.+?)",[^}]*?scope: "(.+?)"', source))
+
+    linked = screens_in("web/screens/goals/next_step.js")
+    assert ("/courses", "training:write") in linked
+    assert linked <= screens_in("web/routes.js")

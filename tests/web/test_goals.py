@@ -196,7 +196,7 @@ def test_departures_show_only_within_the_readers_reach(page: Page, embedded: Sys
     page.goto(with_token(embedded, "?goal=members_left", "1280"))
     expect(page.locator(".goal-card")).to_have_count(3)
     expect(page.get_by_text("Utträden")).to_have_count(0)
-    for own, coloured in (("skane", 33), ("1280", 1)):
+    for own, coloured in (("skane", 33), ("1280", 0)):
         sign_in(page, embedded, "chair", own)
         # The party-wide token must not replace the device's session.
         page.goto(with_token(embedded, f"?goal=members_left&unit={own}"))

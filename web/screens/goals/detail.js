@@ -1,6 +1,6 @@
 /** One goal: its figures, the units below, its course over time, and what it is made up of. */
 
-/** @import { Content } from "../../types.js" */
+/** @import { Content, Context } from "../../types.js" */
 /** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
 import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
@@ -27,6 +27,7 @@ import { formatNumber } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { unitsBelow } from "./breakdown.js";
 import { goalMap } from "./map.js";
+import { nextStep } from "./next_step.js";
 import { originNote } from "./targets/origin.js";
 import { t } from "./texts/index.js";
 import { trend } from "./trend.js";
@@ -43,13 +44,17 @@ const DETAILS_INTERVAL_MS = 10_000;
  * @property {typeof load} load
  */
 
+/** An officer counts while in office, and also if the offer came late. @param {Goal} goal */
+const countsOfficers = (goal) => goal.counts === "obligations.leader_education";
+
 /** @param {Goal} goal */
 function figures(goal) {
   if (goal.yes_or_no) return nothing;
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
   const { on_time = 0, took_part = 0, waiting = 0 } = goal.split;
   const due = (goal.split.due ?? 0) - waiting;
-  const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
+  const offered = countsOfficers(goal) ? "goals.offered" : "goals.offered_on_time";
+  const onTime = t(isOffer(goal) ? offered : "goals.called_on_time");
   const own = format(goal.local_target);
   const all = due + waiting;
   const origin = originNote(goal);
@@ -70,7 +75,7 @@ function figures(goal) {
 
 /** An offer counts in the year in which it is due, which may leave the goal without a value. @param {Goal} goal */
 const noneDueNote = (goal) =>
-  isOffer(goal) && !goal.split.due && !goal.counts.endsWith("leader_education")
+  isOffer(goal) && !goal.split.due && !countsOfficers(goal)
     ? html`<small class="soft">${t("goals.none_due")}</small>`
     : nothing;
 
@@ -105,11 +110,12 @@ function openCommitments({ goal, request, load }) {
 
 /**
  * Starts to load a goal's details, and returns the function that draws them with the goal's latest value.
+ * @param {Context} context
  * @param {Board} board
  * @param {Goal} goal
  * @returns {(latest: Goal) => Content}
  */
-export function goalDetail(board, goal) {
+export function goalDetail(context, board, goal) {
   let shown = goal;
   let loaded = goal;
   let news = "";
@@ -135,23 +141,24 @@ export function goalDetail(board, goal) {
 
   const overTime = goal.kind === "panel" ? waves(subject) : trend(subject);
   const open = openCommitments(subject);
-  const map = goalMap(subject);
+  const step = nextStep(context, subject);
+  const map = ["party", "district"].includes(context.unit.kind) ? goalMap(subject) : null;
   const below = unitsBelow(subject);
   return (latest) => {
     shown = latest;
     return html`
       <div class="split">
-        <div class="stack">${summary(latest)}${open?.()}${below?.()}</div>
+        <div class="stack">${summary(latest, step())}${open?.()}${below?.()}</div>
         <div class="stack">${overTime(latest)}${split(latest)}${map?.()}</div>
       </div>
       <p class="ds-sr-only" role="status">${news}</p>`;
   };
 }
 
-/** @type {typeof figures} */
-const summary = (goal) => html`
+/** @type {(goal: Goal, step: Content) => Content} */
+const summary = (goal, step) => html`
   <section class="card goal-card" data-goal=${goal.key}>
     <div class="heading">${figure(goal)}${statusTag(goal)}</div>
     ${goalBar(goal)}${lapseNote(goal)}${noneDueNote(goal)}
-    ${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal)}
+    ${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal)}${step}
   </section>`;

@@ -16,21 +16,20 @@ import { t } from "./texts/index.js";
 /** @typedef {Omit<Metrics["ChildResponse"], "parent" | "members"> & {members?: number}} Result */
 
 /**
- * The panel has figures only for districts. Some readers may see departures only in their own district or branch.
+ * The panel has figures only for districts. Some readers may see departures only in their own district.
  * @param {Subject} subject
  * @returns {Promise<Result[]>}
  */
 async function readResults({ board, goal, request: { path, query } }) {
   const level = goal.kind === "panel" ? "district" : "branch";
-  const [, district] = [...board.above, board];
-  for (const unit of [PARTY, district?.unit ?? PARTY]) {
-    try {
-      return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit, level } })).children;
-    } catch (error) {
-      if (!hasCode(error, "forbidden")) throw error;
-    }
+  const read = async (/** @type {string} */ unit) =>
+    (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit, level } })).children;
+  try {
+    return await read(PARTY);
+  } catch (error) {
+    if (!hasCode(error, "forbidden")) throw error;
+    return read(board.unit);
   }
-  return [{ ...(await get("/metrics/goals/{key}", { path, query })) }];
 }
 
 /** The districts' results, for municipalities without members. @param {Subject} subject */

@@ -159,7 +159,7 @@ export default function goals(context) {
     const content = (shown) => {
       if (!goal)
         return html`${unit.code === session.unit.code ? nothing : trail(shown)}${main.view(shown)}${otherGoals(shown)}`;
-      detail ??= goalDetail(shown, goal);
+      detail ??= goalDetail(context, shown, goal);
       return html`${trail(shown)}${freshnessNotice(shown)}${detail(goal)}`;
     };
     const { actions, rare } = boardButtons(context, view);

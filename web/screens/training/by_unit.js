@@ -20,7 +20,7 @@ export function byUnitCard(unit, kind) {
   const unitLink = (code) => html`<a href=${addressOf("/courses", { unit: code, kind })}>${unitName(code)}</a>`;
   /** @typedef {Training["SummaryResponse"]} Summary */
   const summaries = load(() => get("/training/obligations/summaries", { query: { unit: unit.code, kind } }));
-  /** @type {(stage: "owed" | "offered") => import("../../parts/table.js").Column<Summary>} */
+  /** @type {(stage: "owed" | "late" | "offered") => import("../../parts/table.js").Column<Summary>} */
   const listColumn = (stage) => ({
     label: t(`courses.stage.${stage}`),
     // The row of the unit itself leaves out the units below, which its list would include.
@@ -39,12 +39,7 @@ export function byUnitCard(unit, kind) {
     columns: [
       { label: t("courses.unit"), cell: (row) => unitLink(row.unit), sortBy: (row) => unitName(row.unit) },
       listColumn("owed"),
-      {
-        label: t("courses.late_now"),
-        cell: (row) => formatNumber(row.overdue),
-        sortBy: (row) => row.overdue,
-        isNumber: true,
-      },
+      { ...listColumn("late"), label: t("courses.late_now") },
       listColumn("offered"),
       {
         label: t("courses.took_part"),

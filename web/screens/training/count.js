@@ -3,7 +3,7 @@ import { get, getAll } from "../../api/client.js";
 import { OWED_KINDS } from "./kinds.js";
 
 /** Returns the length of each list on `/courses`. @param {Training["SummaryResponse"]} summary */
-export const countsOf = ({ open, overdue, offered }) => ({ owed: open + overdue, offered });
+export const countsOf = (summary) => ({ ...summary, owed: summary.open + summary.overdue });
 
 /** Returns how many members the first list has. @param {Unit} unit */
 export const count = async (unit) =>

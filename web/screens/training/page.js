@@ -26,10 +26,12 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Training["ObligationResponse"] & {name: string | undefined}} Owed */
 /** @typedef {Map<string, ReturnType<typeof countsOf>>} Counts By kind of training. */
-/** @typedef {{unit: string, kind: Owed["kind"], stage: "owed" | "offered"}} Filter */
+/** @typedef {{unit: string, kind: Owed["kind"], stage: (typeof STAGES)[number]}} Filter */
 
 const NEAREST = 2;
-const STAGES = /** @type {const} */ (["owed", "offered"]);
+const STAGES = /** @type {const} */ (["owed", "late", "due_this_year", "offered"]);
+/** The other stages are parts of "owed" that a goal leads to. They are in the menu only while they are open. */
+const MENU_STAGES = ["owed", "offered"];
 
 /** @type {Screen} */
 export default function owed(context) {
@@ -37,7 +39,7 @@ export default function owed(context) {
   const kind = OWED_KINDS.find((knownKind) => knownKind === query.get("kind")) ?? OWED_KINDS[0];
   if (!kind) return sessionsScreen(context);
   /** @type {Filter} */
-  const filter = { unit: unit.code, kind, stage: query.get("stage") === "offered" ? "offered" : "owed" };
+  const filter = { unit: unit.code, kind, stage: STAGES.find((stage) => stage === query.get("stage")) ?? "owed" };
   const counts = load(() => readCounts(unit.code));
   const sessions = load(() => readSessions(filter));
   const list = new MemberList(filter, unit);
@@ -69,15 +71,18 @@ async function readCounts(unit) {
 const readSessions = async ({ unit, kind }) =>
   nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), kind);
 
+/** @type {(filter: Filter, kind: string, stage: string) => boolean} */
+const isOpen = (filter, kind, stage) => kind === filter.kind && stage === filter.stage;
+
 /** @type {(filter: Filter, counts: Counts | undefined) => unknown} */
 const lists = (filter, counts) =>
   listMenu(
     t("frame.list"),
     OWED_KINDS.flatMap((kind) =>
-      STAGES.map((stage) => ({
+      STAGES.filter((stage) => MENU_STAGES.includes(stage) || isOpen(filter, kind, stage)).map((stage) => ({
         label: `${courseKindName(kind)}: ${t(`courses.stage.${stage}`).toLowerCase()}`,
         address: addressWith({ kind, stage }),
-        isCurrent: kind === filter.kind && stage === filter.stage,
+        isCurrent: isOpen(filter, kind, stage),
         count: counts?.get(kind)?.[stage],
       })),
     ),
@@ -114,11 +119,9 @@ const deadline = ({ due_on }) =>
  * A new member's `opened_on` is not shown: it is only the first possible day, if the register has a month or a year.
  * @type {(filter: Filter) => Column<Owed>}
  */
-const dayColumn = ({ kind, stage }) => {
+const dayColumn = ({ stage }) => {
   if (stage === "offered")
     return { label: t("courses.offered_on"), cell: (obligation) => dayCell(obligation.offered_on) };
-  if (kind === "leader_education")
-    return { label: t("courses.owed_since"), cell: (obligation) => dayCell(obligation.opened_on) };
   return { label: t("courses.offer_by"), cell: deadline };
 };
 

@@ -19,7 +19,7 @@ import { sessionChoice } from "./words.js";
 /**
  * @typedef {object} Offer
  * @property {string} unit
- * @property {"owed" | "offered"} stage
+ * @property {"owed" | "late" | "due_this_year" | "offered"} stage
  * @property {string[]} chosen The members' ids.
  * @property {() => Promise<Upcoming[]>} sessions The first one is chosen at first.
  * @property {() => void} chooseAll
@@ -31,7 +31,7 @@ export function offerButtons(offer) {
   const count = offer.chosen.length;
   const buttons = html`<b>${t("courses.chosen", { count })}</b>
     ${button(t("courses.way.invite"), () => openOffer("invite", offer), { icon: "mail" })}
-    ${offer.stage === "owed" ? button(t("courses.way.talked"), () => openOffer("talked", offer)) : nothing}
+    ${offer.stage !== "offered" ? button(t("courses.way.talked"), () => openOffer("talked", offer)) : nothing}
     ${button(t("courses.way.enrol"), () => openOffer("enrol", offer))}`;
   const hint = html`<p class="soft">${t("courses.choose_members")}</p>
     ${button(t("courses.choose_all"), offer.chooseAll)}`;

@@ -82,9 +82,16 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
         may_be_new = join.revision is None or join.previous_left_on is not None
         day = join.joined_on
         is_recent = isinstance(day, date) and day >= clock.today() - WELCOME_PERIOD
-        if may_be_new and is_recent and not join.imported:
-            message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
-            welcomes[_message_for(event, id=message_id, kind=kinds.WELCOME.name)] = [join.member_id]
+        if not (may_be_new and is_recent):
+            continue
+        message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
+        message = _message_for(event, id=message_id, kind=kinds.WELCOME.name)
+        if not join.imported:
+            welcomes[message] = [join.member_id]
+        elif join.previous_left_on is not None:
+            # A return that is published again looks new, and lacks `imported`. A message without
+            # recipients takes the id, so that no welcome is sent then either.
+            welcomes[message] = []
     _queue(session, welcomes)
 
 

@@ -46,6 +46,13 @@ def test_rejoin_is_welcomed_once_despite_corrections(session: Session) -> None:
     assert welcomed(session) == [rejoin["member_id"]]
 
 
+def test_imported_rejoin_is_not_welcomed_when_it_is_published_again(session: Session) -> None:
+    rejoin = {"member_id": uuid4(), "previous_left_on": clock.today() - timedelta(days=400)}
+    use_cases.queue_welcomes(session, [joined(imported=True, **rejoin)])
+    use_cases.queue_welcomes(session, [joined(revision=1, **rejoin)])
+    assert welcomed(session) == []
+
+
 def test_redelivered_event_creates_one_delivery(session: Session) -> None:
     event = joined()
     seat = SessionMemberData(session_id=uuid4(), member_id=uuid4())

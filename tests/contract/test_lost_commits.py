@@ -6,6 +6,7 @@ Metrics is left out, because it rebuilds from the feeds after a loss.
 import shutil
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 from uuid import UUID
@@ -13,31 +14,35 @@ from uuid import UUID
 import pytest
 from sqlalchemy import Select, select
 
-from infra.domain.organisation.units import Unit
+from infra.domain.organisation.units import Unit, load_tree
 from infra.events import feed_table, outbox
 from infra.events.event import type_of
+from infra.localisation import clock
 from samtal.backup.finish_restore import mark_restored
 from services.access.roles.holders import KnownRole
 from services.campaign import known_members as campaign
 from services.campaign.activities.boards import BoardSeat
-from services.campaign.activities.models import Activity
+from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.use_cases import publish_activity
 from services.mail.choices.preferences import MergedPerson, save_choices
+from services.mail.messages.models import Message
 from services.membership.member_details.contact_flags import CallChoice
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import update_unit
 from services.membership.roles.held_roles import end_role, void_role
 from services.membership.roles.models import HeldRole
 from services.training import known_members as training
+from services.training.enrolments.models import Enrolment
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
-from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.activities import make_activity, sign_up
 from tests.contract.subscribers import VAULT, new_service
 from tests.membership.factories.changes import LATER, LEFT, Changes
 from tests.membership.factories.held_roles import create_role, role_request
-from tests.membership.factories.members import apply_units, edition_unit
+from tests.membership.factories.members import apply_units, edition_unit, leave
 from tests.support.databases import new_database
 from tests.support.handlers import subscription_of
+from tests.training.factories import course, enrol, plan_day
 
 pytestmark = pytest.mark.slow
 
@@ -224,6 +229,67 @@ def test_history_is_published_again_only_once_after_a_loss(party: Party) -> None
 
     names = party.read("membership", select(outbox.OutboxRow.name))
     assert names.count("membership_voided") == 1
+
+
+def crash(party: Party) -> None:
+    """Lose nothing, but make membership publish each member's history again at the next change."""
+    with party.losing_commits():
+        pass
+
+
+def take_seats(party: Party, member_id: UUID) -> None:
+    """Give the member a seat at an upcoming activity, and one on an upcoming course."""
+    party.deliver()
+    start = clock.now() + timedelta(days=7)
+    with party.databases["campaign"].transaction() as session:
+        activity = make_activity(session, starts_at=start, ends_at=start + timedelta(hours=1))
+        sign_up(session, activity, member_id=member_id)
+    with party.databases["training"].transaction() as session:
+        tree = load_tree(session)
+        enrol(session, plan_day(session, tree, course(session, tree), start.date()), member_id)
+
+
+def test_death_after_a_crash_causes_no_second_welcome(party: Party) -> None:
+    member_id = party.register.join(joined_on=clock.today())
+    crash(party)
+
+    leave(party.membership, member_id, clock.today(), "death")
+    party.deliver()
+
+    assert party.read("mail", select(Message.kind)).count("welcome") == 1
+
+
+def test_repeated_old_departure_takes_nothing_from_a_member(party: Party) -> None:
+    member_id = party.register.join()
+    party.register.leave(member_id)
+    party.register.rejoin(member_id)
+    request = role_request(member_id, role="secretary", unit="skane", started_on=LATER)
+    create_role(party.membership, request)
+    take_seats(party, member_id)
+    crash(party)
+    statuses = select(Obligation.status).order_by(Obligation.id)
+    statuses_before = party.read("training", statuses)
+
+    party.register.transfer(member_id)
+    party.deliver()
+
+    assert party.read("campaign", select(Signup.status)) == ["signed_up"]
+    assert party.read("training", select(Enrolment.state)) == ["enrolled"]
+    assert party.read("training", statuses) == statuses_before
+    assert party.read("access", select(KnownRole.held_condition())) == [True]
+
+
+def test_return_after_a_crash_gives_no_former_seat_back(party: Party) -> None:
+    member_id = party.register.join()
+    take_seats(party, member_id)
+    party.register.leave(member_id)
+    crash(party)
+
+    party.register.rejoin(member_id)
+    party.deliver()
+
+    assert party.read("campaign", select(Signup.status)) == ["cancelled"]
+    assert party.read("training", select(Enrolment.state)) == ["withdrawn"]
 
 
 def assert_merge_leads_to(party: Party, member_id: UUID) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from tests.containers.machine import Machine
-from tests.containers.stack import NAME
+from tests.containers.stack import NAME, is_well
 from tests.servers import free_ports
 from tests.support.operating_guide import shell_blocks
 
@@ -30,7 +30,7 @@ def rehearse(machine: Machine) -> Iterator[str]:
         output = type_in_clone(machine, export + START, "Olle Drift", REHEARSER_EMAIL, "Stockholm")
         [link] = re.findall(rf"http://localhost:{port}/start#\S+", output)
         yield link
-        assert "All is well" in type_in_clone(machine, export + CHECK)
+        assert is_well(type_in_clone(machine, export + CHECK))
     finally:
         type_in_clone(machine, REMOVE)
 

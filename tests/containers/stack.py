@@ -50,6 +50,11 @@ def report(count: int = 1) -> dict[str, object]:
     return {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": count}
 
 
+def is_well(output: str) -> bool:
+    """Whether the doctor found nothing, apart from the age of this machine's cached base image."""
+    return "All is well" in output or "needs attention: security updates." in output
+
+
 class Failed(Exception):
     """A command failed. The message contains its output."""
 

@@ -10,7 +10,7 @@ import requests
 
 from infra.config import SERVICES
 from infra.localisation import clock
-from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
+from tests.containers.stack import BRANCH, Caller, Failed, Stack, is_well, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually
 from tests.support.slow_clients import send_one_byte, stalled_connections
@@ -208,7 +208,7 @@ def test_member_is_imported_and_then_exported_from_all_services(
 
 def test_doctor_reports_no_problems(stack: Stack) -> None:
     # The metrics service may lag briefly after a start. A failure shows the doctor's findings.
-    assert stack.samtal("doctor", "--wait", "300").startswith("All is well")
+    assert is_well(stack.samtal("doctor", "--wait", "300"))
 
 
 def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_path: Path) -> None:

@@ -16,7 +16,7 @@ import pytest
 from pika.exceptions import AMQPError
 
 from infra.database import migrate
-from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, report
+from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, is_well, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually
 
@@ -146,14 +146,14 @@ def upgrade_and_roll_back(stack: Stack) -> None:
     new = stack.publish({MIGRATION_FILE: MIGRATION})
     assert "Samtal is stopped" in interrupt_restart(stack)
     output = stack.run(*UPGRADE)
-    assert "All is well" in output
+    assert is_well(output)
     assert f"To go back to {old}" in output
     assert "off-site copy" in output
     assert running_commit(stack) == new
     assert has_new_column(stack) is True
     assert len(stack.containers("training")) == 2
 
-    assert "All is well" in stack.run("scripts/upgrade", "--rollback")
+    assert is_well(stack.run("scripts/upgrade", "--rollback"))
     assert inspect(stack, "{{.Image}}", "campaign") == image
     assert has_new_column(stack) is True
     assert len(stack.containers("training")) == 2

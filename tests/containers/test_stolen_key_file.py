@@ -13,7 +13,7 @@ from pika.exceptions import ProbableAuthenticationError
 from infra.config.secrets import Secrets
 from infra.security.auth import Tokens
 from samtal.backup.nightly import LOGS_FILE_NAME
-from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, report
+from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, is_well, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.operating_guide import shell_blocks
 
@@ -88,7 +88,7 @@ def test_stolen_keys_stop_working_and_nothing_is_lost(tmp_path: Path) -> None:
         assert thief.find_ways_in() == {"operator", "service", "broker"}
 
         stack.publish({"NEWS": "A made-up next version."})
-        assert "All is well" in stack.run("scripts/upgrade", "--no-pull")
+        assert is_well(stack.run("scripts/upgrade", "--no-pull"))
         pika.BlockingConnection(pika.URLParameters(atlas["AMQP_URI"])).close()
         check_data(stack, member_id, 1)
         shutil.copy(max(stack.folder.glob("backups/samtal-*")), stack.folder / "earlier.backup")
@@ -108,7 +108,7 @@ def test_stolen_keys_stop_working_and_nothing_is_lost(tmp_path: Path) -> None:
         request_id = check_data(stack, member_id, 1)
         assert "A restore has removed" in stack.samtal("affected-people", "test", "people.csv")
 
-        assert "All is well" in stack.run("scripts/upgrade", "--rollback")
+        assert is_well(stack.run("scripts/upgrade", "--rollback"))
         assert request_id in read_saved_logs(stack)
         assert thief.find_ways_in() == set()
         check_data(stack, member_id, 2)

@@ -122,6 +122,7 @@ def test_recount_follows_a_changed_programme(
     monkeypatch.setattr(time_in_office, "OFFER_WITHIN_MONTHS", 2)
     with metrics.database.transaction() as session:
         add_increments(session, load_history(session), recount_leaders(session))
+    assert officers_counted_on(metrics, date(2026, 3, 10)) == 0
     assert officers_counted_on(metrics, date(2026, 3, 11)) == 1
     assert officers_counted_on(metrics, date(2026, 12, 31)) == 1
 

@@ -55,7 +55,7 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     catalogue = {
         cls.type(): {
             "summary": summary(cls),
-            "fields": events_markdown.describe_fields(by_type[cls.type()]),
+            "fields": events_markdown.describe_fields(cls, by_type[cls.type()]),
         }
         for cls in events
     }

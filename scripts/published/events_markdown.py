@@ -11,6 +11,7 @@ from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
 from samtal.feeds.catalogue import summary
 from scripts.published.corrections import CORRECTED_BY
+from scripts.published.field_meanings import find_meaning
 from scripts.published.samples import bodies
 from scripts.published.schema import MAX_INTEGER, Schema
 
@@ -115,19 +116,22 @@ def _section(cls: type[DomainEvent], schema: Schema) -> Iterator[str]:
     yield f"- exchange `{cls.event_source}.events`, routing key `{cls.routing_key()}`"
     yield f"- subject `{cls.event_subject}`, schema [{file}](events/{file})"
     yield ""
-    yield "| field | type |"
-    yield "| --- | --- |"
-    for name, description in describe_fields(schema).items():
-        yield f"| `{name}` | {description} |"
+    yield "| field | meaning | type |"
+    yield "| --- | --- | --- |"
+    for name, field in describe_fields(cls, schema).items():
+        yield f"| `{name}` | {field['meaning']} | {field['type']} |"
     if cls.type() in CORE_EVENTS:
         data = orjson.loads(next(bodies(cls)))["data"]
         yield f"\n```json\n{orjson.dumps(data, option=orjson.OPT_INDENT_2).decode()}\n```"
 
 
-def describe_fields(schema: Schema) -> dict[str, str]:
-    """Return the type of each of an event's fields in words, and say which are optional."""
+def describe_fields(cls: type[DomainEvent], schema: Schema) -> dict[str, dict[str, str]]:
+    """Return the `meaning` and the `type` of each of an event's fields, in words."""
     return {
-        name: describe(field) + ("" if name in schema["required"] else " (optional)")
+        name: {
+            "meaning": find_meaning(cls, name),
+            "type": describe(field) + ("" if name in schema["required"] else " (optional)"),
+        }
         for name, field in schema["properties"].items()
     }
 

@@ -5,6 +5,7 @@ import re
 import subprocess
 from collections.abc import Iterator
 from datetime import datetime, time, timedelta
+from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
@@ -103,21 +104,79 @@ def test_engineer_watches_each_core_event_being_counted(page: Page, embedded: Sy
     check_accessibility(page)
 
     page.get_by_role("link", name="Event catalogue").click()
+    page.get_by_role("link", name="course_completed", exact=True).click()
     entry = page.locator(".catalogue > div", has_text="training.course_completed.v1")
-    expect(entry.get_by_role("listitem").filter(has_text="completed_on")).to_contain_text("day")
+    expect(entry).to_be_in_viewport()
+    field = entry.get_by_role("listitem").filter(has_text="completed_on")
+    expect(field).to_contain_text("The day on which the member completed the course.")
 
 
-def test_engineer_tries_the_core_operation_without_a_token(page: Page, embedded: System) -> None:
+def open_first_example(page: Page, service: str) -> None:
+    page.goto(f"/{service}/docs")
+    page.locator(".opblock-summary").first.click()
+    button(page, "Try it out").click()
+
+
+def execute(page: Page) -> Any:
+    """Send the reference's first example, expect success, and return the response's body."""
+    path = str(page.locator(".opblock-summary-path").first.get_attribute("data-path"))
+    last_segment = path.rpartition("/")[2]
+    with page.expect_response(lambda response: f"/{last_segment}" in response.url) as sent:
+        button(page, "Execute").click()
+    assert sent.value.ok, sent.value.text()
+    return sent.value.json()
+
+
+@pytest.mark.parametrize(
+    ("service", "goal", "added"),
+    [
+        ("membership", "members_recruited", 3),
+        ("campaign", "conversations", 9),
+        # The repeated request names the same member, and counts once. A reload chooses another.
+        ("training", "courses_completed", 2),
+    ],
+)
+def test_core_example_moves_the_counters_unedited(
+    page: Page, embedded: System, service: str, goal: str, added: int
+) -> None:
+    for _ in range(2):
+        Member(embedded, DEMO_BRANCH)
+    before = read_counters(embedded, goal)
+    open_first_example(page, service)
+    execute(page)
+    execute(page)
+    open_first_example(page, service)
+    execute(page)
+    assert read_counters(embedded, goal) == [value + added for value in before]
+
+
+def test_metrics_example_reads_the_branch_in_the_servers_year(page: Page) -> None:
+    new_year = datetime(today().year - 1, 1, 1, tzinfo=TIME_ZONE)
+
+    def set_server_time(route: Route) -> None:
+        route.fulfill(json=route.fetch().json() | {"now": new_year.isoformat()})
+
+    page.route("**/demo-token", set_server_time)
+    open_first_example(page, "metrics")
+    board = execute(page)
+    assert board["unit"] == DEMO_BRANCH
+    assert board["year"] == new_year.year
+
+
+@pytest.mark.parametrize("service", ["mail", "access"])
+def test_reference_offers_no_feed_of_internal_events(page: Page, service: str) -> None:
+    page.goto(f"/{service}/docs")
+    expect(page.get_by_text("it has no operation to try")).to_be_visible()
+    expect(page.locator(".opblock")).to_have_count(0)
+
+
+def test_reference_links_to_the_catalogue_and_asks_for_no_token(page: Page) -> None:
     page.goto("/membership/docs")
     events = page.get_by_role("link", name="Events", exact=True)
     expect(events).to_have_attribute("href", "/demo/catalogue")
     page.get_by_role("link", name="campaign", exact=True).click()
-    page.locator("#operations-conversations-log_conversation").click()
-    button(page, "Try it out").click()
-    report = {"unit": DEMO_BRANCH, "arena": "door", "held_on": str(today())}
-    page.locator("textarea").fill(json.dumps(report))
-    button(page, "Execute").click()
-    expect(page.locator(".live-responses-table tbody .response-col_status")).to_have_text("201")
+    expect(page.locator(".info")).to_contain_text("Campaign")
+    expect(page.locator(".info")).not_to_contain_text("To get a token")
 
 
 def test_quick_clicks_in_two_tabs_complete_the_course_for_other_members(

@@ -29,6 +29,14 @@ def test_catalogue_begins_with_the_core_events_and_has_every_correction() -> Non
     assert {key for key in public if key.endswith("_voided")} <= corrections <= public
 
 
+def test_every_field_in_the_catalogue_has_a_meaning() -> None:
+    catalogue = json.loads((PROJECT / documents.DEMO_CATALOGUE).read_bytes())
+    assert set(catalogue) == set(PUBLIC_EVENTS)
+    for event_type, entry in catalogue.items():
+        missing = [name for name, field in entry["fields"].items() if not field["meaning"]]
+        assert not missing, f"Explain {event_type} in scripts/published/field_meanings.py."
+
+
 def test_asyncapi_lists_every_public_event_and_subscription() -> None:
     document = yaml.load((PROJECT / "docs/asyncapi.yaml").read_text("utf-8"), yaml.CSafeLoader)
     types = set(PUBLIC_EVENTS)

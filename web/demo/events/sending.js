@@ -6,14 +6,13 @@ import { ApiError, hasCode, newId, request, Unreachable } from "../../api/reques
 import { redraw } from "../../parts/drawing.js";
 import { describeFailedChange } from "../../parts/errors.js";
 import { t } from "../../texts/demo/index.js";
+import { COURSE } from "../course.js";
 import { demo } from "../roles.js";
 import { state } from "./state.js";
 import { grant, refreshToken, serverDay, withToken } from "./token.js";
 import { readEvents, wake } from "./watching.js";
 
 const ATTEMPTS = 4;
-/** The page has a course of its own, which fulfils no obligation, and which the demo's own data never uses. */
-const COURSE_ID = "00000000-0000-4000-8000-000000001082";
 const FIRST_NAMES = ["Alva", "Bashir", "Cornelia", "Dag", "Esra", "Folke", "Greta", "Hugo", "Iris", "Jamal"];
 const LAST_NAMES = ["Almgren", "Bergkvist", "Cederlund", "Demir", "Ekdahl", "Forsell", "Granat", "Haddad"];
 
@@ -117,7 +116,7 @@ async function completeCourse(trace) {
     // A random choice keeps two tabs from competing for every member.
     const [member_id] = candidates.splice(Math.floor(Math.random() * candidates.length), 1);
     try {
-      return await send(trace, `/training/sessions/${COURSE_ID}/completions`, { member_id, completed_on: serverDay() });
+      return await send(trace, `/training/sessions/${COURSE.id}/completions`, { member_id, completed_on: serverDay() });
     } catch (error) {
       if (!(hasCode(error, "course_completed") || (error instanceof ApiError && error.errors.member_id))) throw error;
       refused.add(member_id);
@@ -128,8 +127,7 @@ async function completeCourse(trace) {
 
 /** Creates the course unless it exists. The branch holds it, so every completion counts for the branch. */
 async function createCourse() {
-  const kind = /** @type {const} */ ("study_circle");
-  const body = { id: COURSE_ID, kind, title: t("events.course"), unit: grant.units[0], always_open: true };
+  const body = { ...COURSE, title: t("events.course"), unit: grant.units[0] };
   await withRetries((token) => post("/training/courses", { body, token })).catch((error) => {
     // A page in the other language has created the course with another title.
     if (!hasCode(error, "id_in_use")) throw error;
@@ -158,7 +156,7 @@ async function listCompleted(lane) {
   for (let after = 0; ; ) {
     const page = await withRetries(() => readEvents(lane, after));
     for (const { data } of page.items) {
-      if (data.course_id === COURSE_ID && String(data.completed_on).startsWith(year)) members.add(data.member_id);
+      if (data.course_id === COURSE.id && String(data.completed_on).startsWith(year)) members.add(data.member_id);
     }
     if (page.next >= page.head) return members;
     after = page.next;

@@ -30,6 +30,7 @@ export default {
   "events.teaser": "Follow a request through the services",
   "events.about": "Each button sends a real request. Requests from your own terminal appear here too.",
   "events.reference": "API reference",
+  "events.contents": "Contents",
   "events.catalogue": "Event catalogue",
   "events.catalogue_about": "These are the events that other systems can subscribe to, with their fields.",
   "events.application": "Open the application",

@@ -30,6 +30,7 @@ export default {
   "events.teaser": "Följ ett anrop genom tjänsterna",
   "events.about": "Varje knapp skickar ett riktigt anrop. Anrop från din egen terminal syns också här.",
   "events.reference": "API-referens",
+  "events.contents": "Innehåll",
   "events.catalogue": "Händelsekatalog",
   "events.catalogue_about": "Här är de händelser som andra system kan prenumerera på, med deras fält.",
   "events.application": "Öppna applikationen",

@@ -1,7 +1,7 @@
-/** Starts Swagger UI. In the demo, it also gives each request a token. */
+/** Starts Swagger UI. In the demo, `web/demo/reference.js` supplies tokens and examples that work. */
 
 const { service } = document.body.dataset;
-const read = async (url, options) => (await fetch(url, options)).json();
+const read = async (url) => (await fetch(url)).json();
 
 /** On a service's own port, the other services cannot be reached. Access also answers at the root. */
 const isBehindGateway = service === "access" || location.pathname === `/${service}/docs`;
@@ -13,20 +13,13 @@ async function isLocalDemo() {
   return roles?.length > 0;
 }
 
-/** Adds a new demo token to the request, unless the reader has entered a token under "Authorize". */
-async function addDemoToken(request) {
-  if (request.headers.Authorization) return request;
-  const options = { method: "POST", headers: { "Content-Type": "application/json" }, body: "{}" };
-  const { token } = await read("/access/demo-token", options);
-  request.headers.Authorization = `Bearer ${token}`;
-  return request;
-}
-
 document.querySelector(`#services [href="/${service}/docs"]`)?.setAttribute("aria-current", "page");
 if (!isBehindGateway) document.querySelector("#services").remove();
 
 const [spec, isDemo] = await Promise.all([read("openapi.json"), isLocalDemo()]);
-if (isDemo) {
+const demo = isDemo ? await import("/web/demo/reference.js") : null;
+if (demo) {
+  await demo.adaptDocument(spec);
   document.querySelector("#demo").hidden = false;
   document.querySelector("#events").href = "/demo/catalogue";
 }
@@ -37,5 +30,5 @@ SwaggerUIBundle({
   spec,
   dom_id: "#page",
   validatorUrl: null,
-  requestInterceptor: isDemo ? addDemoToken : (request) => request,
+  requestInterceptor: demo ? demo.prepareRequest : (request) => request,
 });

@@ -1,0 +1,96 @@
+/**
+ * Adapts the API reference to the demo: requests get a token, and the examples use the demo's branch and today's date.
+ * The reference is not a page of the application, so it cannot use the application's API client.
+ */
+
+import { COURSE } from "./course.js";
+
+/**
+ * @typedef {object} Operation The parts of an OpenAPI operation that hold its example.
+ * @property {string} operationId
+ * @property {{name: string, example?: unknown}[]} [parameters]
+ * @property {{content: {"application/json": {example: unknown}}}} [requestBody]
+ */
+
+/** The branch in the published examples, which a small demo lacks. */
+const EXAMPLE_BRANCH = "1280";
+const NO_OPERATIONS = "This service serves only Samtal's own pages and services, so it has no operation to try.";
+
+/** Sends a GET, or a POST if there is a body. @type {(url: string, token?: string, body?: object) => Promise<any>} */
+async function send(url, token, body) {
+  const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
+  const response = await fetch(url, body ? { method: "POST", headers, body: JSON.stringify(body) } : { headers });
+  return response.json();
+}
+
+/** @type {() => Promise<Access["DemoTokenResponse"]>} */
+const fetchGrant = () => send("/access/demo-token", "", {});
+
+/** Returns the items of all pages of a list. @type {(url: string, token: string) => Promise<any[]>} */
+async function readAll(url, token) {
+  let page = await send(`${url}&limit=500`, token);
+  const items = page.items ?? [];
+  while (page.next) {
+    page = await send(`${url}&limit=500&cursor=${encodeURIComponent(page.next)}`, token);
+    items.push(...page.items);
+  }
+  return items;
+}
+
+/** Returns the id of a member of the branch who has not completed the course. @param {Access["DemoTokenResponse"]} grant */
+async function findParticipant({ token, units: [unit] }) {
+  const [members, completions] = await Promise.all([
+    readAll(`/membership/members?unit=${unit}&status=member`, token),
+    readAll(`/training/completions?unit=${unit}`, token),
+  ]);
+  const completedIds = completions.filter(({ course_id }) => course_id === COURSE.id).map(({ member_id }) => member_id);
+  return members.find(({ id }) => !completedIds.includes(id))?.id;
+}
+
+/** The bodies have no id, so that each "Execute" is a new request. @type {(operation: Operation, grant: Access["DemoTokenResponse"]) => Promise<void>} */
+async function adaptExample({ operationId, parameters = [], requestBody }, grant) {
+  const [unit] = grant.units;
+  // The demo is always Swedish, and Swedish dates have the API's format.
+  const today = new Date(grant.now).toLocaleDateString("sv-SE", { timeZone: "Europe/Stockholm" });
+  for (const parameter of parameters) {
+    if (parameter.example === EXAMPLE_BRANCH) parameter.example = unit;
+    if (parameter.name === "year" && parameter.example) parameter.example = Number(today.slice(0, 4));
+    if (parameter.name === "session_id" && operationId === "complete_course") parameter.example = COURSE.id;
+  }
+  const body = requestBody?.content["application/json"];
+  if (!body) return;
+  if (operationId === "join") body.example = { unit, name: "Eva Exempel", joined_on: today, source: "digital" };
+  if (operationId === "log_conversation") body.example = { unit, arena: "door", held_on: today, count: 3 };
+  if (operationId === "complete_course")
+    body.example = { member_id: await findParticipant(grant), completed_on: today };
+}
+
+/**
+ * Changes a service's OpenAPI document in place.
+ * @param {{info: {description: string}, tags: unknown[], paths: Record<string, Record<string, Operation>>}} spec
+ */
+export async function adaptDocument(spec) {
+  spec.info.description = spec.info.description.replace(/\*\*To get a token.*/s, "");
+  // Mail and access have only a feed of internal events, which no other system may read.
+  if (Object.keys(spec.paths).every((path) => path.startsWith("/events"))) {
+    spec.info.description += NO_OPERATIONS;
+    spec.paths = {};
+    spec.tags = [];
+  }
+  const grant = await fetchGrant();
+  const operations = Object.values(spec.paths).flatMap((methods) => Object.values(methods));
+  for (const operation of operations) await adaptExample(operation, grant);
+}
+
+/**
+ * Gives a request a new token, unless the reader has entered one under "Authorize", and creates the course if it needs that.
+ * @param {{url: string, headers: Record<string, string>}} request
+ */
+export async function prepareRequest(request) {
+  const { token, units } = await fetchGrant();
+  request.headers.Authorization ??= `Bearer ${token}`;
+  // If the course exists already, training changes nothing.
+  if (request.url.includes(COURSE.id))
+    await send("/training/courses", token, { ...COURSE, title: "Study circle: our history", unit: units[0] });
+  return request;
+}

@@ -1,6 +1,6 @@
 """Every linked number in the demo opens a list with exactly that total, for each role.
 
-The filled demo also shows how many screens a busy branch gets.
+The filled demo also shows how many screens a busy branch gets, and their round trips.
 """
 
 import re
@@ -22,6 +22,7 @@ from tests.support import fork_server
 from tests.support.process import TIMEOUT_SECONDS, eventually
 from tests.web.conftest import DESK, wait_until_loaded
 from tests.web.menus import list_screens
+from tests.web.round_trips import list_slow_taps
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 
@@ -156,3 +157,15 @@ def test_chair_of_a_busy_branch_gets_at_most_20_screens(browser: Browser, demo_s
         screens = list_screens(context.new_page())
     assert "/consultations/proposals" in screens
     assert len(screens) <= 20, screens
+
+
+@pytest.mark.parametrize(
+    ("role", "unit"), [("member", DEMO_BRANCH), ("chair", DEMO_BRANCH), ("chair", "SE")]
+)
+def test_tap_on_a_filled_screen_takes_at_most_three_round_trips(
+    browser: Browser, demo_site: str, role: str, unit: str
+) -> None:
+    with browser.new_context(base_url=demo_site, locale="sv-SE", viewport=DESK) as context:
+        body = {"role": role, "unit": unit}
+        context.request.post("/access/demo-roles/sign-in", data=body, fail_on_status_code=True)
+        assert list_slow_taps(context.new_page()) == {}

@@ -61,6 +61,12 @@ const SHARE_MS = 500;
 /** The reads that wait for their responses. @type {Map<string, Promise<Response>>} */
 const reads = new Map();
 
+/** @type {Set<Promise<Response>>} */
+const unanswered = new Set();
+
+/** Resolves when the reads that are on their way now have been answered, or have failed. */
+export const whenAnswered = () => Promise.allSettled(unanswered);
+
 /**
  * Identical reads share a request that has just left, unless something has been changed since.
  * @param {Parameters<typeof fetchResponse>} parts
@@ -78,7 +84,9 @@ async function fetchJson(...parts) {
     reads.set(key, response);
     setTimeout(stopSharing, SHARE_MS);
   }
-  return readJson((await response).clone());
+  unanswered.add(response);
+  const answer = await response.finally(() => unanswered.delete(response));
+  return readJson(answer.clone());
 }
 
 /** @type {(method: string) => (template: string, options: any) => Promise<any>} */

@@ -5,7 +5,7 @@ import { programme } from "../texts/programme.js";
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 import { get } from "./client.js";
 import { ApiError, isAboutSession, send } from "./requests.js";
-import { claimsOf, getToken, pinGrant, renewGrant, times, useToken } from "./token.js";
+import { claimsOf, continueGrant, getToken, pinGrant, renewGrant, times, useToken } from "./token.js";
 import { forgetPerson, signOuts } from "./visitor.js";
 
 export { IS_DEMO } from "./demo.js";
@@ -114,6 +114,24 @@ export async function openSession(route, code) {
   pinGrant(pinned);
   sessionStorage.setItem("role", pinned.unit ?? "");
   return sessionOf(pinned);
+}
+
+/**
+ * Returns the previous page's session at once, so that a screen can request its data. Nothing may be drawn before
+ * `confirmed` resolves. If the session has ended or changed, it never does, and the page starts again.
+ * @param {Grant} previous
+ */
+export function continueSession(previous) {
+  pinned = previous;
+  pinGrant(previous);
+  const session = sessionOf(previous);
+  async function confirm() {
+    const current = await continueGrant(previous).then(sessionOf, () => null);
+    if (JSON.stringify(current) === JSON.stringify(session)) return;
+    location.reload();
+    await new Promise(() => {});
+  }
+  return { session, confirmed: confirm() };
 }
 
 /**

@@ -12,6 +12,8 @@ let token = Promise.resolve("");
 let renewAt = 0;
 /** The grant for which the page was drawn. @type {Grant | null} */
 let pinned = null;
+/** @type {Grant | null} */
+let latest = null;
 /** Opening a page counts as a touch. Polling does not, so it cannot keep an idle session open. */
 let isTouched = true;
 
@@ -53,6 +55,19 @@ async function fetchGrant(unit) {
     location.reload();
     await new Promise(() => {});
   }
+  latest = grant;
+  return grant;
+}
+
+/** Returns the last grant that this page got from access, or null. */
+export const latestGrant = () => latest;
+
+/** Signs requests with the previous page's token until a new grant has arrived, and returns the new grant. @param {Grant} previous */
+export async function continueGrant(previous) {
+  token = Promise.resolve(previous.token);
+  renewAt = Date.now() + RENEW_MS;
+  const grant = await fetchGrant(previous.unit);
+  token = Promise.resolve(grant.token);
   return grant;
 }
 

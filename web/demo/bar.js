@@ -16,10 +16,13 @@ const RELOAD_STEP = 0.2;
 /** The services cache figures for a second. */
 const CACHE_MS = 1500;
 
-await Promise.all([loadStyles(new URL("bar.css", import.meta.url)), followDemo(onChange).catch(() => {})]);
-
 /** The progress at which the screen's data was loaded. */
 let loadedAt = demo.progress;
+
+export async function loadDemoBar() {
+  await Promise.all([loadStyles(new URL("bar.css", import.meta.url)), followDemo(onChange).catch(() => {})]);
+  loadedAt = demo.progress;
+}
 
 function onChange() {
   redraw();

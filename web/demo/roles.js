@@ -72,7 +72,7 @@ export const describeRole = ({ key, about, is_ready }) =>
  * @param {Role} role
  * @param {string} address
  */
-export async function chooseRole({ key, role, unit }, address = "/") {
+export async function chooseRole({ key, role, unit }, address = role === "member" ? "/me" : "/") {
   const isOpening = demo.roles.some((demoRole) => demoRole.key === demo.chosen && demoRole.is_ready);
   if (isOpening || demo.chosen === key) return;
   Object.assign(demo, { chosen: key, hasFailed: false });

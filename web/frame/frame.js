@@ -9,7 +9,7 @@ import { icon } from "../parts/icon.js";
 import { setPlace, tabs } from "../parts/layout.js";
 import { mayLeave } from "../parts/leaving.js";
 import { notice } from "../parts/notice.js";
-import { logoImage, nameIn, organisation } from "../parts/organisation.js";
+import { loadOrganisation, logoImage, nameIn, organisation } from "../parts/organisation.js";
 import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
 import { t } from "../texts/common/index.js";
@@ -22,7 +22,12 @@ import { openPlaces, optionalScreens, placeTabs } from "./places.js";
 
 const SHORTCUTS = 4;
 
-const { demoBar } = IS_DEMO ? await import("../demo/bar.js") : { demoBar: () => nothing };
+const { demoBar, loadDemoBar } = IS_DEMO
+  ? await import("../demo/bar.js")
+  : { demoBar: () => nothing, loadDemoBar() {} };
+
+/** Loads what every frame shows, whoever the reader is. */
+export const loadFrame = () => Promise.all([loadOrganisation(), loadDemoBar()]);
 
 const footer = () => html`<footer class="legal"><a href=${addresses.privacy}>${t("privacy.title")}</a></footer>`;
 

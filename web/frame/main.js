@@ -2,20 +2,22 @@
 
 import { setConfirmation } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
-import { canOpen, getUnit, goToStart, openSession } from "../api/session.js";
+import { canOpen, continueSession, getUnit, goToStart, openSession } from "../api/session.js";
 import { cleanPath, findRoute, isKept, keepUnit, readQuery } from "../parts/address.js";
 import { show } from "../parts/drawing.js";
 import { describeError } from "../parts/errors.js";
 import { html } from "../parts/html.js";
 import { button, deadEnd } from "../parts/layout.js";
-import { loadOrganisation } from "../parts/organisation.js";
+import { organisation } from "../parts/organisation.js";
 import { ROUTES } from "../routes.js";
 import { lockedRoles } from "../subjects/roles/own_roles.js";
 import { t } from "../texts/common/index.js";
 import { addresses } from "../texts/programme.js";
-/** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "../types.js" */
+/** @import { Content, OfficerRoute, PublicContext, PublicRoute, Screen, Session } from "../types.js" */
 import { confirmIdentity } from "./confirmation.js";
-import { memberFrame, officerFrame, publicFrame } from "./frame.js";
+import { loadFrame, memberFrame, officerFrame, publicFrame } from "./frame.js";
+/** @import { Handover } from "./handover.js" */
+import { handOverOnTap, takeHandover } from "./handover.js";
 
 const RETRY_MS = 10_000;
 
@@ -26,26 +28,48 @@ const notFound = () => deadEnd(t("frame.not_found"), t("frame.not_found_about"))
  * @param {PublicContext} context
  */
 async function openPublic(route, context) {
-  const [screen] = await Promise.all([route.screen(), loadOrganisation()]);
+  const [screen] = await Promise.all([route.screen(), loadFrame()]);
   show(publicFrame(screen.default(context)));
 }
 
 /**
- * Returns the unit that the address names, or null if there is no such unit.
+ * Returns the unit that the address names. Returns null if that is the session's own, or if there is no such unit.
  * @param {Session} session
  * @param {string | null} code
  */
-async function chooseUnit(session, code) {
-  if (!code || code === session.unit.code) return session.unit;
+async function readNamedUnit(session, code) {
+  if (!code || !session.unit.code || code === session.unit.code) return null;
   try {
-    const unit = await getUnit(code);
-    // The goals of every unit can be read, but the other screens need a unit within reach.
-    if (unit.ancestors.includes(session.unit.code)) keepUnit(unit.code);
-    return unit;
+    return await getUnit(code);
   } catch (error) {
     if (error instanceof ApiError) return null;
     throw error;
   }
+}
+
+/**
+ * Starts to load the screen's data, and returns the function that draws the screen in its frame.
+ * @param {OfficerRoute} route
+ * @param {Screen} screen
+ * @param {PublicContext & {session: Session}} context
+ * @param {Handover["namedUnit"]} namedUnit
+ */
+function startScreen(route, screen, context, namedUnit) {
+  const { session, query } = context;
+  const unit = namedUnit ?? session.unit;
+  const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedRoles(session)}`;
+  if (!session.unit.code) {
+    const view = canOpen(session, route) ? screen({ ...context, unit }) : noAccess;
+    return memberFrame(session, route, view);
+  }
+  const frame = (/** @type {() => Content} */ view) => officerFrame(session, unit, route, view);
+  const code = query.get("unit");
+  if (code && code !== session.unit.code && !namedUnit) return frame(notFound);
+  // The goals of every unit can be read, but the other screens need a unit within reach.
+  if (namedUnit?.ancestors.includes(session.unit.code)) keepUnit(unit.code);
+  const needsReach = route.tab && route.scope !== "metrics:read";
+  if (!canOpen(session, route) || (needsReach && namedUnit && !isKept(unit.code))) return frame(noAccess);
+  return frame(screen({ ...context, unit }));
 }
 
 /**
@@ -54,26 +78,34 @@ async function chooseUnit(session, code) {
  */
 async function openSignedIn(route, context) {
   const code = context.query.get("unit");
-  const [session, screen] = await Promise.all([openSession(route, code), route.screen(), loadOrganisation()]);
+  const [session, screen] = await Promise.all([openSession(route, code), route.screen(), loadFrame()]);
   if (!session) return goToStart();
-  const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedRoles(session)}`;
-  if (!session.unit.code) {
-    if (route.path === "/") return location.replace("/me");
-    const view = canOpen(session, route) ? screen.default({ ...context, session, unit: session.unit }) : noAccess;
-    return show(memberFrame(session, route, view));
-  }
-  const unit = await chooseUnit(session, code);
-  const frame = (/** @type {() => Content} */ view) => officerFrame(session, unit ?? session.unit, route, view);
-  const needsReach = route.tab && route.scope !== "metrics:read";
-  if (!unit) show(frame(notFound));
-  else if (!canOpen(session, route) || (needsReach && unit !== session.unit && !isKept(unit.code)))
-    show(frame(noAccess));
-  else {
-    const view = frame(screen.default({ ...context, session, unit }));
-    // Let the screen's requests leave first, so that the services work while the browser draws.
-    await new Promise((resume) => setTimeout(resume));
-    show(view);
-  }
+  if (!session.unit.code && route.path === "/") return location.replace("/me");
+  const namedUnit = await readNamedUnit(session, code);
+  const view = startScreen(route, screen.default, { ...context, session }, namedUnit);
+  // Let the screen's requests leave first, so that the services work while the browser draws.
+  await new Promise((resume) => setTimeout(resume));
+  show(view);
+  handOverOnTap(namedUnit);
+}
+
+/**
+ * As `openSignedIn`, but the screen's requests travel together with the frame's own.
+ * @param {OfficerRoute} route
+ * @param {PublicContext} context
+ * @param {Handover} handover
+ */
+async function openAfterTap(route, context, handover) {
+  Object.assign(organisation, handover.organisation);
+  const { session, confirmed } = continueSession(handover.grant);
+  const [view, namedUnit] = await Promise.all([
+    route.screen().then((screen) => startScreen(route, screen.default, { ...context, session }, handover.namedUnit)),
+    readNamedUnit(session, context.query.get("unit")),
+    loadFrame(),
+    confirmed,
+  ]);
+  show(view);
+  handOverOnTap(namedUnit);
 }
 
 /** @param {unknown} error */
@@ -84,6 +116,7 @@ function showFailure(error) {
 }
 
 async function start() {
+  const handover = takeHandover();
   const match = findRoute(ROUTES, location.pathname);
   if (!match) {
     // The server has pages of its own, but does not know them in capitals or with punctuation at the end.
@@ -91,13 +124,19 @@ async function start() {
     const pages = ["/start", addresses.volunteer, addresses.meet, addresses.join, addresses.petition];
     if (path !== location.pathname && pages.some((page) => `${path}/`.startsWith(`${page}/`)))
       return location.replace(path + location.search + location.hash);
-    await loadOrganisation();
+    await loadFrame();
     return show(publicFrame(notFound));
   }
   const { route, path } = match;
   const context = { path, query: readQuery() };
   document.title = `${t(route.title)} – Samtal`;
-  await (route.scope === null ? openPublic(route, context) : openSignedIn(route, context)).catch(showFailure);
+  try {
+    if (route.scope === null) await openPublic(route, context);
+    else if (handover) await openAfterTap(route, context, handover);
+    else await openSignedIn(route, context);
+  } catch (error) {
+    showFailure(error);
+  }
 }
 
 /** After the first click of a double click, something else may be under the pointer. @param {MouseEvent} event */

@@ -3,20 +3,20 @@
 import { canOpen } from "../api/session.js";
 import { addressOf } from "../parts/address.js";
 import { button, tabs } from "../parts/layout.js";
-import { load, whenLoaded } from "../parts/loading.js";
+import { afterFirstAnswers, load } from "../parts/loading.js";
 import { PLACES } from "../routes.js";
 import { t } from "../texts/common/index.js";
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 
 /**
- * Starts to load the counts that show. Those of other screens load after this one's data, which they would delay.
+ * Starts to load the counts that show. Those of other screens load after this one's first data, which they would delay.
  * Only what decides whether a tab shows loads at once, since a late tab would move the screen's content.
  * @param {Session} session
  * @param {Unit} unit
  * @param {OfficerRoute} current
  */
 export function openPlaces(session, unit, current) {
-  const screenLoaded = whenLoaded();
+  const firstAnswers = afterFirstAnswers();
   const isChair = session.scopes.includes("membership:appoint");
 
   /** @param {OfficerRoute} route */
@@ -28,7 +28,7 @@ export function openPlaces(session, unit, current) {
    * @param {((unit: Unit) => Promise<T>) | undefined} read
    */
   const loadFor = (route, read) =>
-    read && load(() => (route === current || isOptional(route) ? read(unit) : screenLoaded.then(() => read(unit))));
+    read && load(() => (route === current || isOptional(route) ? read(unit) : firstAnswers.then(() => read(unit))));
 
   /** @param {OfficerRoute} route */
   const suitsLevel = (route) => route === current || !route.levels || route.levels.includes(unit.kind);

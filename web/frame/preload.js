@@ -3,12 +3,10 @@
  * The server cannot name these files, because only the browser knows the reader's language.
  */
 
-import { language } from "../texts/language.js";
-import { programme } from "../texts/programme.js";
+import { textsUrl } from "../texts/urls.js";
 
 for (const { href } of document.querySelectorAll("link")) {
-  if (!/\/texts\/(\w+\/)?index\.js$/.test(href)) continue;
-  const name = href.includes("/stored/") ? programme.languages[0] : language;
+  const url = textsUrl(href);
   // The catalogue's own import reports a failure.
-  import(new URL(`${name}.js`, href).href).catch(() => {});
+  if (url) import(url).catch(() => {});
 }

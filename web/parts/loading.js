@@ -1,5 +1,6 @@
 /** A screen's data. Each part loads and fails by itself, so a service that is down blanks only its own part. */
 
+import { whenAnswered } from "../api/client.js";
 import { isAboutSession, Unreachable } from "../api/requests.js";
 import { leaveEndedSession } from "../api/session.js";
 import { t } from "../texts/common/index.js";
@@ -24,9 +25,6 @@ const MAX_WAIT_MS = 3000;
 
 /** @type {Resource<unknown>[]} */
 const resources = [];
-
-/** @type {Promise<void>[]} */
-const firstLoads = [];
 
 /**
  * Starts to load something, and redraws when it has arrived. It is loaded again after every change.
@@ -54,7 +52,7 @@ export function load(read) {
   }
 
   resources.push(resource);
-  firstLoads.push(reload());
+  reload();
   return resource;
 }
 
@@ -102,12 +100,16 @@ export function loadPages(readPage, { movesChangedRowsUp = false } = {}) {
   return resource;
 }
 
-/** Waits only briefly, so that a service that hangs does not hold up the others. @param {Promise<void>[]} loads */
+/** Waits only briefly, so that a service that hangs does not hold up the others. @param {Promise<unknown>[]} loads */
 const waitFor = (loads) =>
   Promise.race([Promise.all(loads), new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS))]);
 
-/** Waits briefly for everything that has started to load. */
-export const whenLoaded = () => waitFor(firstLoads);
+/** Waits briefly for the answers to the screen's first requests, but not for the requests that follow from them. */
+export async function afterFirstAnswers() {
+  // A request leaves just after the call to `load`.
+  await new Promise((resume) => setTimeout(resume));
+  await waitFor([whenAnswered()]);
+}
 
 /** Loads the screen's data again, and waits briefly for it. */
 export const reloadAll = () => waitFor(resources.map((resource) => resource.reload()));

@@ -17,6 +17,9 @@ async function loadBranches() {
   redraw();
 }
 
+/** Loads the branches' names once. A screen saves a round trip if it calls this before its rows have arrived. */
+export const loadBranchNames = () => (branches ??= loadBranches());
+
 /** Spares a long list one request for each district or closed unit. @param {{code: string, name: string}[]} units */
 export function cacheNames(units) {
   for (const { code, name } of units) names.set(code, name);
@@ -24,8 +27,7 @@ export function cacheNames(units) {
 
 /** @param {string} code */
 async function loadName(code) {
-  branches ??= loadBranches();
-  await branches;
+  await loadBranchNames();
   if (names.get(code) !== LOADING) return;
   const { name } = await getUnit(code).catch(() => ({ name: code }));
   names.set(code, name);

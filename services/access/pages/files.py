@@ -51,6 +51,8 @@ FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/si
 DEMO_PAGES = {"/demo/events": "demo/events/page.html", "/demo/catalogue": "demo/events/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
 MAIN_MODULE = "frame/main.js"
+DEMO_BAR = "demo/bar.js"
+DEMO_TRANSLATIONS = '<link rel="preload" href="/web/demo/en.json" as="fetch" crossorigin>'
 
 
 class WebFiles:
@@ -110,6 +112,8 @@ class WebFiles:
         """
         files = self.by_name
         entries = [MAIN_MODULE, screen] if screen else [MAIN_MODULE]
+        if self.is_demo:
+            entries.append(DEMO_BAR)
         names = dict.fromkeys(
             name
             for entry in entries
@@ -118,6 +122,8 @@ class WebFiles:
         head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
         sheets = {sheet for name in names for sheet in list_styles(name, text_of(files[name]))}
         head += [f'<link rel="preload" href="/web/{n}" as="style">' for n in files if n in sheets]
+        if self.is_demo:
+            head.append(DEMO_TRANSLATIONS)
         policy = POLICY
         if tiles:
             head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')

@@ -88,7 +88,8 @@ def test_page_preloads_the_modules_of_its_screen_and_no_others(path: str, screen
     needed = files_of("frame/main.js", STATIC_IMPORT) | files_of(screen, STATIC_IMPORT)
     # STATIC_IMPORT does not find the imports of minified libraries.
     needed |= {"lib/lit-html/directive.js", "lib/lit-html/directive-helpers.js"}
-    assert set(preloaded) == {"frame/preload.js", *(name for name in needed if name.endswith("js"))}
+    needed |= files_of("frame/preload.js", STATIC_IMPORT)
+    assert set(preloaded) == {name for name in needed if name.endswith("js")}
 
 
 def test_home_preloads_its_styles_and_no_texts_of_other_places() -> None:

@@ -27,13 +27,15 @@ const TWO_HOURS_MS = 2 * 3600_000;
 async function readCanvass(unit) {
   const open = await getAll("/access/canvass-links", { query: { unit, open: true } });
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
-  const lists = await Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } })));
+  const query = /** @type {const} */ ({ unit, status: "assigned" });
+  const [lists, areas] = await Promise.all([
+    Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } }))),
+    // The phones are listed also while campaign is down, without their areas.
+    links.length ? getAll("/campaign/areas", { query }).catch(() => null) : [],
+  ]);
   // A phone is listed once, however many browsers and codes it has used.
   const devices = lists.flat().filter((device) => device.state === "open");
   const phones = [...new Map(devices.map((device) => [device.subject, device])).values()];
-  // The phones are listed also while campaign is down, without their areas.
-  const query = /** @type {const} */ ({ unit, status: "assigned" });
-  const areas = phones.length ? await getAll("/campaign/areas", { query }).catch(() => null) : [];
   return { links, phones, areas };
 }
 

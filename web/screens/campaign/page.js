@@ -9,7 +9,7 @@ import { bar, button, card, empty } from "../../parts/layout.js";
 import { load, loadPages, part, reloadAll } from "../../parts/loading.js";
 import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
-import { unitName } from "../../parts/unit_name.js";
+import { loadBranchNames, unitName } from "../../parts/unit_name.js";
 import { formatNumber, formatShare } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { openAreaForm } from "./area_form.js";
@@ -28,6 +28,7 @@ const REFRESH_MS = 20_000;
 /** @type {Screen} */
 export default function doors({ unit, query }) {
   const status = STATUSES.find((knownStatus) => knownStatus === query.get("status"));
+  loadBranchNames();
   const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
   const canvass = new Canvass(unit);

@@ -9,7 +9,7 @@ import { button, card, empty, page, rows, total } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
 import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
-import { unitName } from "../../parts/unit_name.js";
+import { loadBranchNames, unitName } from "../../parts/unit_name.js";
 import { askMembers } from "../../subjects/consultations/asking.js";
 import { formatDay } from "../../texts/formats.js";
 import { readUnanswered } from "./count.js";
@@ -47,6 +47,7 @@ function unansweredCard(unanswered) {
 /** @type {Screen} */
 export default function consultations({ unit, query }) {
   const local = unit.kind === "party" || unit.kind === "district" ? query.get("list") === "local" : undefined;
+  loadBranchNames();
   const unanswered = load(() => readUnanswered(unit));
   const list = loadPages((cursor) => get("/campaign/consultations", { query: { unit: unit.code, local, cursor } }));
   /** @type {Table<Consultation>} */

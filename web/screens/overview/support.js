@@ -48,8 +48,9 @@ async function readGeography(unit) {
 async function readResults({ unit, year, as_of }, { key }, level) {
   const read = (/** @type {number} */ year) =>
     get("/metrics/goals/{key}/breakdown", { path: { key }, query: { unit, level, year } });
-  const last = isEarlyInYear(as_of) && programme.goals[key]?.first_year !== year ? await read(year - 1) : null;
-  return last?.children.some(({ target, value }) => target && value) ? last : read(year);
+  const mayShowLast = isEarlyInYear(as_of) && programme.goals[key]?.first_year !== year;
+  const [last, current] = await Promise.all([mayShowLast ? read(year - 1) : null, read(year)]);
+  return last?.children.some(({ target, value }) => target && value) ? last : current;
 }
 
 /**

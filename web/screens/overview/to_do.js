@@ -54,16 +54,17 @@ async function readProgress(context) {
   const { unit } = context;
   const noted = recallProgress(unit);
   const readers = import("./first_steps.js");
-  const [week, step] = await Promise.all([
+  const [week, step, unnoted] = await Promise.all([
     // This shares the list's own request. Another officer may have skipped or restored a step.
     get("/mail/week", { query: { unit: unit.code } }),
     readers.then(async ({ readStep }) => (noted?.next ? readStep(noted.next, context) : null)),
+    readers.then(async ({ readSteps }) => (noted?.next ? null : readSteps(context))),
   ]);
   if (noted && step && !step.isDone && step.key === nextKey(noted.steps, week)) {
     // The noted address may have been built for another role.
     return noted.steps.map((notedStep) => (notedStep.key === step.key ? step : notedStep));
   }
-  const all = await (await readers).readSteps(context);
+  const all = unnoted ?? (await (await readers).readSteps(context));
   const steps = all.map(({ key, isDone, address }) => ({ key, isDone, address }));
   const until = addDays(today(), PROGRESS_DAYS);
   localStorage.setItem(progressKey(unit), JSON.stringify({ steps, next: nextKey(steps, week), until }));

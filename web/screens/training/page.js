@@ -11,6 +11,7 @@ import { button, card, dateBadge, empty, page, rows, tag } from "../../parts/lay
 import { load, loadPages, part } from "../../parts/loading.js";
 import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
+import { loadBranchNames, unitName } from "../../parts/unit_name.js";
 import { PURPOSES, withNames } from "../../subjects/courses/names.js";
 import { offerButtons } from "../../subjects/courses/offers.js";
 import { planSession } from "../../subjects/courses/session_form.js";
@@ -40,6 +41,7 @@ export default function owed(context) {
   if (!kind) return sessionsScreen(context);
   /** @type {Filter} */
   const filter = { unit: unit.code, kind, stage: STAGES.find((stage) => stage === query.get("stage")) ?? "owed" };
+  loadBranchNames();
   const counts = load(() => readCounts(unit.code));
   const sessions = load(() => readSessions(filter));
   const list = new MemberList(filter, unit);
@@ -155,6 +157,8 @@ class MemberList {
     this.filter = filter;
     this.members = loadPages(async (cursor) => {
       const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
+      // The names of the units travel together with those of the members.
+      for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
       return { items: await withNames(items, PURPOSES.owed), next };
     });
     /** @type {Table<Owed>} */

@@ -6,8 +6,8 @@ import { send, Unreachable } from "../../../api/requests.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { notice, show } from "../shell.js";
-import { choices, goOn, run, showStep } from "./steps.js";
+import { leave, notice, show } from "../shell.js";
+import { choices, nextAddress, run, showStep } from "./steps.js";
 
 /** @typedef {() => unknown} View */
 
@@ -123,7 +123,8 @@ const verify = (body, goBack) =>
       const { is_signed_in, people } = await send("/access/sign-in/code/verify", body);
       if (is_signed_in) {
         forgetRequest();
-        return goOn();
+        // A code opens no role, so the overview would only send her on to her own pages.
+        return leave(nextAddress("/me"));
       }
       const entries = people.map(({ member_id: id, name }) => ({
         title: name,

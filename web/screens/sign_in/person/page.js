@@ -9,6 +9,7 @@ import { t } from "../../../texts/sign_in/index.js";
 import { show, showOffline } from "../shell.js";
 import { linkedCode, showCodeStep, showLinkedCode } from "./code.js";
 import { showInvitation } from "./invitation.js";
+import { prefetchHome } from "./prefetch.js";
 import { leaveForProvider, readOutcome } from "./single_sign_on.js";
 import { goOn, isOwnDevice, run } from "./steps.js";
 import { welcome } from "./welcome.js";
@@ -43,6 +44,7 @@ async function chooseStep() {
   if (hasSession && (outcome === "single_sign_on" || !wantsSignIn)) return goOn();
   const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, canvass }));
   const view = demoView || (() => welcome({ site, canvass }));
+  prefetchHome();
   if (linkedCode) return showLinkedCode(view);
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
   show({ view, notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null });

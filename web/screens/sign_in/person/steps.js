@@ -9,13 +9,13 @@ import { act, leave, show } from "../shell.js";
 
 /** @import { Notice } from "../shell.js" */
 
-/** Where the person was heading, if that is on this site. */
-export function nextAddress() {
+/** Where the person was heading, if that is on this site, or else `home`. */
+export function nextAddress(home = "/") {
   const next = new URLSearchParams(location.search).get("next");
   // The link that confirms a new e-mail address may have led here, since it needs a session.
   const fragment = location.hash.startsWith("#address_code") ? location.hash : "";
   // After the origin, a path cannot name another site, whatever it contains.
-  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next + fragment : "/");
+  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next + fragment : home);
 }
 
 export const goOn = () => leave(nextAddress());

@@ -23,7 +23,11 @@ export const assigned = (goal) => (goal.target_from === "set" || goal.carried_fr
  * @param {Target} goal
  * @param {number | null} value
  */
-export const toField = (goal, value) => (value !== null && isShare(goal) ? Math.round(value * 100) : value);
+export function toField(goal, value) {
+  if (value === null || !isShare(goal)) return value;
+  const percent = Math.round(value * 100);
+  return value < 1 ? Math.min(percent, 99) : percent;
+}
 
 /**
  * Returns a field's number, or null if it is empty. An untouched share keeps its decimals.

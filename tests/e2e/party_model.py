@@ -222,8 +222,10 @@ class Party:
         )
 
     def in_office_since(self, term: Term) -> date:
+        # A single day between two roles does not break the time in office.
+        days_before = [term.first - timedelta(days=back) for back in (1, 2)]
         for earlier in self.terms:
-            if earlier.person is term.person and earlier.is_held(term.first - timedelta(days=1)):
+            if earlier.person is term.person and any(map(earlier.is_held, days_before)):
                 return self.in_office_since(earlier)
         return term.first
 

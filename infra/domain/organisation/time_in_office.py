@@ -11,7 +11,7 @@ and units. For example, with six months:
 """
 
 from collections.abc import Collection
-from datetime import date
+from datetime import date, timedelta
 
 from infra.domain.organisation.held_roles import ElectedPeriod
 from infra.localisation.clock import add_months
@@ -19,6 +19,9 @@ from infra.programme.current import PROGRAMME
 
 _OBLIGATION = PROGRAMME.obligations.get("leader_education")
 OFFER_WITHIN_MONTHS = (_OBLIGATION.within_months or 0) if _OBLIGATION else 0
+
+MAX_HANDOVER = timedelta(days=1)
+"""A role that ends on 31 December and one that starts on 1 January are one time in office."""
 
 
 def offer_deadlines(offices: Collection[ElectedPeriod]) -> dict[date, date]:
@@ -28,9 +31,14 @@ def offer_deadlines(offices: Collection[ElectedPeriod]) -> dict[date, date]:
     """
     deadlines = {}
     was_in_office = False
+    left_office_on: date | None = None
     for day in sorted({day for office in offices for day in office.change_days}):
         is_in_office = any(office.is_held(day) for office in offices)
-        if is_in_office and not was_in_office:
-            deadlines[day] = add_months(day, OFFER_WITHIN_MONTHS)
+        if was_in_office and not is_in_office:
+            left_office_on = day
+        elif is_in_office and not was_in_office:
+            is_handover = left_office_on is not None and day - left_office_on <= MAX_HANDOVER
+            if not is_handover:
+                deadlines[day] = add_months(day, OFFER_WITHIN_MONTHS)
         was_in_office = is_in_office
     return deadlines

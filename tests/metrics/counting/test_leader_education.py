@@ -102,7 +102,7 @@ def test_new_officer_counts_from_the_day_after_six_months(metrics: Metrics) -> N
 
 @pytest.mark.parametrize(
     ("renewed_on", "deadline"),
-    [("2026-03-01", date(2026, 7, 10)), ("2026-03-02", date(2026, 9, 2))],
+    [("2026-03-01", date(2026, 7, 10)), ("2026-03-03", date(2026, 9, 3))],
 )
 def test_only_a_gap_between_terms_restarts_the_six_months(
     metrics: Metrics, renewed_on: str, deadline: date
@@ -264,7 +264,8 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     own: Counter[tuple[str, str]] = Counter()
     for person in offices:
         since = day
-        while units_served(person, since - timedelta(days=1)):
+        # A single day between two roles does not break the time in office.
+        while any(units_served(person, since - timedelta(days=back)) for back in (1, 2)):
             since -= timedelta(days=1)
         is_offered = (offers.get(person) or "9999") <= str(day)
         served = units_served(person, day)

@@ -31,7 +31,11 @@ def deadline(session: Session) -> date | None:
 
 @pytest.mark.parametrize(
     ("elected_again_on", "expected"),
-    [(date(2025, 3, 1), date(2025, 7, 10)), (date(2025, 3, 2), date(2025, 9, 2))],
+    [
+        (date(2025, 3, 1), date(2025, 7, 10)),
+        (date(2025, 3, 2), date(2025, 7, 10)),
+        (date(2025, 3, 3), date(2025, 9, 3)),
+    ],
 )
 def test_only_a_gap_between_offices_moves_the_deadline(
     session: Session, elected_again_on: date, expected: date

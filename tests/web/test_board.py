@@ -46,16 +46,16 @@ def test_no_place_in_the_menu_refuses_the_role(
 def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: System) -> None:
     unit = unused_branch()
     dialog = page.get_by_role("dialog")
-    member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=9)))
-    sign_in(page, embedded, "treasurer", unit)
+    member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=61)))
+    sign_in(page, embedded, "treasurer", unit, paid_until=str(today()))
     page.goto("/fees")
-    expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
+    expect(row_of(page, "Obetald avgift", member.name)).to_be_visible()
     check_accessibility(page)
 
     click(page, f"Markera betald: {member.name}")
-    expect(page.get_by_text("Ingen har en avgift som har gått ut")).to_be_visible()
+    expect(page.get_by_text("Ingen är sen med avgiften")).to_be_visible()
     click(page, "Ångra")
-    expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
+    expect(row_of(page, "Obetald avgift", member.name)).to_be_visible()
 
     click_and_choose_member(page, "Sök medlem", member)
     dialog.get_by_label("Avgiften betald till").fill(f"{today().year + 5}-06-30")

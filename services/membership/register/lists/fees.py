@@ -23,6 +23,7 @@ from services.membership.member_details.audit_log import record
 from services.membership.member_details.fee_status import (
     fee_owed_condition,
     lapsed_condition,
+    overdue_condition,
     paid_condition,
     payment_recorded_condition,
 )
@@ -47,6 +48,7 @@ FEES_SCOPE = "membership:fees"
 
 FeeList = Literal[
     "unpaid",
+    "due",
     "lapsed",
     "lapsed_officers",
     "never_paid",
@@ -69,17 +71,19 @@ class FeesQuery(UnitPageQuery):
 class FeeCounts:
     """The number of members in each state of paying the membership fee.
 
-    `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
-    Both owe the fee. `unknown` members were imported without fee data, or their unit records none.
+    A member who owes the fee is `due` during the programme's grace period, and then `unpaid`.
+    `never_paid` members are those of both groups who have no payment at all.
+    `unknown` members were imported without fee data, or their unit records none.
     `ended` memberships were ended as unpaid, as were those `to_reinstate`, which are now paid for.
     `missing` members were absent from the latest complete import.
     `lacking` members have data that the party's external fee system still lacks.
 
     `lapsed` members have not paid within the programme's lapse period, and are also counted as
-    `unpaid` or `never_paid`. `lapsed_officers` are the lapsed members who hold an office.
+    `unpaid`. `lapsed_officers` are the lapsed members who hold an office.
     """
 
     unpaid: int
+    due: int
     lapsed: int
     lapsed_officers: int
     never_paid: int
@@ -156,7 +160,8 @@ def _list_conditions() -> dict[str, ColumnElement[bool]]:
     current_condition = Member.current_condition()
     liable_condition = current_condition & ~Member.is_fee_exempt
     return {
-        "unpaid": payment_recorded_condition() & fee_owed_condition(),
+        "unpaid": overdue_condition(),
+        "due": fee_owed_condition() & ~overdue_condition(),
         "lapsed": lapsed_condition(),
         "lapsed_officers": lapsed_condition() & ROLE_HOLDER_CONDITION,
         "never_paid": ~payment_recorded_condition() & fee_owed_condition(),

@@ -42,7 +42,7 @@ from services.membership.member_details.contact_flags import (
     mailings_refused_condition,
 )
 from services.membership.member_details.events import DEPARTURE_REASONS
-from services.membership.member_details.fee_status import fee_owed_condition
+from services.membership.member_details.fee_status import overdue_condition
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.permissions import MEMBER_CARE_SCOPES
 from services.membership.member_details.vault import Vault
@@ -119,8 +119,8 @@ class MemberListCounts:
 
     `new` members joined in the last six months. `never_came` members have attended no activity;
     this omits those imported over six months after joining, whose past is unknown. `unpaid` members
-    owe a renewal or their first fee. `wants_task` members agreed to be asked about voluntary
-    tasks, and `has_task` members hold any role now. Only `left` has former members.
+    still owe the fee after the grace period. `wants_task` members agreed to be asked about
+    voluntary tasks, and `has_task` members hold any role now. Only `left` has former members.
     """
 
     all: int
@@ -176,7 +176,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         & (Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS)),
         "never_came": ~unknown_past_condition()
         & ~exists().where(Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)),
-        "unpaid": fee_owed_condition(),
+        "unpaid": overdue_condition(),
         "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
         "has_task": Member.id.in_(
             select(HeldRole.member_id).where(HeldRole.ended_on.is_(None), ~HeldRole.voided)

@@ -35,7 +35,8 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
     today = clock.today()
     do.join(name="Pia", paid_until=today)
     for name in ("Ulf", "Ada"):
-        do.join(name=name, paid_until=today - timedelta(days=1))
+        do.join(name=name, paid_until=today - timedelta(days=60))
+    do.join(name="Sune", paid_until=today - timedelta(days=61))
     do.join(name="Nils")
     veteran = do.join(name="Vera", source="import")
     code_named = do.join()
@@ -48,10 +49,11 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
         tree = load_tree(session)
         lists = [
             fees.list_fees(session, tree, do.vault, fees.FeesQuery(unit="1280", fee_list=name))
-            for name in ("unpaid", "never_paid", "unknown", "paid", "missing")
+            for name in ("unpaid", "due", "never_paid", "unknown", "paid", "missing")
         ]
         assert fees.count_fees(session, tree, "SE", ()) == fees.FeeCounts(
             unpaid=2,
+            due=2,
             lapsed=1,
             lapsed_officers=0,
             never_paid=1,
@@ -61,9 +63,10 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
             ended=0,
             to_reinstate=0,
             missing=1,
-            lacking=5,
+            lacking=6,
         )
     assert [[member.name for member in page.items] for page in lists] == [
+        ["Nils", "Sune"],
         ["Ada", "Ulf"],
         ["Nils"],
         ["Vera"],

@@ -1,4 +1,4 @@
-/** The number beside "Fees" in the menu: those who owe the fee or await reinstatement. */
+/** The number beside "Fees" in the menu: those whose fee is still unpaid after the grace period. */
 
 /** @import { Unit } from "../../../types.js" */
 import { get } from "../../../api/client.js";
@@ -7,7 +7,4 @@ import { get } from "../../../api/client.js";
 export const readCounts = (unit) => get("/membership/fees/counts", { query: { unit: unit.code } });
 
 /** @param {Unit} unit */
-export async function count(unit) {
-  const { unpaid, never_paid, to_reinstate } = await readCounts(unit);
-  return unpaid + never_paid + to_reinstate;
-}
+export const count = async (unit) => (await readCounts(unit)).unpaid;

@@ -8,7 +8,7 @@ import { addressOf, addressWith } from "../../../parts/address.js";
 import { redraw } from "../../../parts/drawing.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, page, tag } from "../../../parts/layout.js";
+import { button, card, countLink, empty, page, tag } from "../../../parts/layout.js";
 import { load, loadPages, part } from "../../../parts/loading.js";
 import { listMenu } from "../../../parts/menus.js";
 import { act } from "../../../parts/notice.js";
@@ -28,6 +28,7 @@ import { lapsesBar } from "./lapses.js";
 
 const LISTS = /** @type {const} */ ([
   "unpaid",
+  "due",
   "to_reinstate",
   "lapsed",
   "lapsed_officers",
@@ -38,7 +39,7 @@ const LISTS = /** @type {const} */ ([
   "exempt",
   "ended",
 ]);
-const HIDDEN_IF_EMPTY = ["lapsed", "lapsed_officers", "unknown", "to_reinstate", "exempt", "ended"];
+const HIDDEN_IF_EMPTY = ["due", "lapsed", "lapsed_officers", "unknown", "to_reinstate", "exempt", "ended"];
 const purpose = storedText("purpose.fees");
 
 /** A payment in the last two months of a year is usually for the next. */
@@ -180,6 +181,10 @@ function missingBar(ticked, selected) {
   return html`<div class="buttons list-actions ${count ? "chosen" : ""}">${content}</div>`;
 }
 
+/** In January, most payments to record are on that other list. @param {number | undefined} count */
+const dueLink = (count) =>
+  count ? html`<p>${countLink(count, addressWith({ list: "due" }), t("fees.due", { count }))}</p>` : nothing;
+
 /** @type {Screen} */
 export default function fees({ session, unit, query }) {
   const name = LISTS.find((listName) => listName === query.get("list")) ?? "unpaid";
@@ -220,7 +225,7 @@ export default function fees({ session, unit, query }) {
     if (name === "missing") return missingBar(ticked, mayEnd ? table.selected : null);
     const count = programme.fees.grace_days;
     const about =
-      name === "never_paid" ? t("fees.never_paid_about") : name === "unpaid" && count && t("fees.grace", { count });
+      name === "never_paid" ? t("fees.never_paid_about") : name === "due" && count && t("fees.grace", { count });
     return html`${about ? html`<p class="soft">${about}</p>` : nothing}${dayField()}`;
   };
   const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
@@ -231,7 +236,7 @@ export default function fees({ session, unit, query }) {
     ? button(t("fee_reminder.title"), () => openReminder(unit), { icon: "mail" })
     : nothing;
   const content = () => html`<div class="buttons">${listMenu(t("frame.list"), entries())}${remind}</div>
-    ${lapses()}${tools()}
+    ${name === "unpaid" ? dueLink(counts.value?.due) : nothing}${lapses()}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
   const mayExport = hasScope(session.scopes, "membership:export");
   return () =>

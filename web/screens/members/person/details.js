@@ -15,7 +15,7 @@ import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../subjects/m
 import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
 import { addressLines, countryField } from "../../../subjects/members/postal_address.js";
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
-import { formatDay, languageName, today } from "../../../texts/formats.js";
+import { addDays, formatDay, languageName, today } from "../../../texts/formats.js";
 import { isInUse, programme } from "../../../texts/programme.js";
 import { t } from "../texts/index.js";
 import { contactFields, contactIn, saveChanges, shownContact } from "./changes.js";
@@ -66,9 +66,9 @@ function personalFacts({ language, ...personal }) {
 function fee({ paid_until: day, status, is_fee_exempt }) {
   if (is_fee_exempt && status === "member") return t("fees.list.exempt");
   if (!day) return null;
-  const hasLapsed = day < today() && status === "member";
+  const isUnpaid = day < addDays(today(), -programme.fees.grace_days) && status === "member";
   const values = { day: formatDay(day) };
-  return hasLapsed ? tag(t("calls.fee_lapsed", values), "warning") : t("person.paid", values);
+  return isUnpaid ? tag(t("calls.fee_lapsed", values), "warning") : t("person.paid", values);
 }
 
 /**

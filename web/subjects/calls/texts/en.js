@@ -30,7 +30,7 @@ export default {
   "calls.interests": "Interests",
   "calls.interest_add": "Add an interest",
   "calls.interest_search": "Search the interests",
-  "calls.fee_due": "Owes the fee",
+  "calls.fee_due": "Unpaid fee",
   "calls.status": "Status",
   "calls.status.declined": "Has declined",
   "calls.status.member": "Member",

@@ -26,7 +26,7 @@ export default {
   "mailings.list.holders": "The holders of a role in the units below",
   "mailings.list.never_came": "Members who never came",
   "mailings.list.prospects": "Prospects, who are not members",
-  "mailings.list.unpaid": "Members whose fee has run out",
+  "mailings.list.unpaid": "Members with an unpaid fee",
   "mailings.list.wants_task": "Members who want a task",
   "mailings.list.has_task": "Members who have a task",
   "mailings.chosen": { one: "{count} selected member", other: "{count} selected members" },

@@ -25,7 +25,7 @@ export default {
   "mailings.list.holders": "De som har ett visst uppdrag i enheterna under",
   "mailings.list.never_came": "Medlemmar som aldrig har kommit",
   "mailings.list.prospects": "Intresserade som inte är medlemmar",
-  "mailings.list.unpaid": "Medlemmar vars avgift har gått ut",
+  "mailings.list.unpaid": "Medlemmar med obetald avgift",
   "mailings.list.wants_task": "Medlemmar som vill hjälpa till",
   "mailings.list.has_task": "Medlemmar med uppdrag eller syssla",
   "mailings.chosen": { one: "{count} vald medlem", other: "{count} valda medlemmar" },

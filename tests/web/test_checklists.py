@@ -96,6 +96,9 @@ def test_register_step_needs_an_imported_member(
         expect_steps_done(page, empty_installation, 0)
         Member(empty_installation, source="import")
         expect_steps_done(page, empty_installation, 1)
+        page.goto("/")
+        expect(page.locator(FIRST_STEPS)).to_be_visible()
+        expect(page.locator(".main-goals")).to_be_visible()
 
 
 def test_established_party_is_not_asked_for_chairs(

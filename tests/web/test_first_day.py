@@ -1,6 +1,5 @@
 """The first day of an empty installation: from `samtal setup` to a branch's officers."""
 
-import re
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
@@ -57,8 +56,8 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     options = ["--name", "Petra Partsson", "--email", "petra@example.org", "--branch", "Stockholm"]
     link = fork_server.samtal(["setup", *options], home, system.running["access"].env).stdout
     create_passkey(page, link.strip(), "Ordförande i hela partiet")
-    expect(page.locator(".week li")).to_have_text([re.compile("Första dagen, steg 1 av 7")])
-    expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
+    expect(page.locator(".all-steps li")).to_have_count(7)
+    expect(page.locator("[data-goal], .others-behind")).to_have_count(0)
     expect(page.locator("main svg:not(.icon)")).to_have_count(0)
     check_accessibility(page)
     follow(page, "Ange namn")

@@ -116,8 +116,7 @@ def ireland(browser: Browser, tmp_path: Path) -> Iterator[Installation]:
 def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     def next_step(done: int, link: str) -> None:
         ireland.system.settle()
-        leader.page.goto("/")
-        leader.page.locator("a[href*=first_day]").click()
+        leader.page.goto("/?list=first_day")
         expect(leader.page.locator(".all-steps")).to_contain_text(f"{done} of 7 steps done")
         leader.click(link, "link")
 

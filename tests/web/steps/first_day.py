@@ -12,7 +12,10 @@ FIRST_STEPS = "a[href*=first_day]"
 def expect_steps_done(page: Page, system: System, count: int, *, total: int = 7) -> None:
     system.settle()
     page.goto("/")
-    page.locator(FIRST_STEPS).click()
+    # An empty installation has the checklist on the overview itself.
+    expect(page.locator(f"{FIRST_STEPS}, .all-steps")).to_be_visible()
+    if page.locator(FIRST_STEPS).is_visible():
+        page.locator(FIRST_STEPS).click()
     expect(page.locator(".all-steps")).to_contain_text(f"{count} av {total} steg klara")
 
 

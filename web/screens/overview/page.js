@@ -18,7 +18,7 @@ import { pathCard, topicsCard } from "./people.js";
 import { searchButton } from "./search.js";
 import { supportCard } from "./support.js";
 import { t } from "./texts/index.js";
-import { allSteps, toDoCard } from "./to_do.js";
+import { allSteps, firstDayCard, loadFirstSteps, toDoCard } from "./to_do.js";
 import { unplannedBranches } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
@@ -92,13 +92,23 @@ export default function overview(context) {
   const figures = mainGoals(board);
   // This card has the slowest request, which should not queue behind the first day's many small ones.
   const support = isAbove ? supportCard(context, board, mayRead("membership:read")) : null;
-  const things = week && toDoCard(context, week);
+  const firstSteps = week && loadFirstSteps(context);
+  const things = week && toDoCard(context, week, firstSteps);
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAbove) : null;
   const path = mayRead("membership:read") ? pathCard(context) : null;
   const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
+    const firstDay = week?.value && firstSteps?.value && firstDayCard(context, week.value, firstSteps.value);
+    if (firstDay)
+      return html`${banner(null)}<div class="overview">${firstDay}${week?.value?.things.length ? things?.() : nothing}</div>`;
+    // An empty installation's zeros must not flash by before its checklist has loaded.
+    const isUndecided = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;
+    const goals =
+      isUndecided && !board.value?.goals.some((goal) => goal.main && goal.value)
+        ? { ...board, value: undefined }
+        : board;
     const cards = {
-      figures: html`<div class="figures">${part(board, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
+      figures: html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
       week: things?.(),
       support: support?.(),
       coming: coming?.(),

@@ -49,10 +49,15 @@ function recallProgress(unit) {
 /** @type {(steps: Step[], week: Mail["WeekResponse"]) => Step["key"] | undefined} */
 const nextKey = (steps, { skipped = [] }) => steps.find(({ key, isDone }) => !isDone && !skipped.includes(key))?.key;
 
+/** @param {Step[]} steps */
+const lacksRegister = (steps) => steps.some(({ key, isDone }) => key === "register" && !isDone);
+
 /** The overview shows only the next step, so the others are not read while it remains the next. @param {Context} context */
 async function readProgress(context) {
   const { unit } = context;
-  const noted = recallProgress(unit);
+  const recalled = recallProgress(unit);
+  // Until there is a register, the overview shows every step, so all of them must be current.
+  const noted = recalled && !lacksRegister(recalled.steps) ? recalled : null;
   const readers = import("./first_steps.js");
   const [week, step, unnoted] = await Promise.all([
     // This shares the list's own request. Another officer may have skipped or restored a step.
@@ -109,12 +114,20 @@ function asStep(line, list, steps) {
   return { ...line, about: html`${t("week.step", words)} ${all}` };
 }
 
-/** Returns the function that draws the list. @type {(context: Context, week: ReturnType<typeof loadWeek>) => () => Content} */
-export function toDoCard(context, week) {
-  const { session, unit } = context;
-  const isFinished = localStorage.getItem(finishedKey(unit)) === String(thisYear());
-  const firstSteps =
-    session.scopes.includes("access:settings") && !isFinished ? load(() => readProgress(context)) : null;
+/** A party that starts without a register skips that step. @param {Line[]} steps */
+const isEmptyInstallation = (steps) => steps.some(({ key, state }) => key === "register" && state === "open");
+
+/** Starts to load the first day's steps. Returns null if they are finished, or not the reader's. @param {Context} context */
+export function loadFirstSteps(context) {
+  const isFinished = localStorage.getItem(finishedKey(context.unit)) === String(thisYear());
+  return context.session.scopes.includes("access:settings") && !isFinished ? load(() => readProgress(context)) : null;
+}
+
+/**
+ * Returns the function that draws the list.
+ * @type {(context: Context, week: ReturnType<typeof loadWeek>, firstSteps: ReturnType<typeof loadFirstSteps>) => () => Content}
+ */
+export function toDoCard({ unit }, week, firstSteps) {
   let showsAll = false;
   const toggle = () => {
     showsAll = !showsAll;
@@ -126,7 +139,7 @@ export function toDoCard(context, week) {
     const next = first.find(({ state }) => state === "open");
     const things = value.things.filter(({ kind }) => kind !== SAME_THINGS[next?.key ?? ""]);
     const lines = linesOf(things, unit).map((line) => asStep(line, "year_turn", linesOf(value.year_turn ?? [], unit)));
-    if (next) lines.splice(MAX_LINES - 1, 0, asStep(next, "first_day", first));
+    if (next && !isEmptyInstallation(first)) lines.splice(MAX_LINES - 1, 0, asStep(next, "first_day", first));
     return lines;
   }
   return () => {
@@ -163,6 +176,24 @@ function stepRow({ key, state, lead, title, about, action }, isNext, { session, 
   return { lead, title, about, end: [action(isNext), skip] };
 }
 
+/** @type {(steps: Line[], context: Context) => Content} */
+function checklist(steps, context) {
+  const done = steps.filter(({ state }) => state === "done").length;
+  const next = steps.find(({ state }) => state === "open");
+  return html`<div class="week all-steps stack">
+      <p class="soft">${t("week.progress", { done, count: steps.length })}</p>
+      ${bar(done / steps.length)}${rows(steps.map((step) => stepRow(step, step === next, context)))}</div>`;
+}
+
+/**
+ * The whole checklist, which takes the place of the goals on an empty installation. Otherwise null.
+ * @type {(context: Context, week: Mail["WeekResponse"], steps: Step[]) => Content}
+ */
+export function firstDayCard(context, week, steps) {
+  const lines = firstLines(steps, week, context.unit);
+  return isEmptyInstallation(lines) ? card({ title: t("first_day.title") }, checklist(lines, context)) : null;
+}
+
 /** @type {(context: Context, list: Sequence) => () => Content} */
 export function allSteps(context, list) {
   const { unit } = context;
@@ -171,11 +202,7 @@ export function allSteps(context, list) {
   /** @param {Line[]} steps */
   function view(steps) {
     if (!steps.length) return week.value?.missing.length ? missingNotice(week.value.missing) : empty(t("week.nothing"));
-    const done = steps.filter(({ state }) => state === "done").length;
-    const next = steps.find(({ state }) => state === "open");
-    return html`<div class="week all-steps stack">
-      <p class="soft">${t("week.progress", { done, count: steps.length })}</p>
-      ${bar(done / steps.length)}${rows(steps.map((step) => stepRow(step, step === next, context)))}</div>`;
+    return checklist(steps, context);
   }
   /** @param {Mail["WeekResponse"]} value */
   const content = (value) =>

@@ -35,6 +35,7 @@ SCOPES_OF_ACTIONS: Mapping[str, str] = {
     "plan_activity": "campaign:activities",
     "call_members": "membership:welcome",
     "fill_role": "membership:appoint",
+    "merge_duplicates": "membership:personal",
     "read_nominations": "membership:nominations",
     "confirm_boards_below": "membership:appoint",
     "support_branches": "metrics:targets",

@@ -47,6 +47,7 @@ Kind = Literal[
     "plan_activity",
     "call_members",
     "fill_role",
+    "merge_duplicates",
     "read_nominations",
     "confirm_boards_below",
     "support_branches",

@@ -148,7 +148,7 @@ def test_chair_is_asked_about_expired_terms() -> None:
     ("role", "own"),
     [
         ("treasurer", ["reinstate_members"]),
-        ("registrar", ["decide_applications", "reinstate_members"]),
+        ("registrar", ["decide_applications", "reinstate_members", "merge_duplicates"]),
         ("secretary", ["report_activities"]),
         ("nominating_committee", ["read_nominations"]),
         ("welcome_officer", ["call_members"]),
@@ -161,7 +161,7 @@ def test_each_role_gets_the_counts_that_it_can_act_on(role: str, own: list[str])
         today=TODAY,
         people=people(chores=chores),
         unreported=group(-1),
-        waiting={"read_nominations": 2},
+        waiting={"read_nominations": 2, "merge_duplicates": 1},
     )
     assert [
         thing.kind for thing in things_to_do(facts) if may_do(thing, SCOPES_OF_ROLES[role])

@@ -424,3 +424,15 @@ def test_erasing_an_expelled_member_keeps_a_dismissal(session: Session, vault: V
     duplicates.mark_different(session, earlier.id, join_anew(session, vault).id)
     erase_member(session, vault, earlier, lambda _: True)
     assert listed(session) == []
+
+
+@pytest.mark.parametrize(("unit", "count"), [("SE", 1), ("0180", 0)])
+def test_duplicate_is_a_thing_to_do_only_for_a_unit_with_both_records(
+    session: Session, vault: Vault, unit: str, count: int
+) -> None:
+    register(session, vault, unit="0180", birth_date=BORN)
+    join_anew(session, vault)
+
+    people = count_people(session, lock_tree(session), WeekRequest(unit=unit))
+
+    assert people.waiting["merge_duplicates"] == count

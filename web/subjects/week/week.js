@@ -23,6 +23,7 @@ const ICONS = {
   decide_applications: "user-plus",
   answer_hosts: "hand-helping",
   reinstate_members: "user-check",
+  merge_duplicates: "users",
   read_nominations: "inbox",
   report_activities: "calendar-check",
   record_completions: "graduation-cap",
@@ -60,11 +61,9 @@ const dayText = (day) =>
 export function titleOf(thing) {
   const { kind, count = 0, others, role, remedy, state } = thing;
   if (others) return t("week.and_others", { title: titleOf({ ...thing, others: 0 }), count: others });
-  if (
-    (!count || state === "later") &&
-    (kind === "report_activities" || kind === "record_completions" || kind === "end_lapses")
-  )
-    return t(`year_turn.${kind}`);
+  // The count includes this year's activities and courses, which a step of the turn of the year is not about.
+  if (state && (kind === "report_activities" || kind === "record_completions")) return t(`year_turn.${kind}`);
+  if (kind === "end_lapses" && (!count || state === "later")) return t("year_turn.end_lapses");
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
   if (kind === "remind_of_fee" && !count) return t("fee_reminder.title");
@@ -129,6 +128,7 @@ function listOf(thing) {
   const { kind } = thing;
   const place = placeOf(thing);
   if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
+  if (kind === "merge_duplicates") return addressOf("/members/duplicates");
   // Above the branches, the call list opens with exactly the calls that are passed up.
   if (kind.startsWith("call_")) return addressOf("/calls");
   if (kind === "end_lapses") return addressOf("/fees", { ...place, list: "lapsed" });
@@ -145,7 +145,10 @@ function actionOf(thing, unit) {
   const { kind, remedy, role, branches, activity_id, sessions, year } = thing;
   const place = placeOf(thing);
   if (sessions) return async () => (await import("../courses/completions.js")).openCompletions(sessions.session_id);
-  if (kind === "report_activities") return addressOf("/activities", { list: "unreported", own: 1 });
+  if (kind === "report_activities") {
+    const oldestYear = thing.state ? thing.day?.slice(0, 4) : null;
+    return addressOf("/activities", { list: "unreported", own: 1, year: oldestYear });
+  }
   if (activity_id) return addressOf(`/activities/${activity_id}`);
   if (kind === "confirm_board" || kind === "enter_board") return addressOf("/roles/new-board");
   if (kind === "answer_consultation") return addressOf("/consultations");

@@ -87,7 +87,10 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     if request.skip_branch_work:
         passed_up = {kind: _branches(tree, by_unit) for kind, by_unit in chores.items()}
         people = replace(people, passed_up=passed_up, records_fees=False)
-    return replace(people, waiting={"read_nominations": _count_nominations(session, request.unit)})
+    waiting = {"read_nominations": _count_nominations(session, request.unit)}
+    if not request.children:
+        waiting["merge_duplicates"] = count_duplicates(session, tree, PairsQuery(unit=request.unit))
+    return replace(people, waiting=waiting)
 
 
 def _chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, dict[str, Group]]:

@@ -42,7 +42,7 @@ async function readUnreported(unit) {
 }
 
 /** @type {(report: Metrics["AnnualReport"], unreported: Awaited<ReturnType<typeof readUnreported>>) => Content} */
-function unreportedNote({ first_year, year }, { activityYears, sessionYears }) {
+function unreportedNote({ unit, first_year, year }, { activityYears, sessionYears }) {
   const isCovered = (/** @type {number} */ calendarYear) => calendarYear >= first_year && calendarYear <= year;
   const activities = activityYears.reduce(
     (sum, yearCounts) => sum + (isCovered(yearCounts.year) ? yearCounts.unreported : 0),
@@ -50,7 +50,12 @@ function unreportedNote({ first_year, year }, { activityYears, sessionYears }) {
   );
   const sessions = sessionYears.filter(isCovered).length;
   if (!activities && !sessions) return nothing;
-  return html`<p class="ds-alert" data-color="warning">${t("annual_report.unreported", { activities, sessions })}</p>`;
+  const activityList = addressOf("/activities", { unit, list: "unreported", year: first_year === year ? year : null });
+  const sessionList = addressOf("/courses/sessions", { unit });
+  return html`<p class="ds-alert" data-color="warning">
+    ${activities ? html`<a href=${activityList}>${t("annual_report.unreported_activities", { count: activities })}</a>` : nothing}
+    ${sessions ? html`<a href=${sessionList}>${t("annual_report.unreported_sessions", { count: sessions })}</a>` : nothing}
+    ${t("annual_report.unreported")}</p>`;
 }
 
 /** @type {Screen} */

@@ -94,8 +94,15 @@ export default {
   "annual_report.heading": "Annual report {year}",
   "annual_report.imported":
     "Of those recruited, {count} came from an imported register. It lacks those who had left before the import, so recruits and departures may be too few.",
-  "annual_report.unreported":
-    "Still unreported in the unit and below, and so missing from the figures. Activities: {activities}. Course sessions: {sessions}.",
+  "annual_report.unreported": "The figures may therefore be too low.",
+  "annual_report.unreported_activities": {
+    one: "One activity is not reported yet.",
+    other: "{count} activities are not reported yet.",
+  },
+  "annual_report.unreported_sessions": {
+    one: "One course session is not recorded yet.",
+    other: "{count} course sessions are not recorded yet.",
+  },
   "annual_report.lagging": "Some events were not counted yet, so the figures may be too low.",
   "annual_report.level.branch": "{Branch.other}",
   "annual_report.level.district": "{District.other}",

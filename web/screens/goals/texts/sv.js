@@ -94,8 +94,15 @@ export default {
   "annual_report.heading": "Uppföljningsrapport {year}",
   "annual_report.imported":
     "Av de värvade kommer {count} från ett inläst register. Det saknar dem som hade lämnat före inläsningen, så värvade och utträden kan vara för få.",
-  "annual_report.unreported":
-    "En del är ännu inte rapporterat i enheten eller under den, och saknas därför i siffrorna. Möten: {activities}. Kurstillfällen: {sessions}.",
+  "annual_report.unreported": "Siffrorna kan därför vara för låga.",
+  "annual_report.unreported_activities": {
+    one: "Ett möte är inte rapporterat än.",
+    other: "{count} möten är inte rapporterade än.",
+  },
+  "annual_report.unreported_sessions": {
+    one: "Ett kurstillfälle är inte avbockat än.",
+    other: "{count} kurstillfällen är inte avbockade än.",
+  },
   "annual_report.lagging": "Allt som hade hänt var inte räknat än, så siffrorna kan vara för låga.",
   "annual_report.level.branch": "{Branch.other}",
   "annual_report.level.district": "{District.other}",

@@ -94,6 +94,12 @@ export default {
   },
   "week.action.reinstate_members": "See who",
   "week.why.reinstate_members": "The payment came after the membership was ended.",
+  "week.merge_duplicates": {
+    one: "Go through one possible duplicate",
+    other: "Go through {count} possible duplicates",
+  },
+  "week.action.merge_duplicates": "Compare them",
+  "week.why.merge_duplicates": "Somebody who is in the register twice is counted twice.",
   "week.read_nominations": { one: "Go through one nomination", other: "Go through {count} nominations" },
   "week.action.read_nominations": "Start reading",
   "week.why.read_nominations": "Members have suggested whom to elect.",

@@ -20,6 +20,8 @@ def test_everyday_changes_are_shown_on_request(page: Page, embedded: System) -> 
     for path, text in (("/roles/log", "Avslutade medlemskapet"), ("/me/details", "inga ändringar")):
         page.goto(path)
         expect(main).to_contain_text(text)
+        if path == "/me/details":
+            page.get_by_role("heading", name="ändrat").click()
         expect(main).not_to_contain_text("Registrerade medlemskapet")
         switch = page.get_by_label("Visa även vardagliga ändringar")
         switch.click()

@@ -43,6 +43,7 @@ def test_member_reaches_mentor_officer_and_branch(page: Page, embedded: System) 
     expect(people.first.get_by_role("link")).to_have_count(0)
 
     expect(page.get_by_text("Mentor och adept kan nå varandra när")).to_be_visible()
+    page.get_by_role("heading", name="Det här visar du").click()
     page.get_by_role("switch", name="Visa min e-postadress").click()
     expect(page.get_by_role("switch", name="Visa min e-postadress")).to_be_checked()
     check_accessibility(page)

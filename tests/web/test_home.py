@@ -112,3 +112,21 @@ def test_loyal_member_is_not_greeted_as_a_newcomer(page: Page, embedded: System)
     expect(page.get_by_role("dialog")).to_contain_text(f"ingen betalning registrerad för {year}")
     page.goto("/me/calendar")
     expect(page.get_by_role("link", name="Läs introduktionen")).to_be_visible()
+
+
+def test_veteran_is_offered_a_task_instead_of_member_education(
+    page: Page, embedded: System
+) -> None:
+    unit = unused_branch()
+    sign_in(page, embedded, "member", unit, joined_on="1984-08-29")
+    course = {"unit": unit, "kind": "member_education", "title": "Medlemsutbildning"}
+    course_id = ok(embedded.call("POST", "training", "/courses", course))["id"]
+    place = {"unit": unit, "municipality": unit, "mode": "physical", "capacity": 6}
+    session = {"course_id": course_id, "starts_on": str(today() + timedelta(days=14)), **place}
+    ok(embedded.call("POST", "training", "/sessions", session))
+    ok(embedded.call("POST", "membership", "/tasks", {"unit": unit, "title": "Koka kaffe"}))
+    embedded.settle()
+
+    page.goto("/me")
+
+    expect(page.get_by_role("link", name="Välj: Ta en syssla")).to_be_visible()

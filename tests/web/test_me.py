@@ -118,6 +118,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     speak_up(page)
     page.get_by_role("switch", name="Utskick").click()
     expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
+    page.get_by_role("heading", name="Vem har läst mina uppgifter?").click()
     expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
     follow(page, "Kalender")
     press_action(page, f"Jag kommer: {ACTIVITY}")

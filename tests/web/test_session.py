@@ -89,6 +89,7 @@ def test_confirmation_repeats_the_request_and_sessions_end(page: Page, embedded:
 
     ok(officer.use_code())
     page.reload()
+    page.get_by_role("heading", name="Här är du inloggad").click()
     page.get_by_role("button", name="Logga ut där").click()
     page.get_by_role("dialog").get_by_role("button", name="Logga ut där").click()
     expect(page.get_by_text("Den andra webbläsaren är utloggad.")).to_be_visible()
@@ -107,6 +108,7 @@ def test_member_sees_locked_role_and_who_read(page: Page, embedded: System) -> N
     share_cookies(page, member)
     page.goto("/me/details")
     expect(page.get_by_text("Öppna den nya inbjudan")).to_be_visible()
+    page.get_by_role("heading", name="Vem har läst mina uppgifter?").click()
     row = page.get_by_role("row", name="Eva Läsgren")
     expect(row).to_contain_text("Registeransvarig, Storuman")
     expect(row).to_contain_text("Rätta adress")

@@ -72,6 +72,7 @@ def test_union_leader_works_with_a_workplace_and_contacts(
         page.reload()
         expect(page.get_by_role("row").filter(has_text=member.name)).to_contain_text(member.email)
         press(own, "Ta tillbaka mitt ja")
+        own.get_by_role("heading", name="Vem har läst mina uppgifter?").click()
         expect(own.get_by_role("cell", name="Kontakt om fackligt arbete")).to_be_visible()
         expect(own.get_by_role("button", name="Ja, kontakta mig")).to_be_visible()
     page.reload()

@@ -8,7 +8,7 @@ import { button } from "./layout.js";
 import { mayDiscard } from "./leaving.js";
 
 /** @typedef {{title: string, view: () => Content, isWide: boolean, onClosed: () => void, isClosing?: boolean}} Dialog */
-/** @typedef {{title: string, consequence: Content, action: string, isDestructive?: boolean}} Question */
+/** @typedef {{title: string, consequence: Content, action: string, dismiss?: string, isDestructive?: boolean}} Question */
 
 /** The open dialogs, the topmost last. @type {Dialog[]} */
 const stack = [];
@@ -108,14 +108,14 @@ export function openDialog(title, view, { isWide = false } = {}) {
  * Asks before something that cannot be undone. Returns whether the user agreed.
  * @param {Question} question
  */
-export async function confirm({ title, consequence, action, isDestructive = true }) {
+export async function confirm({ title, consequence, action, dismiss = t("action.cancel"), isDestructive = true }) {
   const answer = await openDialog(
     title,
     (close) => html`
       <p>${consequence}</p>
       <div class="buttons">
         ${button(action, () => close(true), { variant: "primary", isDestructive })}
-        ${button(t("action.cancel"), () => close(false))}
+        ${button(dismiss, () => close(false))}
       </div>`,
   );
   return answer === true;

@@ -23,6 +23,7 @@ import { report, reportFailure } from "./notice.js";
  * @property {(fields: Fields) => Content} fields
  * @property {(values: Values) => Promise<Outcome | void>} save Can raise Invalid or Declined, as well as the API's errors.
  * @property {string | (() => string)} [submit] The button's text, or a function if the text follows a choice in the form.
+ * @property {string} [dismiss] The text of the button that closes the dialog, where "Cancel" would be ambiguous.
  * @property {Content} [secondary] Another button, beside the one that saves.
  * @property {Explain} [explain]
  */
@@ -45,7 +46,7 @@ export class Form {
   /** @param {() => Promise<unknown>} [close] Closes the dialog that holds the form. */
   view(close) {
     const fields = this.options.fields(this.#fields);
-    const { submit = t("action.save") } = this.options;
+    const { submit = t("action.save"), dismiss = t("action.cancel") } = this.options;
     return html`
       <form class="stack" novalidate @input=${noteInput}
         @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
@@ -53,7 +54,7 @@ export class Form {
         <div class="buttons">
           <button class="ds-button" aria-busy=${this.#isBusy}>${typeof submit === "string" ? submit : submit()}</button>
           ${this.options.secondary}
-          ${close ? button(t("action.cancel"), () => close()) : nothing}
+          ${close ? button(dismiss, () => close()) : nothing}
         </div>
       </form>`;
   }

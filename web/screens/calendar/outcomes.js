@@ -70,6 +70,7 @@ export function cancelActivity(activity, hasInvited) {
   const isOver = Date.parse(activity.ends_at) <= Date.now();
   return openForm({
     title: t(isOver ? "activities.missed" : "activities.cancel_title"),
+    dismiss: t("action.keep"),
     submit: t(isOver ? "action.save" : "activities.cancel_title"),
     fields: (fields) =>
       html`${isOver ? nothing : signupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}

@@ -45,7 +45,12 @@ async function add(activity) {
 function cancel({ name, signup }) {
   const action = t("activities.cancel_signup");
   return askAndAct(
-    { title: `${action}?`, consequence: t("activities.cancel_signup_about", { name }), action },
+    {
+      title: `${action}?`,
+      consequence: t("activities.cancel_signup_about", { name }),
+      action,
+      dismiss: t("action.keep"),
+    },
     async () => {
       await postCancel(signup);
       return { done: t("activities.signup_cancelled") };

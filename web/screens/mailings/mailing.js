@@ -46,6 +46,7 @@ function cancel({ id }) {
     title: t("mailings.cancel_ask"),
     consequence: t("mailings.cancel_about"),
     action: t("mailings.cancel"),
+    dismiss: t("action.keep"),
   };
   return askAndAct(question, async () => {
     const { deliveries } = await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });

@@ -5,6 +5,7 @@
 import { get, getAll, post } from "../../api/client.js";
 import { coverTile } from "../../parts/cover.js";
 import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty, facts, rows, tag } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
@@ -87,6 +88,7 @@ async function cancel(activity, signupId) {
     title: t("own_activities.cancel_title"),
     consequence: `${nameOf(activity)}. ${loss}`,
     action: t("own_activities.cancel"),
+    dismiss: t("action.keep"),
   };
   const change = async (series = false) => {
     await postCancel(signupId, series);
@@ -225,11 +227,40 @@ export const loadActivities = () =>
     withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (activity) => activity.has_leader)),
   );
 
+/**
+ * Whether a date is listed while its series is folded: the next date, the member's own next date, and cancelled dates.
+ * @type {(activity: Activity, all: Activity[]) => boolean}
+ */
+export function standsForSeries(activity, all) {
+  if (!activity.series_id || activity.is_cancelled) return true;
+  const series = all.filter((date) => date.series_id === activity.series_id && !date.is_cancelled);
+  return activity === series[0] || activity === series.find((date) => date.signup || date.is_leader);
+}
+
 /** @returns {Card} */
 export function activitiesCard() {
   const activities = loadActivities();
   const list = shortList(10);
+  /** The ids of the series whose dates are all listed. @type {Set<Activity["series_id"]>} */
+  const unfolded = new Set();
+  /** @type {(activity: Activity, all: Activity[]) => Row} */
+  function foldingRow(activity, all) {
+    const { series_id, dates, title } = activity;
+    const entry = row(activity);
+    const isFirst = activity === all.find((date) => date.series_id === series_id && !date.is_cancelled);
+    if (!isFirst || dates.length < 2) return entry;
+    const toggle = () => {
+      if (!unfolded.delete(series_id)) unfolded.add(series_id);
+      redraw();
+    };
+    const label = t(unfolded.has(series_id) ? "own_activities.hide_dates" : "own_activities.show_dates");
+    const link = html`<button class="as-link" type="button" aria-label="${label}: ${title}" @click=${toggle}>${label}</button>`;
+    return { ...entry, about: html`${entry.about}<br>${link}` };
+  }
   /** @param {Activity[]} all */
-  const view = (all) => (all.length ? list(all.map(row)) : empty(t("own_activities.none")));
+  function view(all) {
+    const shown = all.filter((activity) => unfolded.has(activity.series_id) || standsForSeries(activity, all));
+    return shown.length ? list(shown.map((activity) => foldingRow(activity, all))) : empty(t("own_activities.none"));
+  }
   return () => card({ title: t("own_activities.title") }, part(activities, view));
 }

@@ -10,3 +10,9 @@ export const columns = (first, second) => html`
   <div class="columns wide">
     ${[first, second].map((cards) => html`<div class="stack">${cards.map((draw) => draw())}</div>`)}
   </div>`;
+
+/** A card that shows only its title until it is opened. @type {(title: string, content: Content) => Content} */
+export const foldedCard = (title, content) => html`
+  <section class="card"><details class="folded">
+    <summary><h2>${title}</h2></summary><div class="stack">${content}</div>
+  </details></section>`;

@@ -10,6 +10,7 @@ import { act } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { roleTitle } from "../../texts/roles.js";
+import { foldedCard } from "./cards.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["OwnContact"]} Contact */
@@ -122,6 +123,5 @@ export function visibilityCard() {
           }),
       })),
     );
-  return () =>
-    card({ title: t("me.visibility.title") }, html`<p>${t("me.visibility.about")}</p>${part(visibility, view)}`);
+  return () => foldedCard(t("me.visibility.title"), html`<p>${t("me.visibility.about")}</p>${part(visibility, view)}`);
 }

@@ -89,7 +89,12 @@ function statusOf({ status, leader_answer }) {
 
 /** @param {Activity} activity */
 function cancel({ id }) {
-  const question = { title: t("hosting.cancel"), consequence: t("hosting.cancel_about"), action: t("hosting.cancel") };
+  const question = {
+    title: t("hosting.cancel"),
+    consequence: t("hosting.cancel_about"),
+    dismiss: t("action.keep"),
+    action: t("hosting.cancel"),
+  };
   const change = async () => {
     await post("/campaign/me/led-activities/{activity_id}/cancel", { path: { activity_id: id } });
     return { done: t("hosting.cancelled") };

@@ -1,4 +1,4 @@
-/** The next step on a member's path: the introduction if they are new, then a course, then a task. */
+/** The next step on a member's path: for a newcomer the introduction and then a course, and for everybody a task. */
 
 import { coverTile } from "../../parts/cover.js";
 import { confirm } from "../../parts/dialog.js";
@@ -38,7 +38,7 @@ export function nextStepRows() {
       return [{ lead: coverTile(title, "book-open"), title, about: t("me.step.introduction_about"), end }];
     }
     const session = course.value;
-    if (session && !session.state) {
+    if (isNew(me) && session && !session.state) {
       const { title } = session;
       const end = button(t("courses.own.enrol"), () => askToEnrol(session), { about: title });
       return [{ lead: coverTile(title, "graduation-cap"), title, about: whenOf(session), end }];

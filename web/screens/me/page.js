@@ -9,7 +9,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { lockedRoles } from "../../subjects/roles/own_roles.js";
-import { loadActivities, shortRow } from "./activities.js";
+import { loadActivities, shortRow, standsForSeries } from "./activities.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { closestContactCard } from "./contacts.js";
@@ -25,7 +25,7 @@ import { unconfirmedNotice } from "./unconfirmed.js";
 
 await loadStyles(new URL("home.css", import.meta.url));
 
-/** The rows for consultations, answers and activities. The other tabs have the whole lists. */
+/** The rows for consultations, answers and activities. The next activity is always shown. The other tabs have the whole lists. */
 const COMING_ROWS = 2;
 
 /** @param {Campaign["OwnQuestionResponse"]} consultation */
@@ -56,12 +56,14 @@ function listCard(led) {
       .filter((activity) => activity.status === "planned" && activity.leader_answer !== "declined")
       .map((activity) => activity.id);
     const others = (activities.value ?? []).filter((activity) => !ledIds.includes(activity.id));
-    const coming = [...(waiting ? [questionRow(waiting)] : []), ...answered, ...others.map(shortRow)];
+    const news = [...(waiting ? [questionRow(waiting)] : []), ...answered].slice(0, COMING_ROWS);
+    const dates = others.filter((activity) => standsForSeries(activity, others));
+    const coming = dates.slice(0, Math.max(1, COMING_ROWS - news.length)).map(shortRow);
     const host = hostRows(hosting.value);
     const none = part(activities, (all) =>
       all.length || host.length ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`,
     );
-    return card({}, html`${rows([...first, ...coming.slice(0, COMING_ROWS), ...host, askFriend()])}${none}`);
+    return card({}, html`${rows([...first, ...news, ...coming, ...host, askFriend()])}${none}`);
   };
 }
 

@@ -2,13 +2,14 @@
 
 import { get } from "../../api/client.js";
 import { html } from "../../parts/html.js";
-import { card, empty } from "../../parts/layout.js";
+import { empty } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { changeCell, changeLog } from "../../subjects/members/changes.js";
 import { roleName } from "../../subjects/roles/own_roles.js";
 import { formatInstant } from "../../texts/formats.js";
 import { loadTranslation } from "../../texts/stored/index.js";
+import { foldedCard } from "./cards.js";
 import { t } from "./texts/index.js";
 
 const translatePurpose = await loadTranslation();
@@ -39,8 +40,8 @@ export function readersCard() {
     ],
   });
   return () =>
-    card(
-      { title: t("me.readers") },
+    foldedCard(
+      t("me.readers"),
       part(log, ({ items, more }) =>
         table.view(
           items.map((entry, index) => ({ ...entry, index })),
@@ -55,5 +56,5 @@ export function changesCard() {
     { label: t("me.changes"), none: t("me.no_changes"), describe: (row) => changeCell({ ...row, member_name: null }) },
     (query) => get("/membership/me/changes", { query }),
   );
-  return () => card({ title: t("me.changes") }, log());
+  return () => foldedCard(t("me.changes"), log());
 }

@@ -10,6 +10,7 @@ import { button, card, empty, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
+import { foldedCard } from "./cards.js";
 import { t } from "./texts/index.js";
 
 /** @param {{device: string | null}} entry */
@@ -71,8 +72,8 @@ function sessionRow(session) {
 export function sessionsCard() {
   const sessions = load(() => get("/access/me/sessions", {}));
   return () =>
-    card(
-      { title: t("me.sessions") },
+    foldedCard(
+      t("me.sessions"),
       part(sessions, ({ items }) => rows(items.map(sessionRow))),
     );
 }

@@ -13,6 +13,7 @@ export function cancelSession(session_id) {
   return openForm({
     title: t("courses.cancel"),
     submit: t("courses.cancel"),
+    dismiss: t("action.keep"),
     fields: (fields) =>
       html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
     save: async (values) => {

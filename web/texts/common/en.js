@@ -5,6 +5,7 @@ export default {
   "action.close": "Close",
   "action.copy": "Copy the link",
   "action.copied": "Copied",
+  "action.keep": "Keep it",
   "action.retry": "Try again",
   "action.save": "Save",
   "action.undo": "Undo",

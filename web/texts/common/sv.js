@@ -5,6 +5,7 @@ export default {
   "action.close": "Stäng",
   "action.copy": "Kopiera länken",
   "action.copied": "Kopierad",
+  "action.keep": "Behåll",
   "action.retry": "Försök igen",
   "action.save": "Spara",
   "action.undo": "Ångra",

@@ -344,6 +344,8 @@ export default {
   "own_activities.how": "How will you take part?",
   "own_activities.leading": "You lead",
   "own_activities.no_link": "Shown here when you have a seat and the link is ready.",
+  "own_activities.show_dates": "Show later dates",
+  "own_activities.hide_dates": "Hide later dates",
   "own_activities.none": "No activities are planned right now. They show here when your {branch.one} plans them.",
   "own_activities.now_cancelled": "You have withdrawn.",
   "own_activities.now_in_full_series": "You are signed up. Some dates are full, and there you are on the waiting list.",

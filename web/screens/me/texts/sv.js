@@ -337,6 +337,8 @@ export default {
   "own_activities.how": "Hur deltar du?",
   "own_activities.leading": "Du leder",
   "own_activities.no_link": "Visas här när du har en plats och länken är klar.",
+  "own_activities.show_dates": "Visa senare datum",
+  "own_activities.hide_dates": "Dölj senare datum",
   "own_activities.none": "Inga möten är planerade just nu. De visas här när {branch.the} planerar dem.",
   "own_activities.now_cancelled": "Du är avanmäld.",
   "own_activities.now_in_full_series": "Du är anmäld. Vissa gånger är fulla, och då står du i kö.",

@@ -60,7 +60,7 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
     click_and_choose_member(page, "Sök medlem", member)
     dialog.get_by_label("Avgiften betald till").fill(f"{today().year + 5}-06-30")
     click(dialog, "Spara")
-    open_list(page, "Betald", 1)
+    open_list(page, "Betald", 2)
     expect(row_of(page, "Betald", member.name)).to_contain_text(str(today().year + 5))
 
 

@@ -100,3 +100,15 @@ def test_button_is_shown_only_to_a_reader_who_may_use_it(page: Page, embedded: S
         wait_until_loaded(page)
         expect(page.locator(".goal-card")).to_have_count(1)
         expect(page.locator(BUTTON)).to_have_count(count)
+
+
+def test_page_shows_no_negative_target(page: Page, embedded: System) -> None:
+    for unit, target in {"blekinge": 3, "1082": 7}.items():
+        goals = [{"key": "local_activities", "target": target}]
+        ok(embedded.call("PATCH", "metrics", f"/targets/{today().year}/{unit}", {"goals": goals}))
+    sign_in(page, embedded, "chair", "1082")
+
+    page.goto("/goals?goal=local_activities&unit=blekinge")
+
+    expect(page.get_by_role("row", name="Karlshamn")).to_contain_text("0 av 7")
+    assert "Direkt i" not in page.locator("main").inner_text()

@@ -10,6 +10,7 @@ import { Table } from "../../parts/table.js";
 import {
   appliesTo,
   carriedNote,
+  counterOf,
   figure,
   goalBar,
   isShare,
@@ -63,10 +64,13 @@ export function unitsBelow({ board, goal, request, load }) {
     const count = listed.reduce((sum, { value }) => sum + (value ?? 0), own_part.value ?? 0);
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
+    // The targets below can add up to more than the unit's: five branches must grow by one each, and their district by one.
+    const target = Math.max(own_part.target ?? 0, 0);
+    const isYesOrNo = target === 1 && ["roles", "conference"].includes(counterOf(goal) ?? "");
     const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
-      ${figure({ ...goal, value: own_part.value, target: own_part.target })}</p>`;
+      ${figure({ ...goal, value: own_part.value, target, yes_or_no: isYesOrNo })}</p>`;
     // What remains of a panel's answers comes from districts that are too small to show, and not from the unit itself.
-    const hasRest = goal.kind !== "panel" && (own_part.value || own_part.target);
+    const hasRest = goal.kind !== "panel" && (own_part.value || target);
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
     return html`${sum}${hasRest ? rest : nothing}${table.view(listed)}${hidden ? note : nothing}`;

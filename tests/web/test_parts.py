@@ -171,6 +171,19 @@ def test_page_asks_only_between_typing_and_saving(
         assert not page.evaluate(WOULD_ASK)
 
 
+def test_staying_with_a_form_keeps_the_language(browser: Browser, embedded: System) -> None:
+    with new_page(browser, embedded, viewport=DESK) as page:
+        sign_in(page, embedded, unit=unused_branch())
+        page.goto("/goals/targets")
+        page.get_by_role("spinbutton", name="Väljarsamtal").press("3")
+
+        with asked_about_input(page, discard=False):
+            press(page, "English")
+
+        page.goto("/goals")
+        assert page.locator("h1").inner_text() == "Mål"
+
+
 def test_unsaved_input_cannot_keep_a_signed_out_page(browser: Browser, embedded: System) -> None:
     with new_page(browser, embedded, viewport=DESK) as page:
         page.on("dialog", lambda question: question.dismiss())

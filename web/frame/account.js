@@ -19,7 +19,7 @@ import { nextLanguage, switchLanguage } from "../texts/language.js";
 
 export const languageButton = () =>
   nextLanguage &&
-  html`<button class="entry" lang=${nextLanguage.code} @click=${switchLanguage}>
+  html`<button class="entry" lang=${nextLanguage.code} @click=${() => mayLeave() && switchLanguage()}>
     ${icon("languages")}<span>${nextLanguage.name}</span>
   </button>`;
 

@@ -49,7 +49,7 @@ function applyFormat(area, [name, before, after]) {
   else if (name === "link")
     area.setSelectionRange(start + marked.lastIndexOf("(") + 1, start + marked.lastIndexOf(")"));
   area.focus();
-  area.dispatchEvent(new Event("input"));
+  area.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
 /** Returns null if the file cannot be read. @type {(file: File) => Promise<string | null>} */

@@ -160,5 +160,5 @@ const summary = (goal, step) => html`
   <section class="card goal-card" data-goal=${goal.key}>
     <div class="heading">${figure(goal)}${statusTag(goal)}</div>
     ${goalBar(goal)}${lapseNote(goal)}${noneDueNote(goal)}
-    ${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal)}${step}
+    ${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${step}${figures(goal)}
   </section>`;

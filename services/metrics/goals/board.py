@@ -192,8 +192,8 @@ class GoalReader:
         kind = self.tree.check_known(unit).kind
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
         has_result = bool(value) or goal.kind in SHARES
-        # The party always has one member, its first chair, who therefore does not count here.
-        has_members = measures.get("members", 0) > (1 if kind == "party" else 0)
+        members = measures.get("members", 0)
+        has_members = members > 1 or (members == 1 and not self._has_only_first_chair)
         if not has_result and not has_members and (target or self._counts_units(goal, unit)):
             pace = replace(pace, status="not_started", rate_needed=None)
         if goal.counter == "conference" and pace.status == "behind" and self._awaits_conference:
@@ -255,6 +255,11 @@ class GoalReader:
         """Whether no unit has attended the year's conference yet, so that none has missed it."""
         first = date(self.period.year, 1, 1)
         return not day_sums(self.session, [ROOT], [CONFERENCE], first, self.period.as_of)
+
+    @cached_property
+    def _has_only_first_chair(self) -> bool:
+        """Whether the whole party has one member, as it has right after `samtal setup`."""
+        return self.members([ROOT])[ROOT] == 1
 
     def _is_yes_or_no(self, goal: Goal, unit: str) -> bool:
         """Return whether the goal asks one thing of the unit itself, and nothing of those below."""

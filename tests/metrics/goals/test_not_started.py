@@ -30,6 +30,7 @@ def test_unit_starts_with_a_member_or_a_result(
 ) -> None:
     with metrics.database.transaction() as session:
         set_target(session, GOAL, TODAY.year, "1001", 100, local=False, by="test")
+        increment(session, "south", "members", EARLIER, 1)  # The party's first chair.
         increment(session, "1001", measure, day, 1)
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
         listed = {child.unit: child.status for child in reader.breakdown(GOAL, "north").children}
@@ -59,3 +60,11 @@ def test_default_target_counts_only_units_with_members(metrics: Metrics) -> None
     goals = [board(metrics, unit)["welcome_officers"] for unit in ("SE", "1001", "1002")]
     assert [goal.target for goal in goals] == [2, 1, None]
     assert goals[-1].status == "not_started"
+
+
+@pytest.mark.parametrize("unit", ["SE", "north", "1001"])
+def test_first_chair_alone_starts_no_unit(metrics: Metrics, unit: str) -> None:
+    with metrics.database.transaction() as session:
+        increment(session, "1001", "members", EARLIER, 1)
+
+    assert board(metrics, unit)["welcome_officers"].status == "not_started"

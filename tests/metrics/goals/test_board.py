@@ -101,7 +101,7 @@ def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     assert result["own_part"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
     expected_fields |= {"carried_from", "lapsed", "provisional"}
-    assert set(result["children"][0]) == {*expected_fields, "members"}
+    assert set(result["children"][0]) == {*expected_fields, "members", "baseline", "yes_or_no"}
 
 
 def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:

@@ -267,6 +267,9 @@ class Member(Joining, Base):
         check_not_future("on", on)
         check_not_before("on", on, self.joined_on, "the member joined")
         if self.moved_on is not None:
+            if unit == self.unit and on < self.moved_on:
+                text = "The member moved to this unit on a later day. Undo that transfer first."
+                raise Conflict("already_in_unit", text)
             check_not_before("on", on, self.moved_on, "the member's last transfer")
         check_open_unit(tree, unit, HOME_KINDS)
 

@@ -431,7 +431,7 @@ def test_officers_opt_out_applies_at_once_and_is_erased(
         assert session.scalars(select(OptOut)).all() == []
 
 
-@pytest.mark.parametrize("heading", ["Vill inte ha utskick", "Does not want mailings"])
+@pytest.mark.parametrize("heading", ["Vill inte ha utskick", "Wants no mailings"])
 def test_exported_opt_out_is_imported_without_widening_a_known_one(
     database: Database, vault: Vault, upload, heading: str
 ) -> None:

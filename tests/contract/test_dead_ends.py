@@ -25,7 +25,7 @@ OTHER_NAMES = {
     "activity_id": {"series_id"},
     "conversation_id": {"corrects"},
     "course_id": {"required"},
-    "member_id": {"absent", "into_id", "leader_id", "merged_into"},
+    "member_id": {"absent", "into_id", "leader_id", "merged_into", "recruited_by"},
 }
 NOT_FETCHED = {
     "It is the id of the object that contains it.": {"id", "obligation_id", "wave_id"},

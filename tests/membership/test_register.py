@@ -336,6 +336,10 @@ class Register(RuleBasedStateMachine):
         self.merges.append((mistake, into, mistake.tasks))
         into.tasks = into.tasks + mistake.tasks
         mistake.tasks = []
+        # One person has one first task, which is the earlier of the two records' first tasks.
+        first_tasks = [task for task in into.tasks if task.first]
+        if len(first_tasks) == 2:
+            max(first_tasks, key=lambda task: (task.started_on, task.id)).first = False
         self.moved_calls[mistake.id] = set(mistake.calls)
         into.calls = into.calls | mistake.calls
         mistake.calls = {}

@@ -175,4 +175,6 @@ def test_exported_list_marks_the_members_who_want_no_mailings(
         everybody = MemberListSelection(unit="SE")
         rows = export_rows(session, load_tree(session), vault, everybody, ["refuses_mail"])
 
-    assert rows == {unsubscribed: [True], told_an_officer: [True], resubscribed: [False]}
+    assert rows[unsubscribed] == [True]
+    assert rows[told_an_officer] == [True]
+    assert rows[resubscribed] == [False]

@@ -15,6 +15,11 @@ async function isLocalDemo() {
 
 document.querySelector(`#services [href="/${service}/docs"]`)?.setAttribute("aria-current", "page");
 if (!isBehindGateway) document.querySelector("#services").remove();
+// Access serves the application's font, so a page on another service's own port uses the system's font.
+if (isBehindGateway) {
+  const source = 'url("/web/lib/inter/inter-latin-wght-normal.woff2")';
+  document.fonts.add(new FontFace("Inter", source, { weight: "100 900", display: "swap" }));
+}
 
 const [spec, isDemo] = await Promise.all([read("openapi.json"), isLocalDemo()]);
 const demo = isDemo ? await import("/web/demo/reference.js") : null;

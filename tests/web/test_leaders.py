@@ -56,11 +56,14 @@ def test_branch_asks_a_representative_who_accepts(
 
     page.reload()
     expect(page.locator("dd", has_text="Maja Talare")).to_contain_text("Har tackat ja")
+    led = page.get_by_role("listitem").filter(has_text="Leds av Maja Talare, Riksdagsledamot")
+    dates = led.filter(has_text="Tillsammans med LO")
+    page.goto("/me/calendar")
+    dates.get_by_role("button", name="Visa senare datum").click()
+    expect(dates).to_have_count(2)
     # The public page shows a series as one card.
-    for address, count in (("/me/calendar", 2), (f"/mot-oss/{BRANCH}", 1)):
-        page.goto(address)
-        dates = page.get_by_role("listitem").filter(has_text="Leds av Maja Talare, Riksdagsledamot")
-        expect(dates.filter(has_text="Tillsammans med LO")).to_have_count(count)
+    page.goto(f"/mot-oss/{BRANCH}")
+    expect(dates).to_have_count(1)
 
 
 def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded: System) -> None:

@@ -102,6 +102,15 @@ def test_button_is_shown_only_to_a_reader_who_may_use_it(page: Page, embedded: S
         expect(page.locator(BUTTON)).to_have_count(count)
 
 
+def test_goal_that_is_yes_or_no_lists_no_units(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", unused_branch())
+
+    page.goto("/goals?goal=welcome_officers")
+
+    expect(page.locator(".goal-card .figure")).to_have_text("Nej")
+    expect(page.get_by_role("heading", name="Per enhet")).to_have_count(0)
+
+
 def test_page_shows_no_negative_target(page: Page, embedded: System) -> None:
     for unit, target in {"blekinge": 3, "1082": 7}.items():
         goals = [{"key": "local_activities", "target": target}]

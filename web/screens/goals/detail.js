@@ -143,7 +143,7 @@ export function goalDetail(context, board, goal) {
   const open = openCommitments(subject);
   const step = nextStep(context, subject);
   const map = ["party", "district"].includes(context.unit.kind) ? goalMap(subject) : null;
-  const below = unitsBelow(subject);
+  const below = goal.yes_or_no ? null : unitsBelow(subject);
   return (latest) => {
     shown = latest;
     return html`

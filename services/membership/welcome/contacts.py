@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Literal
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, delete, select
+from sqlalchemy import ForeignKey, delete, literal, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
@@ -17,6 +17,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.merged_records import select_merge_targets
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.vault import Vault
 from services.membership.roles.models import HeldRole
@@ -34,7 +35,8 @@ class ContactChoice(Base):
     """Which personal details a member shows to their mentor, mentees or local members.
 
     When two member records are merged, the choice is not transferred. If they were in fact two
-    people, one person's choice would otherwise expose the other's details.
+    people, one person's choice would otherwise expose the other's details. A name that the
+    duplicate had hidden stays hidden, until the remaining member chooses.
     """
 
     __tablename__ = "contact_choice"
@@ -70,7 +72,10 @@ class OwnContact:
 def get_visibility(session: Session, member_id: UUID) -> Visibility:
     if choice := session.get(ContactChoice, member_id):
         return from_attributes(Visibility, choice)
-    return Visibility(shows_name=True, shows_phone=False, shows_email=False)
+    hiding = select(ContactChoice.member_id).filter_by(shows_name=False)
+    targets = select_merge_targets(Member.id.in_(hiding))
+    is_hidden = session.scalar(select(literal(member_id).in_(targets)))
+    return Visibility(shows_name=not is_hidden, shows_phone=False, shows_email=False)
 
 
 def set_visibility(session: Session, member: Member, visibility: Visibility) -> None:

@@ -18,6 +18,7 @@ from services.membership.welcome.contacts import (
     list_contacts,
     set_visibility,
 )
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import (
     create_mentorship,
     create_role,
@@ -62,6 +63,20 @@ def test_officer_shows_only_the_chosen_details(database: Database, vault: Vault)
     assert contacts_of(database, vault, member) == [("chair", "Sara Berg", PHONE, None)]
     show(database, chair)
     assert contacts_of(database, vault, member) == []
+
+
+def test_hidden_name_stays_hidden_after_a_merge(database: Database, vault: Vault) -> None:
+    do = Changes(database, vault)
+    member = seed_member(database, vault)
+    kept = appoint(database, vault, "chair", "1280", name="Sara Berg", phone=PHONE)
+    duplicate = seed_member(database, vault, name="Sara Berg")
+    show(database, duplicate, "phone")
+
+    do.merge(duplicate, kept)
+    assert contacts_of(database, vault, member) == []
+
+    do.void_merge(duplicate)
+    assert contacts_of(database, vault, member) == [("chair", "Sara Berg", None, None)]
 
 
 def test_contacts_are_current_local_welcome_officers_and_chairs(

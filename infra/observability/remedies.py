@@ -10,7 +10,8 @@ SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
 
 STOPPED = re.compile(
     "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|ECONNREFUSED|No route"
-    "|shutting down|starting up|stopped or unknown|failed to resolve|Nothing answers at"
+    "|EHOSTUNREACH|shutting down|starting up|stopped or unknown|failed to resolve"
+    "|Nothing answers at"
 )
 """Matches the connection errors that indicate that a server is not running."""
 

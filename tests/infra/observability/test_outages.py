@@ -223,3 +223,11 @@ def test_advice_to_start_a_dependency_waits_until_it_has_had_time_to_start(
     dependency.failed(REFUSED, "relay")
     assert [line["log_level"] for line in lines] == ["info", "warning"]
     assert [line["remedy"] for line in lines] == [outages.STARTING_REMEDY, "Start it."]
+
+
+def test_container_that_has_no_address_yet_may_still_be_starting(
+    dependency: Dependency, lines: Lines
+) -> None:
+    outages.note_startup()
+    dependency.failed(OSError(113, "EHOSTUNREACH"), "relay")
+    assert [line["remedy"] for line in lines] == [outages.STARTING_REMEDY]

@@ -174,6 +174,7 @@ def sign_in_and_lose_role(officer: Page, chair: Page, system: System) -> None:
     menu = officer.get_by_role("navigation", name="Meny").get_by_role("link")
     entries = ["Översikt", "Mål", "Medlemmar", "Utskick", "Rådslag", "Kalender", "Kampanj"]
     expect(menu).to_have_text(entries)
+    officers_calendar = menu.filter(has_text="Kalender").evaluate("link => link.href")
 
     chair.reload()
     chair.wait_for_load_state("networkidle")
@@ -183,9 +184,10 @@ def sign_in_and_lose_role(officer: Page, chair: Page, system: System) -> None:
     click(chair.get_by_role("dialog"), "Avsluta uppdraget")
     expect(row_of(chair, OWN, "Verksamhetsansvarig")).to_contain_text("Vakant")
     system.settle()
-    follow(officer, "Kalender")
-    expect(officer.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
+    # The open overview notices the lost role by itself, and becomes the member's home.
     expect(menu).to_have_text(["Hem", "Kalender", "Påverka", "Hjälp till", "Mina uppgifter"])
+    officer.goto(officers_calendar)
+    expect(officer.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
 
 
 def read_log(page: Page) -> None:

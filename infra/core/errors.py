@@ -25,7 +25,10 @@ class Problem(Exception):
     title = "Internal error"
     code: ErrorCode = "internal_error"
     owner: str | None = None
-    """The service whose delayed events may have caused this error. See `retry_if_stale`."""
+    """The service whose delayed events may have caused this error.
+
+    `recheck_after_pending_events` sets it.
+    """
     missing_scope: str | None = None
     """The scope that the caller's token lacks, for the log."""
 
@@ -46,7 +49,7 @@ class Problem(Exception):
 Refusal = TypeVar("Refusal", bound=Problem)
 
 
-def retry_if_stale(problem: Refusal, owner: str = "membership") -> Refusal:
+def recheck_after_pending_events(problem: Refusal, owner: str = "membership") -> Refusal:
     """Mark a refusal as decided from this service's copy of `owner`'s data, and return it.
 
     Events update the copy, so it may lack a member who has just joined. Before an authenticated
@@ -143,7 +146,7 @@ def unknown_reference(
     """Build the Invalid error for fields whose id matches no record from the service `owner`."""
     problem = Invalid(message, {field: [message] for field in fields})
     problem.code = code
-    return retry_if_stale(problem, owner)
+    return recheck_after_pending_events(problem, owner)
 
 
 def unknown_member(*fields: str) -> Invalid:

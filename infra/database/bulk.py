@@ -37,22 +37,22 @@ It limits memory use, because a connection never frees the buffer of its longest
 
 
 def insert_ignore(
-    session: Session, model: type[Base], rows: Sequence[Row | Base], key: str = "id"
+    session: Session, model: type[Base], rows: Sequence[Row | Base], *, returning: str = "id"
 ) -> set[Any]:
     """Insert the rows, skipping duplicates, and return the keys of the inserted rows.
 
-    `key` names the column to return. If concurrent transactions insert the same row, only one of
+    `returning` names the key's column. If concurrent transactions insert the same row, only one of
     them reports it as inserted.
     """
     if not rows:
         return set()
     ordered = _prepare(session, model, rows)
-    statement = _insert_ignore(model, tuple(ordered[0]), key, _is_postgresql(session))
+    statement = _insert_ignore(model, tuple(ordered[0]), returning, _is_postgresql(session))
     connection = session.connection()
     inserted = {
         new for batch in _batches(session, ordered) for new in connection.scalars(statement, batch)
     }
-    note_written(session, model, (row for row in ordered if row[key] in inserted))
+    note_written(session, model, (row for row in ordered if row[returning] in inserted))
     return inserted
 
 
@@ -76,14 +76,15 @@ def upsert_all(
     session: Session,
     model: type[Base],
     rows: Sequence[Row | Base],
-    *columns: str,
+    *,
+    overwrite: Iterable[str],
     stamps: tuple[str, ...] = (),
 ) -> None:
-    """Insert the rows. On a primary key conflict, overwrite the stored `columns` instead.
+    """Insert the rows. On a primary key conflict, update the columns in `overwrite` instead.
 
     The columns in `stamps`, such as the time of the change, are overwritten only if others differ.
     """
-    _upsert_all(session, model, rows, columns, stamps, add=False)
+    _upsert_all(session, model, rows, tuple(overwrite), stamps, add=False)
 
 
 def update_all(

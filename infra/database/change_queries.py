@@ -75,6 +75,6 @@ def delete_expired_changes(session: Session) -> bool:
         (ChangeEntry.is_routine & (ChangeEntry.at < clock.now() - RETENTION.routine_changes))
         | (~ChangeEntry.is_routine & (ChangeEntry.at < clock.now() - RETENTION.audit_log))
     )
-    ids = take_batch(session, expired.limit(ENTRIES_PER_BATCH), ChangeEntry.id)
+    ids = take_batch(session, expired.limit(ENTRIES_PER_BATCH), id_column=ChangeEntry.id)
     session.execute(delete(ChangeEntry).where(ChangeEntry.id.in_(ids)))
     return len(ids) == ENTRIES_PER_BATCH

@@ -1,7 +1,7 @@
 """Keeps one bad record from stopping a background job for all the other records.
 
-A job gets its records from `take_batch` or `take_unless_failed`, which note what it has in hand. If
-the job then raises, its transaction is rolled back as usual, and it is called again with half as
+A job gets its records from `take_batch` or `skip_failed_records`, which note what it has in hand.
+If the job then raises, its transaction is rolled back as usual, and it is called again with half as
 many records. A record that fails alone is skipped for a while. Outside a job, nothing is skipped.
 """
 
@@ -70,27 +70,28 @@ class JobRecords:
 CURRENT: ContextVar[JobRecords | None] = ContextVar("job_records", default=None)
 
 
-def take_batch(session: Session, query: Select[Record], key: Column) -> list[Record]:
-    """Return the query's records, without the skipped ones. The column `key` identifies a record.
+def take_batch(session: Session, query: Select[Record], *, id_column: Column) -> list[Record]:
+    """Return the query's records, without the skipped ones. `id_column` identifies a record.
 
     After a failure, only the first few are returned, and the job is called again for the rest. A
     record must therefore no longer match the query once the job has handled it.
     """
     records = _current()
-    found = session.execute(query.add_columns(key).where(not_skipped_condition(key))).all()
+    query_with_ids = query.add_columns(id_column).where(not_skipped_condition(id_column))
+    found = session.execute(query_with_ids).all()
     rows = found[: records.batch_size]
     records.is_shortened |= len(rows) < len(found)
     if rows:
-        records.in_hand = {(str(key), value) for _, value in rows}
+        records.in_hand = {(str(id_column), value) for _, value in rows}
     return [record for record, _ in rows]
 
 
-def take_first(session: Session, query: Select[Record], key: Column) -> Record | None:
+def take_first(session: Session, query: Select[Record], *, id_column: Column) -> Record | None:
     """Return the query's first record that is not skipped, if there is one."""
-    return next(iter(take_batch(session, query.limit(1), key)), None)
+    return next(iter(take_batch(session, query.limit(1), id_column=id_column)), None)
 
 
-def take_unless_failed(
+def skip_failed_records(
     items: Iterable[Record],
     kind: Column | str,
     id_of: Callable[[Record], Hashable] = lambda item: item,

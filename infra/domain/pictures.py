@@ -103,7 +103,7 @@ def read_file(session: Session, owner: Owner, name: str) -> bytes:
 
 def store_picture(session: Session, owner: Owner, alt: str, large: bytes, small: bytes) -> None:
     values = {"alt": alt, "version": sha256(large).hexdigest()[:16], "large": large, "small": small}
-    upsert_all(session, Picture, [owner.key | values], *values)
+    upsert_all(session, Picture, [owner.key | values], overwrite=values)
 
 
 def change_alt(session: Session, owner: Owner, alt: str) -> None:

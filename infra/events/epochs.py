@@ -61,6 +61,6 @@ def begin(session: Session) -> str:
     if empty := session.scalar(select(FeedEpoch.epoch).filter_by(since=since)):
         session.add(EmptyEpoch(epoch=empty, since=since))
     epoch = str(uuid4())
-    upsert_all(session, FeedEpoch, [{"since": since, "epoch": epoch}], "epoch")
+    upsert_all(session, FeedEpoch, [{"since": since, "epoch": epoch}], overwrite=["epoch"])
     session.execute(update(FeedHead).values(epoch=epoch))
     return epoch

@@ -104,7 +104,9 @@ class FeedReader:
             session.info[UNCHANGED] = True
             # After a failover, the new server may lack events that the cursor has just passed.
             if self._server(session) == server:
-                upsert_all(session, Cursor, [cursor], "epoch", "position", "behind", "names")
+                upsert_all(
+                    session, Cursor, [cursor], overwrite=["epoch", "position", "behind", "names"]
+                )
 
     def _server(self, session: Session) -> datetime | None:
         """Identify the PostgreSQL server by the time at which it started. SQLite gives None."""

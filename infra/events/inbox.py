@@ -86,7 +86,10 @@ def mark_processed(
             changed.add(key)
             new.append(event)
     upsert_all(
-        session, ProcessedEvents, [_row(subscription, key, blocks[key]) for key in changed], "bits"
+        session,
+        ProcessedEvents,
+        [_row(subscription, key, blocks[key]) for key in changed],
+        overwrite=["bits"],
     )
     return new
 
@@ -168,7 +171,7 @@ def merge_markers(session: Session, subscription: str, rows: Sequence[ProcessedE
         after = bytes(a | b for a, b in zip(before, bits, strict=True))
         if after != before:
             changed.append(_row(subscription, key, after))
-    upsert_all(session, ProcessedEvents, changed, "bits")
+    upsert_all(session, ProcessedEvents, changed, overwrite=["bits"])
 
 
 def _place(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
@@ -192,7 +195,7 @@ def _lock_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Ke
     blocks = _read_blocks(session, subscription, keys)
     if missing := keys - blocks.keys():
         rows = [_row(subscription, key, _BLANK) for key in sorted(missing)]
-        insert_ignore(session, ProcessedEvents, rows, "block")
+        insert_ignore(session, ProcessedEvents, rows, returning="block")
         blocks = _read_blocks(session, subscription, keys)
     return blocks
 

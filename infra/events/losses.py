@@ -111,5 +111,5 @@ class LossFinder:
         loss = {"source": source, "epoch": epoch, "after": end, "count": count}
         with self._database.transaction() as session:
             row = {**loss, "acknowledged": 0, "found_at": clock.now()}
-            upsert_all(session, EventLoss, [row], "after", "count")
+            upsert_all(session, EventLoss, [row], overwrite=["after", "count"])
         log.warning("events_lost", subscription=self._name, **loss)

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from infra.core.errors import Forbidden, retry_if_stale
+from infra.core.errors import Forbidden, recheck_after_pending_events
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 
@@ -146,4 +146,4 @@ class Caller:
         if not self.can_access(tree, unit):
             # The unit, or the caller's own, may be new or may just have moved.
             text = "The token does not reach the unit. Check the code, or use a token that does."
-            raise retry_if_stale(Forbidden(text))
+            raise recheck_after_pending_events(Forbidden(text))

@@ -150,12 +150,12 @@ class Service(DeadLetters, UnitAccess):
     def data_cipher(self) -> Cipher:
         return Cipher(self.settings.secrets.data_keys)
 
-    @http("GET", "/health/live", None, quiet=True)
+    @http("GET", "/health/live", None, logs_only_failures=True)
     def check_live(self) -> Liveness:
         """Check that the process responds."""
         return Liveness()
 
-    @http("GET", "/health/ready", None, quiet=True)
+    @http("GET", "/health/ready", None, logs_only_failures=True)
     def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
@@ -173,7 +173,7 @@ class Service(DeadLetters, UnitAccess):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
         return Readiness(units=units, demo=self.settings.is_demo, programme=PROGRAMME.digest)
 
-    @http("GET", "/prometheus", None, quiet=True)
+    @http("GET", "/prometheus", None, logs_only_failures=True)
     def get_prometheus_metrics(self) -> RawResponse:
         """Get this process's metrics in the Prometheus format."""
         return RawResponse(
@@ -204,7 +204,7 @@ class Service(DeadLetters, UnitAccess):
         """Get a static file of the API documentation page."""
         return RawResponse.tagged(*openapi.asset(name))
 
-    @http("GET", "/freshness", "events:read", quiet=True)
+    @http("GET", "/freshness", "events:read", logs_only_failures=True)
     def get_lag(self) -> Lag:
         """Get how far this service is behind in handling each other service's events."""
         lag = self.subscription.lag_report().report()
@@ -213,12 +213,12 @@ class Service(DeadLetters, UnitAccess):
         self.invalidate_caches()
         return lag
 
-    @http("GET", "/jobs", "ops", quiet=True)
+    @http("GET", "/jobs", "ops", logs_only_failures=True)
     def list_jobs(self) -> JobsReport:
         """List the service's background jobs, and whether each fails, skips records or hangs."""
         return self.job_monitor.report()
 
-    @http("GET", "/outages", "ops", quiet=True)
+    @http("GET", "/outages", "ops", logs_only_failures=True)
     def list_outages(self) -> OutagesReport:
         """List what this process cannot use now, with the errors. This needs no database."""
         return OutagesReport(outages=outages.list_current(self.name, self.database.shortage))
@@ -239,7 +239,14 @@ class Service(DeadLetters, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @http("GET", "/events", "events:read", response=FeedPage, stable=True, quiet=True)
+    @http(
+        "GET",
+        "/events",
+        "events:read",
+        response=FeedPage,
+        in_stable_api=True,
+        logs_only_failures=True,
+    )
     def list_events(self, query: EventsQuery) -> RawResponse:
         """List the events that this service has published, in order of position.
 
@@ -251,7 +258,7 @@ class Service(DeadLetters, UnitAccess):
             page = feed_table.read(session, start.after, query.limit, names, start.epoch)
         return RawResponse(feed.render(page), "application/json")
 
-    @http("GET", "/events.jsonl", "events:read", stable=True)
+    @http("GET", "/events.jsonl", "events:read", in_stable_api=True)
     def export_event_lines(self, query: FeedQuery) -> RawResponse:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = feed.select_names(self.name, self.caller.events)

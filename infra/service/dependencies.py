@@ -117,7 +117,7 @@ class CallerProvider(DependencyProvider):
             data.get("traceparent"),
             worker_ctx.service_name,
             client=data.get("client"),
-            is_stable_operation=route is not None and route.stable,
+            is_stable_operation=route is not None and route.in_stable_api,
         )
         if caller is not None:
             about = about.of(caller.name, caller.unit, caller.person, caller.scopes)

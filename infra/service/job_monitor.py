@@ -123,7 +123,9 @@ class JobMonitor(Provider):
         with database.transaction() as session:
             session.info[BACKGROUND] = True
             session.info[UNCHANGED] = True
-            upsert_all(session, JobFault, rows, "state", "error", "failed_at", "renewed_at")
+            upsert_all(
+                session, JobFault, rows, overwrite=["state", "error", "failed_at", "renewed_at"]
+            )
             for stored_fault in stored:
                 if now - stored_fault.renewed_at >= ABANDONED:
                     self._delete_or_retry(session, stored_fault)

@@ -106,7 +106,7 @@ def verify(settings: Config, wait_seconds: int) -> Iterator[Difference]:
             result.differences += 1
             yield difference
     with open_database(settings, "metrics") as database, database.transaction() as session:
-        upsert_all(session, Verification, [result], "verified_at", "differences")
+        upsert_all(session, Verification, [result], overwrite=["verified_at", "differences"])
 
 
 def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Iterator[Difference]:

@@ -12,7 +12,7 @@ from uuid import UUID
 from sqlalchemy import String, bindparam, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Forbidden, retry_if_stale, unknown_member
+from infra.core.errors import Forbidden, recheck_after_pending_events, unknown_member
 from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore, upsert_all
 from infra.domain.organisation.departures import (
     Changes,
@@ -110,7 +110,7 @@ def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
     """Mark these members as erased. Members merged into them count as erased too."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
-    upsert_all(session, FormerMember, rows, "into_id")
+    upsert_all(session, FormerMember, rows, overwrite=["into_id"])
 
 
 def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
@@ -121,7 +121,7 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
         "revision": revision,
         "merged_on": clock.today(),
     }
-    upsert_all(session, FormerMember, [row], "into_id", "revision", "merged_on")
+    upsert_all(session, FormerMember, [row], overwrite=["into_id", "revision", "merged_on"])
 
 
 def is_erased(session: Session, member_id: UUID) -> bool:
@@ -153,7 +153,7 @@ def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
     if member is not None and (member.into_id is None or member.revision >= revision):
         return False
     row = {"member_id": member_id, "into_id": member_id, "revision": revision}
-    upsert_all(session, FormerMember, [row], "into_id", "revision")
+    upsert_all(session, FormerMember, [row], overwrite=["into_id", "revision"])
     return True
 
 
@@ -206,17 +206,17 @@ def store_units(
                 "recorded_at": datetime.fromisoformat(event.time),
             }
         )
-    insert_ignore(session, MemberUnit, rows, "event_id")
+    insert_ignore(session, MemberUnit, rows, returning="event_id")
 
 
 def store_confirmations(session: Session, times: Iterable[tuple[UUID, datetime | None]]) -> None:
     rows = [{"member_id": member_id, "confirmed_at": at} for member_id, at in set(times) if at]
-    insert_ignore(session, MemberConfirmation, rows, "member_id")
+    insert_ignore(session, MemberConfirmation, rows, returning="member_id")
 
 
 def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
     rows = [{"member_id": member_id, "changed_at": at} for member_id, at in set(times)]
-    insert_ignore(session, ImposedAddress, rows, "member_id")
+    insert_ignore(session, ImposedAddress, rows, returning="member_id")
 
 
 _LAST_IMPOSED = select(func.max(ImposedAddress.changed_at)).where(
@@ -318,7 +318,7 @@ class CurrentMember(NamedTuple):
     def require_confirmed_unit(self) -> str:
         unit = self.require_unit()
         if self.confirmed_at is None:
-            raise retry_if_stale(
+            raise recheck_after_pending_events(
                 Forbidden(
                     "Your membership is not confirmed yet. Ask your branch to confirm it.",
                     code="membership_unconfirmed",
@@ -344,7 +344,7 @@ def signed_in_member(session: Session, caller: Caller) -> CurrentMember:
     """Return the member who is calling. Raises Forbidden unless they are a current member."""
     member = find_current_member(session, caller.require_person().member_id)
     if member is None:
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden(
                 "You have left the party. Join again to use these pages.", code="membership_ended"
             )

@@ -28,4 +28,4 @@ def queue_commitment_checks(session: Session, changes: Collection[tuple[str, int
     the job cannot process them before this transaction's writes are visible.
     """
     rows = [{"unit": unit, "year": year} for unit, year in changes]
-    upsert_all(session, FactChange, rows, "year")
+    upsert_all(session, FactChange, rows, overwrite=["year"])

@@ -188,7 +188,7 @@ def void_condition(model: Any) -> ColumnElement[bool]:
 
 def mark_erased(session: Session, members: Collection[UUID]) -> None:
     rows = [{"member_id": member_id, "is_erased": True} for member_id in members]
-    upsert_all(session, KnownMember, rows, "is_erased")
+    upsert_all(session, KnownMember, rows, overwrite=["is_erased"])
 
 
 def erased_members(session: Session, members: Collection[UUID]) -> set[UUID]:
@@ -218,7 +218,7 @@ def lock_members(session: Session, members: Collection[UUID]) -> None:
     each other's changes.
     """
     rows = [{"member_id": member_id} for member_id in members]
-    upsert_all(session, KnownMember, rows, "member_id")
+    upsert_all(session, KnownMember, rows, overwrite=["member_id"])
 
 
 def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeData]]) -> None:
@@ -232,7 +232,7 @@ def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeD
         for change in revised:
             highest[change.member_id] = max(change.revision, highest[change.member_id])
         rows = [{"member_id": key, "revision": revision} for key, revision in highest.items()]
-        upsert_all(session, KnownMember, rows, "revision")
+        upsert_all(session, KnownMember, rows, overwrite=["revision"])
 
 
 def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:

@@ -18,19 +18,19 @@ from tests.support.process import PROJECT
 class Guards(NamedTuple):
     """The options of `@http` that set a route's safeguards."""
 
-    passkey: bool
-    change_log: str | None
+    needs_recent_passkey: bool
+    change_log_retention: str | None
 
 
-STRICTEST = Guards(passkey=True, change_log="long")
-UNGUARDED = Guards(passkey=False, change_log=None)
+STRICTEST = Guards(needs_recent_passkey=True, change_log_retention="long")
+UNGUARDED = Guards(needs_recent_passkey=False, change_log_retention=None)
 EXCEPTIONS: dict[Guards, str] = {
-    Guards(passkey=True, change_log="short"): (
+    Guards(needs_recent_passkey=True, change_log_retention="short"): (
         # The audit log has a lasting entry of its own.
         "change_connection create_connection end_lapses invite_again invite_first_chair "
         "record_board replace_connection_secret revoke_connection undo_ended_lapses "
     ),
-    Guards(passkey=False, change_log="long"): (
+    Guards(needs_recent_passkey=False, change_log_retention="long"): (
         # The method asks for the passkey if it moves members or changes a departure.
         "change_unit correct_membership "
         # Ordinary work that is published, is hard to undo, or decides who may vote.
@@ -44,7 +44,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "stop_message unpublish_annual_plan void_device_reports withdraw_consultation "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
-    Guards(passkey=False, change_log="short"): (
+    Guards(needs_recent_passkey=False, change_log_retention="short"): (
         # The method audits the sensitive cases, and asks for the passkey where one is needed.
         "change_member confirm_member end_role merge_member start_role void_merge void_role "
         # Everyday work.
@@ -93,7 +93,7 @@ UNTRACED = {"answer_consultation", "submit_door_proposal"}
 def find_guards() -> set[tuple[str, Guards]]:
     """Return the name and guards of each route, other than a GET, for officers and systems."""
     return {
-        (name, Guards(entrypoint.route.passkey, entrypoint.route.change_log))
+        (name, Guards(entrypoint.route.needs_recent_passkey, entrypoint.route.change_log_retention))
         for service in SERVICES
         for name, method in inspect.getmembers(service_class(service), inspect.isfunction)
         for entrypoint in getattr(method, "nameko_entrypoints", ())

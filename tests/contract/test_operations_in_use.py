@@ -79,7 +79,7 @@ def find_uncalled() -> Iterator[str]:
         for _, route in list_routes(service_class(service)):
             path = PATH_VARIABLE.sub("{}", route.url)
             ways = {(name, verb, path) for name in (service, ANY) for verb in (route.method, ANY)}
-            if not route.stable and not ways & calls:
+            if not route.in_stable_api and not ways & calls:
                 yield f"{service} {route.method} {path}"
 
 

@@ -107,7 +107,7 @@ def store_departures(
         member_id = event.data.member_id
         after[member_id] = after[member_id].combine(_state_of(event))
     rows = [{"member_id": member_id, **state._asdict()} for member_id, state in after.items()]
-    upsert_all(session, model, rows, *_State._fields)
+    upsert_all(session, model, rows, overwrite=_State._fields)
     for member_id, state in after.items():
         earlier = before[member_id]
         if state.has_left and not earlier.has_left:

@@ -20,7 +20,10 @@ class ErasedMember(Base):
 
 def store_erasures(session: Session, member_ids: Collection[UUID]) -> None:
     insert_ignore(
-        session, ErasedMember, [{"member_id": member_id} for member_id in member_ids], "member_id"
+        session,
+        ErasedMember,
+        [{"member_id": member_id} for member_id in member_ids],
+        returning="member_id",
     )
 
 

@@ -179,7 +179,7 @@ def apply_unit_events(
             changes.append((before, unit))
     changed_units = [latest[code] for code in {unit.code for _, unit in changes}]
     columns = [field.name for field in fields(UnitData) if field.name != "code"]
-    upsert_all(session, Unit, changed_units, *columns)
+    upsert_all(session, Unit, changed_units, overwrite=columns)
     return changes
 
 

@@ -76,18 +76,18 @@ class Arguments:
             )
         if self.rows and route.writes and "session" not in self.names:
             raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
-        self.checks_unit = route.scope is not None and "unit" not in route.manual_auth
+        self.checks_unit = route.scope is not None and "unit" not in route.handler_authorises
         # The scope `ops` needs a party-wide token, which may access every row.
         if route.scope not in (None, "ops"):
             self._check_ids()
 
     def _check_ids(self) -> None:
-        checked = {*self.route.manual_auth, *(row.variable for row in self.rows.values())}
+        checked = {*self.route.handler_authorises, *(row.variable for row in self.rows.values())}
         for variable in self.variables:
             if variable.endswith("_id") and variable not in checked:
                 raise TypeError(
                     f"Nothing authorises {variable} of {self.method.__name__}. Take its row as an "
-                    "argument, or check it in the method and name it in `manual_auth`."
+                    "argument, or check it in the method and name it in `handler_authorises`."
                 )
 
     def wrap(self) -> Callable[..., Any]:
@@ -121,11 +121,11 @@ class Arguments:
 
     def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
         """Describe the request for the change log. A volunteer's phone is not recorded."""
-        if self.route.change_log is None or service.caller.session:
+        if self.route.change_log_retention is None or service.caller.session:
             return None
         caller = service.caller
         action = Action(self.method.__name__, caller.name, caller.unit, caller.person is not None)
-        action.is_routine = self.route.change_log == "short"
+        action.is_routine = self.route.change_log_retention == "short"
         action.unit = next(iter(self._units(request)), request.get("code"))
         # A second id is left out, because it could tie a member to a union's course or meeting.
         first = self.variables[:1]
@@ -136,7 +136,7 @@ class Arguments:
 
     def _run(self, service: Any, values: Mapping[str, Any], action: Action | None) -> Any:
         """Run the method of an authorised request, and note which unit and record it concerns."""
-        if self.route.passkey:
+        if self.route.needs_recent_passkey:
             service.caller.require_recent_auth()
         if action and self.rows and not action.unit:
             unit = getattr(values[next(iter(self.rows))], "unit", None)

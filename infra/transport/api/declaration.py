@@ -72,11 +72,11 @@ class Route:
     """Whether the method returns a Page. If so, `response` describes one item."""
     creates: bool = False
     """Whether the route can respond with 201 Created."""
-    stable: bool = False
+    in_stable_api: bool = False
     """Whether the route is in the stable API for other systems. If not, it is only for Samtal."""
     untraced: bool = False
     """If true, requests leave no log line, trace or change log entry that could name the sender."""
-    quiet: bool = False
+    logs_only_failures: bool = False
     """If true, a successful request is logged only at debug level, and is not traced."""
     takes_link_token: bool = False
     """If true, a token in the URL's query can replace the access token. The handler verifies it."""
@@ -91,17 +91,17 @@ class Route:
     """The maximum size of the request body in bytes."""
     writes: bool = False
     """Whether the route commits its transaction, and locks the rows that its URL names."""
-    manual_auth: tuple[str, ...] = ()
+    handler_authorises: tuple[str, ...] = ()
     """The URL parameters (or the request's `unit`) to which the handler checks access itself."""
-    passkey: bool = False
+    needs_recent_passkey: bool = False
     """Whether a person must have confirmed their identity recently, usually with a passkey."""
-    change_log: ChangeLog = None
+    change_log_retention: ChangeLog = None
 
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
         caller.require(self.scope or "")
-        if STABLE_ONLY in caller.scopes and not self.stable:
+        if STABLE_ONLY in caller.scopes and not self.in_stable_api:
             raise Forbidden("The operation is internal. A connection can call those at /docs.")
 
     def check_headers(self, names: Container[str]) -> None:

@@ -78,8 +78,8 @@ class EventWait:
 def with_event_wait(method: Callable[..., Any]) -> Callable[..., Any]:
     """Make a service method wait for events and retry if it fails on possibly outdated data.
 
-    The method must mark such errors with `retry_if_stale`, and raise them before it commits or
-    sends.
+    The method must mark such errors with `recheck_after_pending_events`, and raise them before it
+    commits or sends.
     """
 
     @wraps(method)

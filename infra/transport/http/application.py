@@ -32,7 +32,7 @@ class UnmatchedRoute:
     url = "unknown"
     route = None
     untraced = False
-    quiet = False
+    logs_only_failures = False
 
     def __init__(self, error: Exception) -> None:
         self._error = error
@@ -47,7 +47,7 @@ class WebPage:
     url = "page"
     route = None
     untraced = False
-    quiet = False
+    logs_only_failures = False
 
     def __init__(self, page: RawResponse) -> None:
         self._page = page
@@ -59,8 +59,8 @@ class WebPage:
 class Application:
     """Dispatches requests to the endpoints in `url_map`.
 
-    Each endpoint must have `handle_request`, `url`, `route`, `untraced` and `quiet`. `find_page`
-    returns the web page for a path that no endpoint has.
+    Each endpoint must have `handle_request`, `url`, `route`, `untraced` and `logs_only_failures`.
+    `find_page` returns the web page for a path that no endpoint has.
     """
 
     def __init__(
@@ -80,7 +80,7 @@ class Application:
         environ["wsgi.input_terminated"] = True
         endpoint, path_values = self._match(environ)
         span = None
-        if tracing.is_enabled() and not (endpoint.untraced or endpoint.quiet):
+        if tracing.is_enabled() and not (endpoint.untraced or endpoint.logs_only_failures):
             span = self._start_span(environ, endpoint)
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
@@ -102,7 +102,7 @@ class Application:
                 outages.database(self._service).succeeded_if_awaited(endpoint)
             seconds = time.perf_counter() - started
             self._record(request.method, endpoint, response.status_code, seconds, refusal)
-        if endpoint.quiet and response.status_code >= 400:
+        if endpoint.logs_only_failures and response.status_code >= 400:
             span = self._start_span(environ, endpoint, seconds)
         tracing.finish(span, {"http.response.status_code": response.status_code})
         if "Cache-Control" not in response.headers:
@@ -188,7 +188,7 @@ class Application:
         if endpoint.untraced:
             return
         fields = {"method": method, "route": endpoint.url, "status": status, **refusal}
-        if endpoint.quiet and status < 400:
+        if endpoint.logs_only_failures and status < 400:
             log.debug("request_answered", **fields, ms=round(seconds * 1000, 2))
         elif status < 500:
             log.info("request_answered", **fields, ms=round(seconds * 1000, 2))

@@ -41,15 +41,15 @@ def http(
     scope: str | None,
     *,
     response: type[Any] | None = None,
-    stable: bool = False,
+    in_stable_api: bool = False,
     untraced: bool = False,
-    quiet: bool = False,
+    logs_only_failures: bool = False,
     takes_link_token: bool = False,
     max_body: int | None = None,
     writes: bool | None = None,
-    manual_auth: tuple[str, ...] = (),
-    passkey: bool = True,
-    change_log: ChangeLog = "long",
+    handler_authorises: tuple[str, ...] = (),
+    needs_recent_passkey: bool = True,
+    change_log_retention: ChangeLog = "long",
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
@@ -62,13 +62,13 @@ def http(
     `writes` defaults to true for every method but GET.
 
     By default, a change by an officer or a system needs a recent passkey from a person, and gets a
-    long entry in the change log. `passkey=False` and `change_log="short"` relax these safeguards.
-    Neither safeguard applies to a GET, to an untraced route, or to what visitors and members do for
-    themselves.
+    long entry in the change log. `needs_recent_passkey=False` and `change_log_retention="short"`
+    relax these safeguards. Neither safeguard applies to a GET, to an untraced route, or to what
+    visitors and members do for themselves.
     """
     if method == "GET" or scope in (None, "me") or untraced:
-        passkey = False
-        change_log = None
+        needs_recent_passkey = False
+        change_log_retention = None
 
     def register(function: Method) -> Method:
         hints = get_type_hints(function)
@@ -83,16 +83,16 @@ def http(
             response=response or (content if _has_schema(content) else None),
             many=container is Page,
             creates=container is Created,
-            stable=stable,
+            in_stable_api=in_stable_api,
             untraced=untraced,
-            quiet=quiet,
+            logs_only_failures=logs_only_failures,
             takes_link_token=takes_link_token,
             has_parameters="parameters" in hints,
             max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
             writes=method != "GET" if writes is None else writes,
-            manual_auth=manual_auth,
-            passkey=passkey,
-            change_log=change_log,
+            handler_authorises=handler_authorises,
+            needs_recent_passkey=needs_recent_passkey,
+            change_log_retention=change_log_retention,
         )
         arguments = Arguments(function, declared)
         function = arguments.wrap()
@@ -104,7 +104,7 @@ def http(
         options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
         register_entrypoint(function, HttpEntrypoint(declared, **options))
         returns_json = content is not RawResponse or response is not None
-        if stable and scope is not None and returns_json:
+        if in_stable_api and scope is not None and returns_json:
             register_entrypoint(function, RpcEntrypoint(declared, **options))
         return function
 
@@ -136,7 +136,7 @@ class HttpEntrypoint(HttpRequestHandler):
         super().__init__(route.method, route.url, **options)
         self.route = route
         self.untraced = route.untraced
-        self.quiet = route.quiet
+        self.logs_only_failures = route.logs_only_failures
 
     def stop(self) -> None:
         # nameko would stop the server last, after it has closed the database.

@@ -111,7 +111,7 @@ def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
     name = service_cls.name  # type: ignore[attr-defined]
     routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
     if stable:
-        routes = [pair for pair in routes if pair[1].stable]
+        routes = [pair for pair in routes if pair[1].in_stable_api]
         core_operation = getattr(service_cls, "core_operation", None)
         routes.sort(key=lambda pair: pair[0].__name__ != core_operation)
     tags = dict.fromkeys(_tag(route) for _, route in routes)
@@ -186,7 +186,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     for wider in CONNECTION_SCOPES:
         if route.scope in INCLUDED_SCOPES.get(wider, ()):
             access += f" The scope `{wider}` includes it."
-    if route.stable and route.many:
+    if route.in_stable_api and route.many:
         access += " A connection gets the rows by id or code if their usual order could change."
     if route.takes_link_token:
         access += " A `token` in the query replaces the access token."

@@ -62,7 +62,11 @@ class RpcEntrypoint(Entrypoint):
         status = 200
         name = f"call {self.method_name}"
         parent = headers.get("nameko.traceparent")
-        span = None if self.route.quiet else tracing.start(service, name, "SERVER", parent)
+        span = (
+            None
+            if self.route.logs_only_failures
+            else tracing.start(service, name, "SERVER", parent)
+        )
         request_id = headers.get("nameko.correlation_id")
         about = context.from_request(service, request_id, tracing.header(span) or parent)
         refusal: dict[str, Any] = {}
@@ -83,7 +87,7 @@ class RpcEntrypoint(Entrypoint):
                 return result
             finally:
                 seconds = time.perf_counter() - started
-                if self.route.quiet and error:
+                if self.route.logs_only_failures and error:
                     span = tracing.start(service, name, "SERVER", parent, seconds)
                 tracing.finish(span)
                 self._record(status, error, seconds, refusal)
@@ -94,7 +98,7 @@ class RpcEntrypoint(Entrypoint):
         labels = (self.container.service_name, self.route.url, str(status))
         telemetry.REQUESTS.labels(*labels).observe(seconds)
         ms = round(seconds * 1000, 2)
-        if self.route.quiet and not error:
+        if self.route.logs_only_failures and not error:
             log.debug("call_answered", method=self.method_name, ms=ms)
         else:
             log.info("call_answered", method=self.method_name, ms=ms, error=error, **refusal)

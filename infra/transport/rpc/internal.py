@@ -30,7 +30,7 @@ def internal_rpc(
         scope=scope,
         body=call.request,
         response=call.response,
-        quiet=True,
+        logs_only_failures=True,
         ignores_unknown=True,
     )
 

@@ -26,7 +26,7 @@ class ConnectionEntrypoints(AccessBase):
         connections = session.scalars(select(Connection).order_by(Connection.name))
         return Page([_describe(tree, connection) for connection in connections], None)
 
-    @http("POST", "/connections", "access:settings", change_log="short")
+    @http("POST", "/connections", "access:settings", change_log_retention="short")
     def create_connection(
         self, tree: Tree, body: schemas.ConnectionRequest
     ) -> Created[schemas.NewConnection]:
@@ -43,7 +43,7 @@ class ConnectionEntrypoints(AccessBase):
         response = from_attributes(schemas.NewConnection, described, secret=shown)
         return Created(response, is_new=created.is_new)
 
-    @http("PATCH", "/connections/<name>", "access:settings", change_log="short")
+    @http("PATCH", "/connections/<name>", "access:settings", change_log_retention="short")
     def change_connection(
         self, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
@@ -64,7 +64,7 @@ class ConnectionEntrypoints(AccessBase):
                 check_party_wide(connection)
         return _describe(tree, connection)
 
-    @http("POST", "/connections/<name>/secret", "access:settings", change_log="short")
+    @http("POST", "/connections/<name>/secret", "access:settings", change_log_retention="short")
     def replace_connection_secret(self, name: str, body: EmptyRequest) -> schemas.ConnectionSecret:
         """Replace a connection's client secret and revoke its tokens. Needs recent authentication.
 
@@ -75,13 +75,13 @@ class ConnectionEntrypoints(AccessBase):
             secret = use_cases.replace_secret(session, self.caller, name)
         return schemas.ConnectionSecret(secret=secret)
 
-    @http("DELETE", "/connections/<name>", "access:settings", change_log="short")
+    @http("DELETE", "/connections/<name>", "access:settings", change_log_retention="short")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:
         """Revoke a system's access, within a minute. Needs recent authentication."""
         use_cases.revoke_connection(session, self.caller, name)
         return EmptyRequest()
 
-    @http("POST", "/oauth/token", None, quiet=True)
+    @http("POST", "/oauth/token", None, logs_only_failures=True)
     def issue_connection_token(
         self, session: Session, headers: schemas.ClientHeaders, parameters: dict[str, str]
     ) -> RawResponse:

@@ -21,7 +21,7 @@ from services.access.sessions.use_cases import (
 
 
 class DemoEntrypoints(AccessBase):
-    @http("GET", "/demo-roles", None, quiet=True)
+    @http("GET", "/demo-roles", None, logs_only_failures=True)
     def list_demo_roles(self, headers: roles.DemoHeaders) -> roles.DemoRolesResponse:
         """List the demo roles. The list is empty unless the demo runs on this computer."""
         if not is_local_demo(self.settings, headers):

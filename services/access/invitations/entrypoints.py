@@ -4,7 +4,7 @@ from sqlalchemy import exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.contracts.sign_in import AddressOwner, SecretMessage
-from infra.core.errors import Conflict, NotFound, invalid, retry_if_stale
+from infra.core.errors import Conflict, NotFound, invalid, recheck_after_pending_events
 from infra.database.paging import Page
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.programme.tree import ROOT, Tree
@@ -37,7 +37,7 @@ class InvitationEntrypoints(AccessBase):
         check_caller(session, self.caller)
         return list_holders(session, tree, query)
 
-    @http("POST", "/invitations", "membership:appoint", change_log="short")
+    @http("POST", "/invitations", "membership:appoint", change_log_retention="short")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
         """Reset an officer's access, and mail them a new invitation to register a passkey.
 
@@ -53,7 +53,7 @@ class InvitationEntrypoints(AccessBase):
             tree = self.units.tree(session)
             roles = held_roles(session, tree, body.member_id)
             if not any(self.caller.can_access(tree, held_role.unit) for held_role in roles):
-                raise retry_if_stale(
+                raise recheck_after_pending_events(
                     invalid("member_id", "The member holds no role in your units. Appoint first.")
                 )
             for held_role in roles:
@@ -66,7 +66,7 @@ class InvitationEntrypoints(AccessBase):
             invitation = use_cases.invite(session, roles[0], "reset", sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
-    @http("POST", "/invitations/setup", "ops", change_log="short")
+    @http("POST", "/invitations/setup", "ops", change_log_retention="short")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
         """Create the party's first chair's invitation to register a passkey, for `samtal setup`.
 

@@ -171,7 +171,7 @@ def claim_next(session: Session) -> Invitation | None:
     """Return the next invitation to mail, and reserve it so that other replicas skip it."""
     query = select(Invitation).where(due_condition()).order_by(Invitation.due_at)
     locked = query.with_for_update(skip_locked=True, of=Invitation)
-    invitation = take_first(session, locked, Invitation.id)
+    invitation = take_first(session, locked, id_column=Invitation.id)
     if invitation is not None:
         invitation.due_at = clock.now() + LEASE
     return invitation

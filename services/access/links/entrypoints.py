@@ -36,7 +36,13 @@ from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkEntrypoints(AccessBase):
-    @http("POST", "/canvass-links", "access:invite", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/canvass-links",
+        "access:invite",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def create_canvass_link(
         self, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
@@ -74,8 +80,8 @@ class LinkEntrypoints(AccessBase):
         "POST",
         "/canvass-links/<uuid:link_id>/revoke",
         "access:invite",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def revoke_canvass_link(
         self, session: Session, link: CanvassLink, body: EmptyRequest
@@ -211,9 +217,9 @@ class LinkEntrypoints(AccessBase):
         "POST",
         "/sessions/<uuid:session_id>/revoke",
         "access:invite",
-        manual_auth=("session_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("session_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def revoke_session(
         self, session: Session, session_id: UUID, body: EmptyRequest

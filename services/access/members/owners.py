@@ -14,7 +14,7 @@ from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
-from infra.database.job_records import take_unless_failed
+from infra.database.job_records import skip_failed_records
 from infra.localisation import clock
 from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
@@ -41,7 +41,7 @@ def sync_suspensions(session: Session) -> bool:
     now = clock.now()
     final_names = set()
     has_changed = False
-    for row in take_unless_failed(_list_owned(session), "name", lambda row: row.name):
+    for row in skip_failed_records(_list_owned(session), "name", lambda row: row.name):
         if row.is_suspension_final:
             continue
         if row.owner_id in chair_ids:
@@ -55,7 +55,7 @@ def sync_suspensions(session: Session) -> bool:
             final_names.add(row.name)
         has_changed |= session.is_modified(row)
         session.flush()
-    for name in take_unless_failed(sorted(final_names), "name"):
+    for name in skip_failed_records(sorted(final_names), "name"):
         publish_change(session, name, "suspended", None, chair_ids)
     return has_changed
 

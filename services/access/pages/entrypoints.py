@@ -35,12 +35,12 @@ class PageEntrypoints(Service):
     def find_page(cls, path: str, settings: Config) -> RawResponse:
         return files.web_files_of(settings).find_page(path, settings.map_tiles)
 
-    @http("GET", "/web/<path:name>", None, quiet=True)
+    @http("GET", "/web/<path:name>", None, logs_only_failures=True)
     def page_file(self, name: str) -> RawResponse:
         """A file of the web application."""
         return files.web_files_of(self.settings).find_file(name)
 
-    @http("GET", "/covers/<path:name>", None, quiet=True)
+    @http("GET", "/covers/<path:name>", None, logs_only_failures=True)
     def get_cover(self, name: str) -> RawResponse:
         """A generated cover, as an SVG for a page or as a PNG for a link preview."""
         match = covers.FILE_NAME.fullmatch(name)
@@ -75,7 +75,7 @@ class PageEntrypoints(Service):
         """
         return Page(unit_search.search_units(tree, query), None)
 
-    @http("GET", "/unit-tree/<code>", "metrics:read", manual_auth=("unit",))
+    @http("GET", "/unit-tree/<code>", "metrics:read", handler_authorises=("unit",))
     def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
         return unit_search.describe_unit(tree, code)
@@ -87,7 +87,7 @@ class PageEntrypoints(Service):
         # The ETag saves every page from loading the logo again.
         return RawResponse.tagged(body, "application/json")
 
-    @http("GET", "/logo", None, quiet=True)
+    @http("GET", "/logo", None, logs_only_failures=True)
     def get_logo(self, session: Session) -> RawResponse:
         """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
         logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
@@ -108,10 +108,10 @@ class PageEntrypoints(Service):
         name = body.name or DEFAULT_NAME
         organisation = Organisation(unit=ROOT, name=name, colour=body.colour, logo=body.logo)
         check_caller(session, self.caller)
-        upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
+        upsert_all(session, Organisation, [organisation], overwrite=["name", "colour", "logo"])
         return organisation
 
-    @http("GET", "/health", None, quiet=True)
+    @http("GET", "/health", None, logs_only_failures=True)
     def check_health(self, session: Session) -> Health:
         """Check the whole installation, for an uptime monitor. No token is needed.
 
@@ -124,13 +124,20 @@ class PageEntrypoints(Service):
             )
         return Health()
 
-    @http("GET", "/status", "access:settings", quiet=True)
+    @http("GET", "/status", "access:settings", logs_only_failures=True)
     def get_status(self, session: Session) -> InstallationStatus:
         """Report the state of each part of the installation, such as its database and backups."""
         self.authorise_unit(session, ROOT)
         return self._read_status(session)
 
-    @http("PUT", "/status", "ops", quiet=True, passkey=False, change_log=None)
+    @http(
+        "PUT",
+        "/status",
+        "ops",
+        logs_only_failures=True,
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
         """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)

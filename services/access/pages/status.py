@@ -82,7 +82,7 @@ class Health:
 def save_report(session: Session, request: StatusRequest) -> None:
     report = json.plain(dump(StatusRequest, request))
     row = StatusReport(unit=ROOT, checked_at=clock.now(), report=report)
-    upsert_all(session, StatusReport, [row], "checked_at", "report")
+    upsert_all(session, StatusReport, [row], overwrite=["checked_at", "report"])
 
 
 def read_status(session: Session) -> InstallationStatus:

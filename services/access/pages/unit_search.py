@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.core.errors import NotFound, retry_if_stale
+from infra.core.errors import NotFound, recheck_after_pending_events
 from infra.localisation.texts.sorting import name_key
 from infra.programme.tree import KINDS, ROOT, Tree
 from infra.validation.fields import ChoiceField, Text, UnitCode
@@ -41,7 +41,7 @@ MAX_HITS = 50
 def describe_unit(tree: Tree, code: str) -> PlacedUnit:
     unit = tree.get(code)
     if unit is None:
-        raise retry_if_stale(NotFound("There is no such unit."))
+        raise recheck_after_pending_events(NotFound("There is no such unit."))
     parent = tree.get(unit.parent or "")
     return PlacedUnit(
         code=unit.code,

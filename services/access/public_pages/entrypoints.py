@@ -43,33 +43,33 @@ class PublicPageEntrypoints(Service):
     def invalidate_caches(self) -> None:
         self.page_cache.clear()
 
-    @http("GET", ADDRESSES["meet"], None, quiet=True)
+    @http("GET", ADDRESSES["meet"], None, logs_only_failures=True)
     def show_branch_choice(
         self, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
         """The page on which a visitor chooses a branch."""
         return self._serve("meet", "", headers, parameters)
 
-    @http("GET", f"{ADDRESSES['meet']}/<path:name>", None, quiet=True)
+    @http("GET", f"{ADDRESSES['meet']}/<path:name>", None, logs_only_failures=True)
     def show_branch(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
         """The page of a branch, or of an open activity if its id follows the unit's code."""
         return self._serve("meet", name, headers, parameters)
 
-    @http("GET", f"{ADDRESSES['petition']}/<path:name>", None, quiet=True)
+    @http("GET", f"{ADDRESSES['petition']}/<path:name>", None, logs_only_failures=True)
     def show_petition(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
         """The page of a petition."""
         return self._serve("petition", name, headers, parameters)
 
-    @http("GET", ADDRESSES["join"], None, quiet=True)
+    @http("GET", ADDRESSES["join"], None, logs_only_failures=True)
     def show_joining(self, headers: PageHeaders, parameters: Mapping[str, str]) -> RawResponse:
         """The form for joining."""
         return self._serve("join", "", headers, parameters)
 
-    @http("GET", f"{ADDRESSES['join']}/<path:name>", None, quiet=True)
+    @http("GET", f"{ADDRESSES['join']}/<path:name>", None, logs_only_failures=True)
     def show_joining_in_branch(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:

@@ -27,7 +27,7 @@ from services.access.sign_in.single_sign_on import SignIn
 
 
 class SessionEntrypoints(Service):
-    @http("GET", "/sign-in", None, quiet=True)
+    @http("GET", "/sign-in", None, logs_only_failures=True)
     def get_sign_in_options(self, session: Session) -> schemas.SignInOptions:
         """Show how people sign in here, and whether the party has a chair yet."""
         return schemas.SignInOptions(
@@ -36,7 +36,7 @@ class SessionEntrypoints(Service):
             has_chair=bool(holder_ids(session, LEADERS, ROOT)),
         )
 
-    @http("POST", "/me/token", None, quiet=True)
+    @http("POST", "/me/token", None, logs_only_failures=True)
     def issue_person_token(
         self,
         session: Session,
@@ -97,7 +97,7 @@ class SessionEntrypoints(Service):
         ]
         return Page(items, None)
 
-    @http("POST", "/me/sessions/<uuid:session_id>/end", "me", manual_auth=("session_id",))
+    @http("POST", "/me/sessions/<uuid:session_id>/end", "me", handler_authorises=("session_id",))
     def end_own_session(
         self, session: Session, session_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:

@@ -39,7 +39,7 @@ log = structlog.get_logger("access")
 
 
 class SignInEntrypoints(AccessBase):
-    @http("GET", "/mail-status", None, quiet=True)
+    @http("GET", "/mail-status", None, logs_only_failures=True)
     def show_mail_status(self, query: MailStatusRequest) -> MailStatus:
         """Show whether codes can be mailed now, or whether an outage or the quota stops them."""
         try:
@@ -183,7 +183,7 @@ class SignInEntrypoints(AccessBase):
         device = describe_device(headers.user_agent)
         return passkeys.add_passkey(session, member_id, reach, verified, device)
 
-    @http("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", manual_auth=("passkey_id",))
+    @http("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", handler_authorises=("passkey_id",))
     def remove_own_passkey(
         self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
@@ -200,7 +200,7 @@ class SignInEntrypoints(AccessBase):
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
         return body
 
-    @http("GET", "/sign-in/provider", "ops", quiet=True)
+    @http("GET", "/sign-in/provider", "ops", logs_only_failures=True)
     def check_provider(self) -> single_sign_on.ProviderStatus:
         """Check that this service can use the single sign-on provider."""
         if self.settings.openid_client is None:

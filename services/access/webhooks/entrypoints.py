@@ -53,7 +53,7 @@ class DelivererProvider(Provider):
 class WebhookEntrypoints(AccessBase):
     deliverer = DelivererProvider()
 
-    @http("GET", "/webhooks", "access:settings", quiet=True)
+    @http("GET", "/webhooks", "access:settings", logs_only_failures=True)
     def list_webhooks(self, session: Session) -> schemas.WebhookList:
         """List the connections' webhooks, with the status of their deliveries."""
         check_manager(session, self.caller)
@@ -128,8 +128,8 @@ class WebhookEntrypoints(AccessBase):
         "POST",
         "/connections/<name>/webhook/test",
         "access:settings",
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def send_test_event(self, name: str, body: EmptyRequest) -> schemas.WebhookTestResult:
         """Send a signed test event to a webhook, once. Needs recent authentication."""

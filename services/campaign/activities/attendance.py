@@ -105,12 +105,12 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         {"activity_id": activity.id, "member_id": member_id, "recorded_for": member_id}
         for member_id in members
     ]
-    new_members = insert_ignore(session, Attendance, rows, "member_id")
+    new_members = insert_ignore(session, Attendance, rows, returning="member_id")
     prospects = [
         {"activity_id": activity.id, "prospect_id": prospect_id}
         for prospect_id in request.prospect_ids
     ]
-    new_prospects = insert_ignore(session, ProspectAttendance, prospects, "prospect_id")
+    new_prospects = insert_ignore(session, ProspectAttendance, prospects, returning="prospect_id")
     guests = activity.guests if request.guests is None else request.guests
     if is_first or new_members or removed or guests != activity.guests:
         activity.members += len(new_members) - len(removed)
@@ -124,7 +124,7 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
 def link_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
     """Link prospects to the members they became, and publish events for their past attendance."""
     links = [{"prospect_id": old, "member_id": new} for old, new in member_ids.items()]
-    linked = insert_ignore(session, JoinedProspect, links, "prospect_id")
+    linked = insert_ignore(session, JoinedProspect, links, returning="prospect_id")
     query = select(Activity, ProspectAttendance.prospect_id).join_from(Activity, ProspectAttendance)
     attended = session.execute(query.where(ProspectAttendance.prospect_id.in_(linked)))
     for activity, prospect_id in attended.all():

@@ -61,9 +61,9 @@ class ActivityEntrypoints(Service):
         "/activities",
         "campaign:activities",
         response=ActivityResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def plan_activity(
         self, session: Session, tree: Tree, body: schemas.ActivityRequest
@@ -76,7 +76,7 @@ class ActivityEntrypoints(Service):
             check_template(session, tree, body.template_id, body.unit)
         return created
 
-    @http("GET", "/activities", "campaign:calendar", stable=True)
+    @http("GET", "/activities", "campaign:calendar", in_stable_api=True)
     def list_activities(
         self, session: Session, tree: Tree, query: schemas.ActivitiesQuery
     ) -> Page[schemas.ListedActivity]:
@@ -121,21 +121,21 @@ class ActivityEntrypoints(Service):
             tree = self.authorise_unit(session, ROOT)
             return PublicActivities(items=list_public_activities(session, tree, body))
 
-    @http("GET", "/activities.csv", "campaign:calendar", stable=True)
+    @http("GET", "/activities.csv", "campaign:calendar", in_stable_api=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as CSV."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
         read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @http("GET", "/activities.xlsx", "campaign:calendar", stable=True)
+    @http("GET", "/activities.xlsx", "campaign:calendar", in_stable_api=True)
     def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> RawResponse:
         """Export the activities of a unit and all units below it as an Excel file."""
         rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
         read = self.export_reader(rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @http("GET", "/activities/<uuid:activity_id>", "campaign:calendar", stable=True)
+    @http("GET", "/activities/<uuid:activity_id>", "campaign:calendar", in_stable_api=True)
     def get_activity(
         self, tree: Tree, activity: Annotated[Activity, check_visible]
     ) -> ActivityResponse:
@@ -170,9 +170,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>",
         "campaign:activities",
         response=ActivityResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_activity(
         self, session: Session, tree: Tree, activity: OrganisedActivity, body: ActivityChange
@@ -188,9 +188,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/cancel",
         "campaign:activities",
         response=ActivityResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def cancel_activity(
         self, session: Session, activity: OrganisedActivity, body: ActivityCancelRequest
@@ -204,9 +204,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/restore",
         "campaign:activities",
         response=ActivityResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def restore_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityRestoreRequest
@@ -215,7 +215,9 @@ class ActivityEntrypoints(Service):
         use_cases.restore_activity(session, activity, body.link)
         return activity
 
-    @http("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", stable=True)
+    @http(
+        "GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", in_stable_api=True
+    )
     def get_attendance(self, session: Session, activity: OrganisedActivity) -> attendance.Attendees:
         """Show which members and prospects attended an activity."""
         return attendance.get_attendees(session, activity)
@@ -230,9 +232,9 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/attendance",
         "campaign:activities",
         response=ActivityResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def record_attendance(
         self, session: Session, activity: OrganisedActivity, body: schemas.AttendanceRequest
@@ -246,8 +248,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/attendance/void",
         "campaign:activities",
         response=ActivityResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_attendance(
         self, session: Session, activity: OrganisedActivity, body: EmptyRequest
@@ -261,8 +263,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:activities",
         response=ActivityResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def evaluate_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityEvaluationRequest
@@ -271,7 +273,13 @@ class ActivityEntrypoints(Service):
         activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
-    @http("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, stable=True)
+    @http(
+        "GET",
+        "/activity-kinds",
+        "campaign:calendar",
+        response=ActivityKindRequest,
+        in_stable_api=True,
+    )
     def list_activity_kinds(self, session: Session, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
         return kinds.list_kinds(session, query)
@@ -289,8 +297,8 @@ class ActivityEntrypoints(Service):
         "/activities/series",
         "campaign:activities",
         response=ActivityResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
         """Plan a series of repeating activities, and return the first activity.
@@ -310,8 +318,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series",
         "campaign:activities",
         response=ActivityResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_series(
         self,
@@ -336,8 +344,8 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series/cancel",
         "campaign:activities",
         response=ActivityResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def cancel_series(
         self,

@@ -30,7 +30,7 @@ def add_kind(session: Session, request: ActivityKindRequest) -> Created[Activity
     kind = _programme_kinds().get(request.word)
     is_new = False
     if kind is None:
-        is_new = bool(insert_ignore(session, ActivityKind, [vars(request)], "word"))
+        is_new = bool(insert_ignore(session, ActivityKind, [vars(request)], returning="word"))
         kind = session.get_one(ActivityKind, request.word)
     if kind.label != request.label:
         raise Conflict(

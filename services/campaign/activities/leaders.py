@@ -10,7 +10,7 @@ from sqlalchemy import JSON, ColumnElement, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.contracts.leaders import Leader, LeadersRequest, Offer
-from infra.core.errors import Forbidden, invalid, retry_if_stale
+from infra.core.errors import Forbidden, invalid, recheck_after_pending_events
 from infra.database import Base, upsert_all
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -75,11 +75,16 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
         return
     stored = get_offer(session, member_id)
     if not stored.can_offer:
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden("You hold no public office here. Ask your chair to register it.")
         )
     check_topics(session, request.topics, stored.topics)
-    upsert_all(session, LeaderOffer, [{"member_id": member_id, "topics": request.topics}], "topics")
+    upsert_all(
+        session,
+        LeaderOffer,
+        [{"member_id": member_id, "topics": request.topics}],
+        overwrite=["topics"],
+    )
 
 
 def list_offers(session: Session, topic: str | None) -> list[Offer]:
@@ -122,7 +127,7 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
     offer = get_offer(session, member_id)
     if not unit or not (tree.within(unit, activity.unit) or (offer.is_offered and offer.can_offer)):
         text = "Choose a confirmed member of the unit, or a representative who has offered to lead."
-        raise retry_if_stale(invalid("leader_id", text))
+        raise recheck_after_pending_events(invalid("leader_id", text))
 
 
 def _confirmed_unit(session: Session, member_id: UUID) -> str | None:

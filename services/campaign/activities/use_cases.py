@@ -296,7 +296,7 @@ def reserve_conference_year(session: Session, activity_id: UUID, held_on: date |
     if reserved_year is not None:
         session.execute(delete(ConferenceYear).where(ConferenceYear.activity_id == activity_id))
     row = {"year": year, "activity_id": activity_id}
-    if year is not None and not insert_ignore(session, ConferenceYear, [row], "year"):
+    if year is not None and not insert_ignore(session, ConferenceYear, [row], returning="year"):
         raise Conflict(
             "conference_exists",
             f"There is another conference in {year}. Change or cancel that one.",

@@ -103,7 +103,7 @@ def attend_conference(
     if (by_party or activity.ends_at <= clock.now()) and activity.hold(None):
         publish_activity(session, activity)
     rows = [{"activity_id": activity_id, "unit": unit} for unit in units]
-    new_units = insert_ignore(session, UnitPresent, rows, "unit")
+    new_units = insert_ignore(session, UnitPresent, rows, returning="unit")
     events = (
         ConferenceAttended(activity_id=activity_id, unit=unit, held_on=activity.held_on)
         for unit in sorted(new_units)

@@ -85,8 +85,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def plan_annual_plan(
         self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
@@ -130,7 +130,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/publish",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def publish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: EmptyRequest
@@ -143,7 +143,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/unpublish",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def unpublish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: EmptyRequest
@@ -157,8 +157,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/next",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def plan_next_annual_plan(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
@@ -171,8 +171,8 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries",
         "campaign:write",
         response=schemas.EntryResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def add_annual_plan_entry(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
@@ -184,7 +184,7 @@ class AnnualPlanEntrypoints(Service):
         "GET",
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
         "campaign:read",
-        manual_auth=("entry_id",),
+        handler_authorises=("entry_id",),
     )
     def get_annual_plan_entry(
         self,
@@ -204,9 +204,9 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
         "campaign:write",
         response=schemas.EntryResponse,
-        manual_auth=("entry_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("entry_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_annual_plan_entry(
         self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
@@ -219,9 +219,9 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>/adaptations/<unit>",
         "campaign:write",
         response=schemas.AdaptationResponse,
-        manual_auth=("entry_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("entry_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def adapt_annual_plan_entry(
         self,
@@ -247,7 +247,13 @@ class AnnualPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
-    @http("POST", "/templates", "campaign:activities", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/templates",
+        "campaign:activities",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -260,8 +266,8 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/versions",
         "campaign:activities",
         response=VersionResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def add_template_version(
         self, session: Session, template: Template, body: VersionRequest
@@ -273,8 +279,8 @@ class AnnualPlanEntrypoints(Service):
         "POST",
         "/templates/<uuid:template_id>/share",
         "campaign:activities",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def share_template(
         self, session: Session, template: Template, body: EmptyRequest
@@ -287,8 +293,8 @@ class AnnualPlanEntrypoints(Service):
         "POST",
         "/templates/<uuid:template_id>/unshare",
         "campaign:activities",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def unshare_template(
         self, session: Session, template: Template, body: EmptyRequest
@@ -301,8 +307,8 @@ class AnnualPlanEntrypoints(Service):
         "PUT",
         "/templates/<uuid:template_id>/hosting",
         "campaign:activities",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def set_template_hosting(
         self, session: Session, template: Template, body: templates.TemplateHosting
@@ -319,7 +325,7 @@ class AnnualPlanEntrypoints(Service):
         templates.take_down(session, template, body.part)
         return describe_template(session, template)
 
-    @http("GET", "/templates", "campaign:calendar", stable=True)
+    @http("GET", "/templates", "campaign:calendar", in_stable_api=True)
     def list_templates(
         self, session: Session, tree: Tree, query: TemplatesQuery
     ) -> Page[TemplateListed]:
@@ -327,7 +333,7 @@ class AnnualPlanEntrypoints(Service):
         page = templates.list_templates(session, tree, query)
         return Page(with_results(session, page.items), page.next)
 
-    @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", stable=True)
+    @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", in_stable_api=True)
     def get_template(
         self,
         session: Session,
@@ -342,8 +348,8 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/reviews",
         "campaign:activities",
         response=ReviewResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def review_template(
         self,
@@ -368,9 +374,9 @@ class AnnualPlanEntrypoints(Service):
         "POST",
         "/conferences/<uuid:activity_id>/attendance",
         "campaign:write",
-        manual_auth=("activity_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("activity_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def attend_conference(
         self, session: Session, tree: Tree, activity_id: UUID, body: ConferenceRequest
@@ -397,7 +403,7 @@ class AnnualPlanEntrypoints(Service):
         "/units/<code>/calendar.ics",
         "campaign:read",
         takes_link_token=True,
-        manual_auth=("unit",),
+        handler_authorises=("unit",),
     )
     def get_unit_calendar(self, code: str, query: CalendarQuery) -> RawResponse:
         """Get a unit's calendar in iCalendar format."""
@@ -414,7 +420,13 @@ class AnnualPlanEntrypoints(Service):
         text = render(code, name, clock.today(), occasions)
         return RawResponse.tagged(text, CONTENT_TYPE)
 
-    @http("POST", "/units/<code>/calendar", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/units/<code>/calendar",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def create_calendar_token(
         self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
     ) -> Created[CalendarTokenMade]:
@@ -440,8 +452,8 @@ class AnnualPlanEntrypoints(Service):
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",
         response=CalendarTokenResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def revoke_calendar_token(
         self, session: Session, calendar: CalendarToken, body: EmptyRequest

@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.core.errors import invalid, retry_if_stale
+from infra.core.errors import invalid, recheck_after_pending_events
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from infra.programme.tree import Tree
@@ -36,7 +36,7 @@ class AnnualPlan(Replayable):
     def check_includes(self, tree: Tree, unit: str, field: str) -> None:
         if not tree.within(unit, self.unit):
             text = "The annual plan does not include the unit. Use its own unit, or one below it."
-            raise retry_if_stale(invalid(field, text))
+            raise recheck_after_pending_events(invalid(field, text))
 
     def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
         """Raise Invalid unless the dates are in order and within the plan's period."""

@@ -22,7 +22,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale
+from infra.core.errors import Conflict, Forbidden, NotFound, invalid, recheck_after_pending_events
 from infra.core.ids import new_id
 from infra.database import Base, Created, UtcDateTime, insert_ignore, upsert_all
 from infra.database.idempotent_create import (
@@ -97,7 +97,7 @@ class Template(Replayable):
 
     def check_visible_to(self, tree: Tree, unit: str) -> None:
         if unit != ROOT and not self.is_visible_to(tree, unit):
-            raise retry_if_stale(
+            raise recheck_after_pending_events(
                 Forbidden("The template is not shared with the unit. Ask its owner to share it.")
             )
 
@@ -401,7 +401,13 @@ def review_template(
         "template_id": template.id,
         "reviewed_at": clock.now(),
     }
-    upsert_all(session, TemplateReview, [row], "grade", "text", "tried_on", stamps=("reviewed_at",))
+    upsert_all(
+        session,
+        TemplateReview,
+        [row],
+        overwrite=["grade", "text", "tried_on"],
+        stamps=("reviewed_at",),
+    )
     key = {name: row[name] for name in ("template_id", "version", "unit")}
     return session.get_one(TemplateReview, key)
 

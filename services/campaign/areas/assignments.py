@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, invalid, retry_if_stale
+from infra.core.errors import Conflict, invalid, recheck_after_pending_events
 from infra.database import Created, Updated
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.job_records import take_batch
@@ -105,7 +105,9 @@ def _prepare(
     """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
-        raise retry_if_stale(invalid("assignee", "The member has left. Choose another volunteer."))
+        raise recheck_after_pending_events(
+            invalid("assignee", "The member has left. Choose another volunteer.")
+        )
     open_assignment = select(AreaAssignment).where(
         AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
     )
@@ -203,7 +205,9 @@ def expire_assignments(session: Session, now: datetime, limit: int) -> int:
         .order_by(AreaAssignment.until)
         .limit(limit)
     )
-    assignments = take_batch(session, query.with_for_update(skip_locked=True), AreaAssignment.id)
+    assignments = take_batch(
+        session, query.with_for_update(skip_locked=True), id_column=AreaAssignment.id
+    )
     end_assignments(session, assignments, "expired")
     return len(assignments)
 

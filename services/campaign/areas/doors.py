@@ -263,6 +263,6 @@ def _replace_doors(session: Session, area: Area, references: Sequence[str]) -> N
     doors = [
         new_door(area.id, reference, number) for number, reference in enumerate(references, start=1)
     ]
-    upsert_all(session, Door, doors, "ordinal")
+    upsert_all(session, Door, doors, overwrite=["ordinal"])
     visited_condition = exists().where(Visit.door_id == Door.id)
     session.execute(delete(Door).filter_by(area_id=area.id, ordinal=None).where(~visited_condition))

@@ -34,7 +34,9 @@ EXPIRY_BATCH_SIZE = 500
 
 
 class AreaEntrypoints(Service):
-    @http("POST", "/areas", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST", "/areas", "campaign:write", needs_recent_passkey=False, change_log_retention="short"
+    )
     def create_area(
         self, session: Session, tree: Tree, body: schemas.AreaRequest
     ) -> Created[schemas.AreaResponse]:
@@ -55,7 +57,13 @@ class AreaEntrypoints(Service):
         rounds = rounds_of_area(session, area.id)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
-    @http("PATCH", "/areas/<uuid:area_id>", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "PATCH",
+        "/areas/<uuid:area_id>",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def change_area(
         self,
         session: Session,
@@ -71,7 +79,13 @@ class AreaEntrypoints(Service):
         use_cases.change_area(session, tree, area, body)
         return _response(session, area)
 
-    @http("DELETE", "/areas/<uuid:area_id>", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "DELETE",
+        "/areas/<uuid:area_id>",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
         response = _response(session, area)
@@ -80,7 +94,11 @@ class AreaEntrypoints(Service):
         return response
 
     @http(
-        "POST", "/areas/<uuid:area_id>/reopen", "campaign:write", passkey=False, change_log="short"
+        "POST",
+        "/areas/<uuid:area_id>/reopen",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def reopen_area(self, session: Session, area: Area, body: EmptyRequest) -> schemas.AreaResponse:
         """Make an area that a volunteer marked as done available again in the same round."""
@@ -95,7 +113,11 @@ class AreaEntrypoints(Service):
         return queries.list_assignments(session, area.id, query)
 
     @http(
-        "POST", "/areas/<uuid:area_id>/rounds", "campaign:write", passkey=False, change_log="short"
+        "POST",
+        "/areas/<uuid:area_id>/rounds",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def begin_area_round(
         self, session: Session, area: Area, body: schemas.RoundRequest
@@ -109,8 +131,8 @@ class AreaEntrypoints(Service):
         "/areas/<uuid:area_id>/assignments",
         "campaign:write",
         response=schemas.AreaAssignmentResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def assign_area(
         self, session: Session, tree: Tree, area: Area, body: schemas.AreaAssignmentRequest
@@ -123,8 +145,8 @@ class AreaEntrypoints(Service):
         "/areas/<uuid:area_id>/release",
         "campaign:report",
         response=schemas.AreaAssignmentResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def release_area(
         self, session: Session, area: Area, body: schemas.ReleaseRequest
@@ -171,8 +193,8 @@ class AreaEntrypoints(Service):
         "/election-districts",
         "campaign:write",
         max_body=MAX_BODY,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
         """Replace a unit's election districts, without changing its door-knocking areas.
@@ -191,8 +213,8 @@ class AreaEntrypoints(Service):
         "/election-results",
         "campaign:write",
         max_body=MAX_BODY,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def replace_election_results(
         self, session: Session, body: ElectionResultsRequest

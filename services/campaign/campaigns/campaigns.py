@@ -10,7 +10,7 @@ from marshmallow import validate
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Conflict, invalid, retry_if_stale
+from infra.core.errors import Conflict, invalid, recheck_after_pending_events
 from infra.core.ids import new_id
 from infra.database import Base, Created, UtcDateTime, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
@@ -209,7 +209,7 @@ def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
     """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
-        raise retry_if_stale(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
+        raise recheck_after_pending_events(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
 
 
 def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -> None:
@@ -248,12 +248,12 @@ def set_campaign_goal(
 ) -> CampaignGoalResponse:
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
-        raise retry_if_stale(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
+        raise recheck_after_pending_events(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
     row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
     if target is None:
         session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id, unit=unit))
     else:
-        upsert_all(session, CampaignGoal, [row], "target", stamps=("set_at",))
+        upsert_all(session, CampaignGoal, [row], overwrite=["target"], stamps=("set_at",))
     return CampaignGoalResponse(campaign_id=campaign.id, unit=unit, target=target)
 
 

@@ -45,8 +45,8 @@ class CampaignEntrypoints(Service):
         "/campaigns",
         "campaign:write",
         response=CampaignResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def create_campaign(
         self, session: Session, tree: Tree, body: CampaignRequest
@@ -54,7 +54,7 @@ class CampaignEntrypoints(Service):
         """Create a campaign for a unit and all units below it."""
         return campaigns.create_campaign(session, tree, body)
 
-    @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, stable=True)
+    @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, in_stable_api=True)
     def list_campaigns(self, session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
         """List the campaigns of a unit and the units above and below it, latest start first."""
         return campaigns.list_campaigns(session, tree, query)
@@ -64,7 +64,7 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:read",
         response=CampaignResponse,
-        stable=True,
+        in_stable_api=True,
     )
     def get_campaign(self, campaign: Annotated[Campaign, check_related]) -> Campaign:
         """Show a campaign."""
@@ -75,8 +75,8 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
         response=CampaignResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_campaign(
         self, session: Session, tree: Tree, campaign: Campaign, body: CampaignChange
@@ -90,8 +90,8 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>/end",
         "campaign:write",
         response=CampaignResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def end_campaign(
         self, session: Session, campaign: Campaign, body: CampaignEndRequest
@@ -105,8 +105,8 @@ class CampaignEntrypoints(Service):
         "/campaigns/<uuid:campaign_id>",
         "campaign:write",
         response=CampaignResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def delete_campaign(self, session: Session, campaign: Campaign) -> Campaign:
         """Delete a campaign that has no conversations, areas or activities."""
@@ -117,8 +117,8 @@ class CampaignEntrypoints(Service):
         "PUT",
         "/campaigns/<uuid:campaign_id>/goals/<unit>",
         "campaign:write",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def set_campaign_goal(
         self,
@@ -137,12 +137,18 @@ class CampaignEntrypoints(Service):
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 
-    @http("GET", "/topics", "campaign:read", response=TopicResponse, stable=True)
+    @http("GET", "/topics", "campaign:read", response=TopicResponse, in_stable_api=True)
     def list_topics(self, session: Session, query: Paging) -> Page[Topic]:
         """List the topics that a conversation can have."""
         return topics.list_topics(session, query)
 
-    @http("POST", "/topics", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/topics",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def add_topics(self, session: Session, body: TopicsRequest) -> TopicsResponse:
         """Add topics for the whole party."""
         self.authorise_unit(session, ROOT)

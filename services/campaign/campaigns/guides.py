@@ -60,7 +60,7 @@ def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideRe
     if word not in PROGRAMME.guides:
         raise NotFound("There is no such guide. `GET /guides` lists them.")
     row = {**vars(request), "word": word, "changed_at": clock.now()}
-    upsert_all(session, Guide, [row], "title", "text", stamps=("changed_at",))
+    upsert_all(session, Guide, [row], overwrite=["title", "text"], stamps=("changed_at",))
     return _describe(word, session.get(Guide, word))
 
 

@@ -110,7 +110,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     # Delete leftover rows of topics that were retired and later removed from the programme.
     session.execute(delete(Topic).where(Topic.word.in_(others), Topic.added_at.is_(None)))
     rows = [{"word": word, "added_at": now} for word in others]
-    new_words = insert_ignore(session, Topic, rows, "word")
+    new_words = insert_ignore(session, Topic, rows, returning="word")
     outbox.append(session, *(TopicAdded(word=word) for word in sorted(new_words)))
     return [topic for topic in _all_topics(session) if topic.word in words]
 
@@ -118,7 +118,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
 def retire_topic(session: Session, word: str, *, retired: bool) -> Topic:
     if not known_topics(session, [word]):
         raise NotFound("There is no such topic. `GET /topics` lists them.")
-    upsert_all(session, Topic, [{"word": word, "retired": retired}], "retired")
+    upsert_all(session, Topic, [{"word": word, "retired": retired}], overwrite=["retired"])
     return session.get_one(Topic, word, populate_existing=True)
 
 

@@ -91,7 +91,7 @@ def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> 
     # The insert finds an earlier answer under the same id, but not one from before a merge.
     has_duplicates = len(with_merged_ids(session, [member_id])) > 1
     is_repeat = has_duplicates and has_answered(session, consultation_id, member_id)
-    if is_repeat or not insert_ignore(session, Respondent, [row], "member_id"):
+    if is_repeat or not insert_ignore(session, Respondent, [row], returning="member_id"):
         raise Conflict(
             "already_answered", "The member has already answered. The first answer counts."
         )
@@ -128,7 +128,7 @@ def lock_box(session: Session, consultation: Consultation) -> BallotBox:
     if box := session.scalar(LOCKED_BOX, key):
         return box
     empty = BallotBox(consultation_id=consultation.id, answers=0, sums=b"")
-    insert_ignore(session, BallotBox, [empty], "consultation_id")
+    insert_ignore(session, BallotBox, [empty], returning="consultation_id")
     return session.scalars(LOCKED_BOX, key).one()
 
 

@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_QUESTION, Question, QuestionRequest
-from infra.core.errors import Forbidden, NotFound, retry_if_stale
+from infra.core.errors import Forbidden, NotFound, recheck_after_pending_events
 from infra.database import UNCHANGED, Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
@@ -31,13 +31,13 @@ from services.campaign.proposals.outcomes import release_proposals, take_down_st
 
 def check_consultation_visible(caller: Caller, tree: Tree, consultation: Consultation) -> None:
     if not consultation.concerns(tree, caller.unit):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden("The consultation does not include the token's unit or any below it.")
         )
 
 
 class ConsultationEntrypoints(Service):
-    @http("POST", "/consultations", "campaign:write", passkey=False)
+    @http("POST", "/consultations", "campaign:write", needs_recent_passkey=False)
     def plan_consultation(
         self, session: Session, tree: Tree, body: schemas.ConsultationRequest
     ) -> Created[schemas.ConsultationResponse]:
@@ -69,8 +69,8 @@ class ConsultationEntrypoints(Service):
         "PATCH",
         "/consultations/<uuid:consultation_id>",
         "campaign:write",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_draft(
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
@@ -84,8 +84,8 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/statements",
         "campaign:write",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def add_statement(
         self,
@@ -102,9 +102,9 @@ class ConsultationEntrypoints(Service):
         "PATCH",
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
-        manual_auth=("statement_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("statement_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def reword_statement(
         self,
@@ -122,9 +122,9 @@ class ConsultationEntrypoints(Service):
         "DELETE",
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
-        manual_auth=("statement_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("statement_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def remove_statement(
         self, session: Session, tree: Tree, consultation: Consultation, statement_id: UUID
@@ -137,7 +137,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/open",
         "campaign:write",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def open_consultation(
         self,
@@ -154,7 +154,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/withdraw",
         "campaign:write",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def withdraw_consultation(
         self,
@@ -172,7 +172,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/extend",
         "campaign:write",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def extend_consultation(
         self,
@@ -189,7 +189,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/close",
         "campaign:write",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def close_consultation(
         self,
@@ -206,7 +206,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/board-answer",
         "campaign:write",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def publish_board_answer(
         self,
@@ -264,7 +264,7 @@ class ConsultationEntrypoints(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/answers",
         "campaign:answer",
-        manual_auth=("consultation_id",),
+        handler_authorises=("consultation_id",),
         untraced=True,
     )
     def answer_consultation(

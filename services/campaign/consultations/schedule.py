@@ -85,7 +85,7 @@ def _close(
 
 def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:
     """Lock and return the first due consultation that is not already locked."""
-    return take_first(session, due.with_for_update(skip_locked=True), Consultation.id)
+    return take_first(session, due.with_for_update(skip_locked=True), id_column=Consultation.id)
 
 
 def _closed_event(result: ResultsResponse) -> ConsultationClosed:

@@ -4,7 +4,14 @@ from uuid import UUID
 from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, NotFound, invalid, retry_if_stale, unknown_member
+from infra.core.errors import (
+    Conflict,
+    Forbidden,
+    NotFound,
+    invalid,
+    recheck_after_pending_events,
+    unknown_member,
+)
 from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import load_tree
@@ -108,13 +115,13 @@ def _ask_units(session: Session, tree: Tree, consultation: Consultation, units: 
     for index, unit in enumerate(units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
         if not tree.within(unit, consultation.unit):
-            raise retry_if_stale(
+            raise recheck_after_pending_events(
                 invalid(f"units.{index}", "Choose the consultation's `unit` or a unit below it.")
             )
     consultation.units = units
     session.execute(delete(AskedUnit).where(AskedUnit.consultation_id == consultation.id))
     asked_units = [AskedUnit(consultation_id=consultation.id, unit=unit) for unit in units]
-    insert_ignore(session, AskedUnit, asked_units, "unit")
+    insert_ignore(session, AskedUnit, asked_units, returning="unit")
 
 
 def _schedule(
@@ -224,14 +231,14 @@ def _check_respondent(
             f"The consultation is {consultation.status}, and accepts no answers.",
         )
     if not consultation.admits(member.confirmed_at):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden(
                 "The consultation asks only those who were confirmed when it opened.",
                 code="not_asked",
             )
         )
     if not consultation.asks(tree, unit_recorded_at(session, member.id, consultation.opening)):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden(
                 "The consultation does not ask the unit you had when it opened.", code="not_asked"
             )
@@ -249,7 +256,7 @@ def resolve_respondent(session: Session, member_id: UUID) -> CurrentMember:
     """Return the member after merges. Raises Forbidden if they have left, or Invalid if unknown."""
     member = find_current_member(session, member_id)
     if member is None:
-        raise retry_if_stale(Forbidden(FORMER_MEMBER, code="membership_ended"))
+        raise recheck_after_pending_events(Forbidden(FORMER_MEMBER, code="membership_ended"))
     if member.id == member_id and member.unit is None:
         raise unknown_member("member_id")
     return member

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Created
 from infra.database.idempotent_create import CreateResult
-from infra.database.job_records import take_unless_failed
+from infra.database.job_records import skip_failed_records
 from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -75,9 +75,9 @@ class ConversationEntrypoints(Service):
         "POST",
         "/conversations",
         "campaign:report",
-        stable=True,
-        passkey=False,
-        change_log=None,
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def log_conversation(
         self, session: Session, tree: Tree, body: schemas.ConversationRequest
@@ -95,16 +95,20 @@ class ConversationEntrypoints(Service):
         "POST",
         "/conversations/batch",
         "campaign:report",
-        stable=True,
-        passkey=False,
-        change_log=None,
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
         """Log up to 1,000 conversation reports and return a result for each."""
         return self._log_all(body.items)
 
     @http(
-        "GET", "/conversations", "campaign:read", response=schemas.ConversationResponse, stable=True
+        "GET",
+        "/conversations",
+        "campaign:read",
+        response=schemas.ConversationResponse,
+        in_stable_api=True,
     )
     def list_conversations(
         self, session: Session, tree: Tree, query: schemas.ConversationsQuery
@@ -117,19 +121,19 @@ class ConversationEntrypoints(Service):
         "/conversations/<uuid:conversation_id>",
         "campaign:read",
         response=schemas.ConversationResponse,
-        stable=True,
+        in_stable_api=True,
     )
     def get_conversation(self, conversation: Conversation) -> Conversation:
         """Read a conversation report, even if it was voided."""
         return conversation
 
-    @http("GET", "/conversations.csv", "campaign:read", stable=True)
+    @http("GET", "/conversations.csv", "campaign:read", in_stable_api=True)
     def export_conversations(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as CSV."""
         read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @http("GET", "/conversations.xlsx", "campaign:read", stable=True)
+    @http("GET", "/conversations.xlsx", "campaign:read", in_stable_api=True)
     def export_conversation_workbook(self, query: schemas.ExportQuery) -> RawResponse:
         """Export the conversation reports of a unit and the units below it as an Excel file."""
         read = self.export_reader(queries.export_rows, schemas.ConversationsQuery, query)
@@ -140,9 +144,9 @@ class ConversationEntrypoints(Service):
         "/conversations/<uuid:conversation_id>/void",
         "campaign:report",
         response=schemas.ConversationResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_conversation(
         self,
@@ -162,9 +166,9 @@ class ConversationEntrypoints(Service):
         "POST",
         "/conversations/<uuid:conversation_id>/correct",
         "campaign:write",
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def correct_conversation(
         self,
@@ -195,7 +199,7 @@ class ConversationEntrypoints(Service):
         "POST",
         "/me/conversations/<uuid:conversation_id>/void",
         "me",
-        manual_auth=("conversation_id",),
+        handler_authorises=("conversation_id",),
     )
     def void_own_conversation(
         self, session: Session, conversation_id: UUID, body: EmptyRequest
@@ -257,8 +261,8 @@ class ConversationEntrypoints(Service):
         "/workplaces",
         "campaign:write",
         response=WorkplaceRequest,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def add_workplace(
         self, session: Session, tree: Tree, body: WorkplaceRequest
@@ -266,7 +270,7 @@ class ConversationEntrypoints(Service):
         """Add a workplace to the party's list."""
         return workplaces.add_workplace(session, tree, body)
 
-    @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, stable=True)
+    @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, in_stable_api=True)
     def list_workplaces(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[Workplace]:
@@ -285,8 +289,8 @@ class ConversationEntrypoints(Service):
         "/workplaces/<uuid:workplace_id>",
         "campaign:write",
         response=WorkplaceRequest,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def rename_workplace(
         self, session: Session, tree: Tree, workplace: Workplace, body: WorkplaceChange
@@ -300,8 +304,8 @@ class ConversationEntrypoints(Service):
         "/workplaces/<uuid:workplace_id>",
         "campaign:write",
         response=WorkplaceRequest,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def delete_workplace(self, session: Session, workplace: Workplace) -> Workplace:
         """Delete a workplace that has no reports of conversations."""
@@ -312,7 +316,7 @@ class ConversationEntrypoints(Service):
     def count_years(self) -> bool:
         with self.database.read_only() as session:
             years = years_to_count(session, clock.today())
-        for year in take_unless_failed(years, "year"):
+        for year in skip_failed_records(years, "year"):
             with self.database.transaction() as session:
                 count_year(session, year)
         return False

@@ -82,7 +82,7 @@ def count_year(session: Session, year: int) -> int:
                 )
             )
     rows = [dict(vars(event)) for event in events]
-    upsert_all(session, YearCount, rows, "volunteers", "workplaces", "version")
+    upsert_all(session, YearCount, rows, overwrite=["volunteers", "workplaces", "version"])
     outbox.append(session, *events)
     return len(events)
 

@@ -84,8 +84,8 @@ class DoorKnockingEntrypoints(Service):
         "/areas/hand-out",
         "campaign:report",
         response=AreaAssignmentResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def hand_out_area(
         self, session: Session, tree: Tree, body: HandOutRequest
@@ -102,14 +102,26 @@ class DoorKnockingEntrypoints(Service):
         self.caller.require_access(tree, activity.unit)
         return hand_out_area_of_activity(session, tree, activity, body)
 
-    @http("POST", "/areas/take-back", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/areas/take-back",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def take_back_areas(
         self, session: Session, tree: Tree, body: TakeBackRequest
     ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
         return take_back_areas(session, tree, body)
 
-    @http("POST", "/visits/batch", "campaign:report", passkey=False, change_log=None)
+    @http(
+        "POST",
+        "/visits/batch",
+        "campaign:report",
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
     def log_visits(self, body: VisitsBatch) -> ConversationReportsResponse:
         """Log up to 1,000 visits to doors and return a result for each.
 
@@ -138,9 +150,9 @@ class DoorKnockingEntrypoints(Service):
         "POST",
         "/areas/<uuid:area_id>/tallies",
         "campaign:report",
-        manual_auth=("area_id",),
-        passkey=False,
-        change_log=None,
+        handler_authorises=("area_id",),
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def log_tally(
         self, session: Session, tree: Tree, area_id: UUID, body: schemas.TallyRequest
@@ -164,9 +176,9 @@ class DoorKnockingEntrypoints(Service):
         "POST",
         "/visits/<uuid:visit_id>/void",
         "campaign:report",
-        manual_auth=("visit_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("visit_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_visit(
         self, session: Session, visit_id: UUID, body: VoidRequest
@@ -185,9 +197,9 @@ class DoorKnockingEntrypoints(Service):
         "/tallies/<uuid:tally_id>/void",
         "campaign:report",
         response=schemas.TallyResponse,
-        manual_auth=("tally_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("tally_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_tally(self, session: Session, tally_id: UUID, body: VoidRequest) -> Tally:
         """Void a tally (one area's door-knocking totals for a day) and its conversations."""
@@ -198,7 +210,7 @@ class DoorKnockingEntrypoints(Service):
         void.void_tally(session, area, tally, body.reason)
         return tally
 
-    @http("POST", "/conversations/void", "campaign:write", passkey=False)
+    @http("POST", "/conversations/void", "campaign:write", needs_recent_passkey=False)
     def void_device_reports(
         self, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:

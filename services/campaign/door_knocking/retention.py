@@ -27,7 +27,7 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
     )
     due = select(AreaRound).where(~AreaRound.outcomes_deleted, ~recent_condition)
     area_ids = take_batch(
-        session, due.with_only_columns(AreaRound.area_id).limit(limit), AreaRound.area_id
+        session, due.with_only_columns(AreaRound.area_id).limit(limit), id_column=AreaRound.area_id
     )
     area_summaries(session, area_ids, lock=True)
     # Query again, because an area may have been reassigned before it was locked.

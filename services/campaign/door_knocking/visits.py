@@ -142,7 +142,7 @@ class Doors:
         names = [column.key for column in Door.__table__.columns]
         doors = self._doors.values()
         rows = [{name: getattr(door, name) for name in names} for door in doors]
-        upsert_all(self._session, Door, rows, "round", "outcome", "visited_at")
+        upsert_all(self._session, Door, rows, overwrite=["round", "outcome", "visited_at"])
 
 
 def _valid_visits(session: Session, ids: Collection[UUID]) -> defaultdict[UUID, list[DoorVisit]]:

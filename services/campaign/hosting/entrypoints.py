@@ -39,7 +39,7 @@ class HostingEntrypoints(Service):
         created = offers.make_offer(session, tree, member, body)
         return Created(describe_offer(session, created.value), is_new=created.is_new)
 
-    @http("DELETE", "/me/host-offers/<uuid:offer_id>", "me", manual_auth=("offer_id",))
+    @http("DELETE", "/me/host-offers/<uuid:offer_id>", "me", handler_authorises=("offer_id",))
     def withdraw_host_offer(self, session: Session, offer_id: UUID) -> HostOfferResponse:
         """Withdraw one of the caller's waiting offers."""
         member = signed_in_member(session, self.caller)
@@ -58,8 +58,8 @@ class HostingEntrypoints(Service):
         "POST",
         "/host-offers/<uuid:offer_id>/answer",
         "campaign:activities",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def answer_host_offer(
         self, session: Session, tree: Tree, offer: HostOffer, body: HostAnswerRequest

@@ -183,7 +183,9 @@ def expire_offers(session: Session) -> None:
     """Delete the expired offers. An offer that nobody has answered counts as declined."""
     lock_merges(session)
     expired = select(HostOffer).where(HostOffer.expires_at <= clock.now())
-    for offer in take_batch(session, expired.with_for_update(skip_locked=True), HostOffer.id):
+    for offer in take_batch(
+        session, expired.with_for_update(skip_locked=True), id_column=HostOffer.id
+    ):
         if offer.answer is None and not has_left(session, offer.member_id):
             _announce_declined(session, offer)
         session.delete(offer)

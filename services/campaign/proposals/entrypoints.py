@@ -48,7 +48,7 @@ class ProposalEntrypoints(Service):
         "DELETE",
         "/me/proposals/<uuid:proposal_id>",
         "me",
-        manual_auth=("proposal_id",),
+        handler_authorises=("proposal_id",),
         untraced=True,
     )
     def delete_own_proposal(self, session: Session, proposal_id: UUID) -> ProposalReceipt:
@@ -69,8 +69,8 @@ class ProposalEntrypoints(Service):
         "/activities/<uuid:activity_id>/proposals",
         "campaign:activities",
         response=ProposalReceipt,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def submit_meeting_proposal(
         self,
@@ -87,7 +87,7 @@ class ProposalEntrypoints(Service):
         "/me/led-activities/<uuid:activity_id>/proposals",
         "me",
         response=ProposalReceipt,
-        manual_auth=("activity_id",),
+        handler_authorises=("activity_id",),
     )
     def submit_led_meeting_proposal(
         self, session: Session, tree: Tree, activity_id: UUID, body: ProposalRequest
@@ -109,21 +109,39 @@ class ProposalEntrypoints(Service):
         waiting = queries.summarise_inboxes(session, [query.unit]).get(query.unit)
         return ProposalCount(count=waiting.count if waiting else 0)
 
-    @http("POST", "/proposals/answer", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/proposals/answer",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def answer_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalAnswerRequest
     ) -> ProposalCount:
         """Answer proposals, or decline them with a reason. This is final."""
         return ProposalCount(count=outcomes.answer_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/pass", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/proposals/pass",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def pass_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalPassRequest
     ) -> ProposalCount:
         """Pass proposals to a unit above, which then gives the outcome."""
         return ProposalCount(count=outcomes.pass_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/include", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/proposals/include",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def include_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalInclusionRequest
     ) -> ProposalCount:
@@ -133,21 +151,33 @@ class ProposalEntrypoints(Service):
         """
         return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/join", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/proposals/join",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def join_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalJoinRequest
     ) -> ProposalCount:
         """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
         return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/classify", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/proposals/classify",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def classify_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalTopicRequest
     ) -> ProposalCount:
         """Set the topic of proposals. Those from the doors can arrive without one."""
         return ProposalCount(count=outcomes.classify_proposals(session, tree, self.caller, body))
 
-    @http("POST", "/proposals/delete", "campaign:write", passkey=False)
+    @http("POST", "/proposals/delete", "campaign:write", needs_recent_passkey=False)
     def delete_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalSelection
     ) -> ProposalCount:

@@ -11,8 +11,8 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
-from infra.core.errors import Conflict, invalid, retry_if_stale
-from infra.database.job_records import take_batch, take_first, take_unless_failed
+from infra.core.errors import Conflict, invalid, recheck_after_pending_events
+from infra.database.job_records import skip_failed_records, take_batch, take_first
 from infra.domain.takedowns import REMOVED
 from infra.events import outbox
 from infra.localisation import clock
@@ -56,7 +56,9 @@ def pass_proposals(
         # After the first request, the caller's token no longer covers `to_unit`.
         caller.require_access(tree, proposal.to_unit if proposal in to_pass else proposal.unit)
         if not tree.within(proposal.to_unit, request.to_unit):
-            raise retry_if_stale(invalid("to_unit", "Choose a unit above the one that has it now."))
+            raise recheck_after_pending_events(
+                invalid("to_unit", "Choose a unit above the one that has it now.")
+            )
     _check_waiting(to_pass)
     _separate_from_others(to_pass)
     for proposal in to_pass:
@@ -163,7 +165,9 @@ def delete_abandoned_draft(session: Session) -> bool:
     edited_on = Consultation.edited_on
     old = select(Consultation).where(Consultation.is_draft, Consultation.opens_at <= cutoff)
     old = old.where(edited_on.is_(None) | (edited_on < clock.day_of(cutoff)))
-    if draft := take_first(session, old.with_for_update(skip_locked=True), Consultation.id):
+    if draft := take_first(
+        session, old.with_for_update(skip_locked=True), id_column=Consultation.id
+    ):
         release_proposals(session, draft)
         session.execute(delete(AskedUnit).filter_by(consultation_id=draft.id))
         session.delete(draft)
@@ -184,7 +188,7 @@ def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> Non
 def pass_up_from_closed_units(session: Session, tree: Tree) -> None:
     """Give the proposals of units that closed without a merge to the nearest open unit above."""
     unhandled = select(Proposal.to_unit).where(Proposal.handled_on.is_(None)).distinct()
-    for unit in take_unless_failed(session.scalars(unhandled).all(), Proposal.to_unit):
+    for unit in skip_failed_records(session.scalars(unhandled).all(), Proposal.to_unit):
         if (above := answering_unit(tree, unit)) != unit:
             hand_over_proposals(session, unit, above)
             session.flush()
@@ -194,7 +198,7 @@ def find_newly_opened(session: Session) -> Sequence[Proposal]:
     """Return the proposals whose consultation has opened, but whose outcome is not announced."""
     query = select(Proposal).join(Statement).join(Consultation)
     query = query.where(Proposal.handled_on.is_(None), Consultation.opened_at.is_not(None))
-    return take_batch(session, query, Proposal.id)
+    return take_batch(session, query, id_column=Proposal.id)
 
 
 def announce_opened(session: Session) -> None:

@@ -178,7 +178,7 @@ def delete_expired(session: Session) -> bool:
     """Delete a batch of proposals past their retention period. Returns whether more may remain."""
     lock_proposals(session)
     expired = select(Proposal.id).where(Proposal.week < clock.today() - RETENTION.proposals)
-    ids = take_batch(session, expired.limit(DELETE_BATCH_SIZE), Proposal.id)
+    ids = take_batch(session, expired.limit(DELETE_BATCH_SIZE), id_column=Proposal.id)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
     _expire_statements(session)
     return len(ids) == DELETE_BATCH_SIZE

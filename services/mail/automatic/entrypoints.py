@@ -2,7 +2,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.mail_requests import MailRequest
 from infra.contracts.sign_in import SEND_SECRET, Accepted, SecretMessage
-from infra.database.job_records import take_unless_failed
+from infra.database.job_records import skip_failed_records
 from infra.events.event import Event
 from infra.programme.tree import ROOT
 from infra.service import event_handler, internal_rpc, timer
@@ -171,7 +171,7 @@ class AutomaticMailEntrypoints(MailBase):
             day = reminder_day(session)
         if day is None:
             return False
-        for source in take_unless_failed(("campaign", "training"), "source"):
+        for source in skip_failed_records(("campaign", "training"), "source"):
             occasion_ids = self.lookups().occasions_on(source, day)
             with self.database.transaction() as session:
                 queue_reminders(session, source, occasion_ids, day)

@@ -42,7 +42,7 @@ OfficersMessage = Annotated[Message, use_cases.check_visible]
 
 
 class MailingEntrypoints(MailBase):
-    @http("POST", "/audience", "mail:send", passkey=False, change_log=None)
+    @http("POST", "/audience", "mail:send", needs_recent_passkey=False, change_log_retention=None)
     def count_audience(self, tree: Tree, body: schemas.CountRequest) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
@@ -55,8 +55,8 @@ class MailingEntrypoints(MailBase):
         "/mailings/preview",
         "mail:invite",
         max_body=100_000,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def preview_text(self, body: schemas.PreviewRequest) -> schemas.PreviewResponse:
         """Format the text of a mailing or an invitation, as its recipients will see it."""
@@ -67,8 +67,8 @@ class MailingEntrypoints(MailBase):
         "/mailings/test",
         "mail:send",
         max_body=schemas.MAX_BODY,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
         """Send a test of a mailing at once, to the person who has signed in."""
@@ -94,7 +94,7 @@ class MailingEntrypoints(MailBase):
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
         return schemas.SentTestResponse(local_mailbox=self._is_local())
 
-    @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, passkey=False)
+    @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, needs_recent_passkey=False)
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
@@ -111,8 +111,8 @@ class MailingEntrypoints(MailBase):
         "/invitations",
         "mail:invite",
         max_body=schemas.MAX_BODY,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
@@ -139,7 +139,7 @@ class MailingEntrypoints(MailBase):
         """Show the text of a reminder of the fee, and count the members who would get it."""
         return self._preview_reminder(tree, query.unit)
 
-    @http("POST", "/fee-reminders", "membership:fees", passkey=False)
+    @http("POST", "/fee-reminders", "membership:fees", needs_recent_passkey=False)
     def send_fee_reminder(
         self, tree: Tree, body: fee_reminders.FeeReminderRequest
     ) -> Created[schemas.MessageResponse]:
@@ -180,7 +180,7 @@ class MailingEntrypoints(MailBase):
         """Get a mailing or an invitation, with its deliveries counted by state."""
         return use_cases.with_results(session, [message])[0]
 
-    @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", passkey=False)
+    @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", needs_recent_passkey=False)
     def stop_message(
         self, session: Session, message: OfficersMessage, body: EmptyRequest
     ) -> schemas.MessageResponse:
@@ -227,9 +227,9 @@ class MailingEntrypoints(MailBase):
         "POST",
         "/messages/<uuid:message_id>/resend",
         "mail:send",
-        manual_auth=("message_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("message_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def resend_message(
         self, tree: Tree, message_id: UUID, body: EmptyRequest

@@ -64,7 +64,9 @@ def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) ->
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
         _transfer(
-            session, insert_ignore(session, MergedPerson, rows, "member_id"), can_be_undone=False
+            session,
+            insert_ignore(session, MergedPerson, rows, returning="member_id"),
+            can_be_undone=False,
         )
         forget_erased(session, set(member_ids.values()))
 

@@ -254,7 +254,7 @@ def expired_ids(session: Session) -> list[UUID]:
     """Return the ids of the waiting deliveries whose sign-in code or invitation has expired."""
     waiting_condition = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, OTHER_SECRET))
     query = select(Delivery.id).where(waiting_condition, Delivery.expires_at <= clock.now())
-    return take_batch(session, query.limit(EXPIRY_BATCH_SIZE), Delivery.id)
+    return take_batch(session, query.limit(EXPIRY_BATCH_SIZE), id_column=Delivery.id)
 
 
 def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None:

@@ -49,7 +49,7 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
             {"delivery_id": own.id, "person_id": housemate_id}
             for housemate_id in recipient.housemate_ids
         ]
-        insert_ignore(session, SharedCopy, rows, "delivery_id")
+        insert_ignore(session, SharedCopy, rows, returning="delivery_id")
     elif first.state == SENDING:
         own.due_at = clock.now() + CHECK_INTERVAL
     else:

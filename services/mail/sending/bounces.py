@@ -14,7 +14,7 @@ import structlog
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.database.job_records import take_unless_failed
+from infra.database.job_records import skip_failed_records
 from infra.domain.organisation.merges import follow_merges
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.bounces import reason_of, record_bounce
@@ -51,7 +51,7 @@ def record_notifications(
     """Record bounces and complaints. Returns the IMAP UIDs of the messages that name a delivery."""
     handled = []
     kinds = Counter[str]()
-    for uid in take_unless_failed(messages, "uid"):
+    for uid in skip_failed_records(messages, "uid"):
         time.sleep(0)  # Lets requests run between two messages.
         raw = messages[uid]
         notice = read_bounce_notice(raw)

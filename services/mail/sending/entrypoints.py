@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.sign_in import GET_CODE_STATUS, MailStatus, MailStatusRequest
 from infra.core.errors import NotFound
-from infra.database.job_records import job_has_failed_records, take_unless_failed
+from infra.database.job_records import job_has_failed_records, skip_failed_records
 from infra.observability import outages
 from infra.programme.tree import ROOT
 from infra.security.loopback import HostHeader, is_local_demo
@@ -59,7 +59,7 @@ _mailbox_of = cache(Mailbox)
 class SendingEntrypoints(MailBase):
     limiter = Shared(lambda resources: RateLimiter(resources.settings.mail.rate))
 
-    @http("GET", "/status", "ops", quiet=True)
+    @http("GET", "/status", "ops", logs_only_failures=True)
     def get_mail_status(self) -> StatusResponse:
         """Test the logins to the mail server and bounce mailbox, and report the waiting mail."""
         try:
@@ -144,7 +144,7 @@ class SendingEntrypoints(MailBase):
     def end_interrupted_deliveries(self) -> bool:
         with self.database.read_only() as session:
             ids = deliveries.interrupted_ids(session)
-        for delivery_id in take_unless_failed(ids, Delivery.id):
+        for delivery_id in skip_failed_records(ids, Delivery.id):
             with self.database.transaction() as session:
                 delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
                 if delivery.state == SENDING:

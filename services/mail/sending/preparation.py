@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import AudiencePage, AudienceRequest
 from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
-from infra.database.job_records import not_skipped_condition, take_unless_failed
+from infra.database.job_records import not_skipped_condition, skip_failed_records
 from infra.localisation import clock
 from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed
@@ -30,7 +30,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
     with database.read_only() as session:
         messages = find_due_messages(session)
     has_progressed = False
-    for message in take_unless_failed(messages, Message.id, lambda message: message.id):
+    for message in skip_failed_records(messages, Message.id, lambda message: message.id):
         with suppress(Unavailable):
             if pause_if_unauthorised(database, lookups, message):
                 continue

@@ -25,7 +25,7 @@ def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     short_lived_condition = form_condition | sent_condition
     old_condition |= short_lived_condition & (Message.created_at < clock.now() - RETENTION.forms)
     oldest = select(Message.id).where(old_condition).order_by(Message.created_at).limit(limit)
-    message_ids = take_batch(session, oldest, Message.id)
+    message_ids = take_batch(session, oldest, id_column=Message.id)
     deliveries = select(Delivery.id).where(Delivery.message_id.in_(message_ids)).limit(limit)
     if delivery_ids := session.scalars(deliveries).all():
         session.execute(delete(Delivery).where(Delivery.id.in_(delivery_ids)))

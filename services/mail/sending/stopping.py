@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_AUTHORITY, Authority, AuthorityRequest
 from infra.database import Database, insert_ignore
-from infra.database.job_records import take_unless_failed
+from infra.database.job_records import skip_failed_records
 from infra.localisation import clock
 from infra.security import context
 from services.mail.lookups import Lookups
@@ -36,7 +36,7 @@ def pause_messages(database: Database, lookups: Lookups) -> None:
     query = select(Message).where(~Message.is_prepared | Message.id.in_(waiting))
     with database.read_only() as session:
         messages = session.scalars(query.where(BY_OFFICERS_CONDITION)).all()
-    for message in take_unless_failed(messages, Message.id, lambda message: message.id):
+    for message in skip_failed_records(messages, Message.id, lambda message: message.id):
         pause_if_unauthorised(database, lookups, message)
 
 

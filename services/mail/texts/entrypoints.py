@@ -43,8 +43,8 @@ class TextEntrypoints(Service):
         "/templates/<kind>/preview",
         "mail:templates",
         writes=False,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def preview_mail_template(
         self,

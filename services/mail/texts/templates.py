@@ -216,7 +216,7 @@ def replace_template(
 ) -> None:
     preview_template(kind, language, request)
     row = {"kind": kind, "language": language, **vars(request)}
-    upsert_all(session, Template, [row], "subject", "text")
+    upsert_all(session, Template, [row], overwrite=["subject", "text"])
 
 
 def reset_template(session: Session, kind: str, language: Language) -> None:

@@ -29,7 +29,13 @@ class WeekEntrypoints(MailBase):
         with self.database.read_only() as session:
             return list_for_reader(week, list_skipped(session, query.unit), is_listed)
 
-    @http("PUT", "/week/steps", "membership:appoint", passkey=False, change_log="short")
+    @http(
+        "PUT",
+        "/week/steps",
+        "membership:appoint",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def skip_step(self, session: Session, tree: Tree, body: StepChoice) -> StepChoice:
         """Skip a step of the first day or of the turn of the year for this year, or restore it."""
         check_open_unit(tree, body.unit, KINDS)

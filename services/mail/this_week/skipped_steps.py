@@ -36,7 +36,7 @@ class StepChoice:
 def save_step_choice(session: Session, choice: StepChoice) -> None:
     key = {"unit": choice.unit, "year": clock.today().year, "step": choice.step}
     if choice.is_skipped:
-        insert_ignore(session, SkippedStep, [SkippedStep(**key)], key="step")
+        insert_ignore(session, SkippedStep, [SkippedStep(**key)], returning="step")
     else:
         session.execute(delete(SkippedStep).filter_by(**key))
 

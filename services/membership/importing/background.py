@@ -83,7 +83,7 @@ class ImportRunner:
     def _find_oldest(self, condition: ColumnElement[bool]) -> Import | None:
         with self.database.read_only() as session:
             query = select(Import).where(condition).order_by(Import.created_at)
-            return take_first(session, query, Import.id)
+            return take_first(session, query, id_column=Import.id)
 
     def _read(self, upload: Import) -> Iterator[bool]:
         vault = self._open_vault(upload)

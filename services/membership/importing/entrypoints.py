@@ -73,7 +73,13 @@ class ImportingEntrypoints(EntrypointsBase):
         """Read how a unit has mapped the columns of address lists, borders and election results."""
         return column_mappings.read_mappings(session, vault, query.unit)
 
-    @http("PUT", "/column-mappings", "campaign:write", passkey=False, change_log="short")
+    @http(
+        "PUT",
+        "/column-mappings",
+        "campaign:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def remember_column_mapping(
         self, session: Session, vault: Vault, body: column_mappings.ColumnMappingRequest
     ) -> column_mappings.ColumnMappings:
@@ -81,7 +87,7 @@ class ImportingEntrypoints(EntrypointsBase):
         column_mappings.store_mapping(session, vault, body)
         return column_mappings.read_mappings(session, vault, body.unit)
 
-    @http("POST", "/imports", FEES_SCOPE, passkey=False, change_log="short")
+    @http("POST", "/imports", FEES_SCOPE, needs_recent_passkey=False, change_log_retention="short")
     def create_import(
         self, session: Session, tree: LockedTree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
@@ -105,8 +111,8 @@ class ImportingEntrypoints(EntrypointsBase):
         "/imports/<uuid:import_id>/parts",
         FEES_SCOPE,
         max_body=PART_BYTES * 2,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def upload_import_part(
         self,
@@ -122,7 +128,13 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/imports/<uuid:import_id>/read",
+        FEES_SCOPE,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def read_import(
         self,
         session: Session,
@@ -136,7 +148,11 @@ class ImportingEntrypoints(EntrypointsBase):
         return queries.describe_import(vault, self.caller, member_import)
 
     @http(
-        "POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, passkey=False, change_log="short"
+        "POST",
+        "/imports/<uuid:import_id>/preview",
+        FEES_SCOPE,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def preview_import(
         self,
@@ -167,7 +183,13 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @http("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/imports/<uuid:import_id>/cancel",
+        FEES_SCOPE,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def cancel_import(
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:
@@ -182,7 +204,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """List the last seven days' imports into a unit and its descendants, newest first."""
         return queries.list_imports(session, tree, vault, self.caller, query)
 
-    @http("GET", "/imports/<uuid:import_id>", FEES_SCOPE, quiet=True)
+    @http("GET", "/imports/<uuid:import_id>", FEES_SCOPE, logs_only_failures=True)
     def get_import(self, vault: Vault, member_import: VisibleImport) -> ImportResponse:
         """Get an import's status, progress and row counts."""
         return queries.describe_import(vault, self.caller, member_import)

@@ -62,4 +62,4 @@ def remember(
     if memory == before:
         return
     row = {"id": uuid5(NAMESPACE_URL, unit or ""), "content": vault.encrypt(memory)}
-    upsert_all(session, ImportMemory, [row], "content")
+    upsert_all(session, ImportMemory, [row], overwrite=["content"])

@@ -78,9 +78,9 @@ class JoiningEntrypoints(EntrypointsBase):
         "/prospects",
         "membership:prospect",
         response=schemas.ProspectResponse,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def register_prospect(
         self, session: Session, tree: LockedTree, vault: Vault, body: schemas.ProspectRequest
@@ -106,7 +106,7 @@ class JoiningEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
         return created
 
-    @http("GET", "/prospects", "membership:read", stable=True)
+    @http("GET", "/prospects", "membership:read", in_stable_api=True)
     def list_prospects(
         self, session: Session, tree: Tree, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:
@@ -135,7 +135,7 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return Page(items, page.next)
 
-    @http("GET", "/prospects/<uuid:prospect_id>", "membership:read", stable=True)
+    @http("GET", "/prospects/<uuid:prospect_id>", "membership:read", in_stable_api=True)
     def get_prospect(
         self, prospect: Annotated[Prospect, check_prospect]
     ) -> schemas.ProspectResponse:
@@ -146,8 +146,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "PATCH",
         "/prospects/<uuid:prospect_id>",
         "membership:welcome",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_prospect(
         self,
@@ -179,8 +179,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "/prospects/<uuid:prospect_id>/asks",
         "membership:welcome",
         response=schemas.AskResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def record_prospect_ask(
         self,
@@ -196,8 +196,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "/asks/<uuid:ask_id>/void",
         "membership:welcome",
         response=schemas.ProspectResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: EmptyRequest
@@ -255,8 +255,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "POST",
         "/prospects/<uuid:prospect_id>/discard",
         "membership:welcome",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def discard_interest(
         self, session: Session, prospect: Prospect, body: EmptyRequest
@@ -381,8 +381,8 @@ class JoiningEntrypoints(EntrypointsBase):
         "POST",
         "/applications/<uuid:application_id>/approve",
         "membership:write",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def approve_application(
         self,
@@ -400,7 +400,7 @@ class JoiningEntrypoints(EntrypointsBase):
         "POST",
         "/applications/<uuid:application_id>/decline",
         "membership:write",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def decline_application(
         self,

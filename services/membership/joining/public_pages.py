@@ -81,7 +81,9 @@ def round_down(members: int) -> int:
 
 def set_page(session: Session, tree: Tree, code: str, request: PageSettingsRequest) -> None:
     check_open_unit(tree, code, ("branch",), "code")
-    upsert_all(session, PageSettings, [{"unit": code, **vars(request)}], "shows_members")
+    upsert_all(
+        session, PageSettings, [{"unit": code, **vars(request)}], overwrite=["shows_members"]
+    )
 
 
 def delete_expired_pictures(session: Session, tree: Tree) -> None:

@@ -118,14 +118,16 @@ def record_opt_outs(
         for member_id, channel in opt_outs
     ]
     with announce_opt_outs(session, {event.member_id for event in events}):
-        upsert_all(session, OptOut, [dict(vars(event)) for event in events], "recorded_at")
+        upsert_all(
+            session, OptOut, [dict(vars(event)) for event in events], overwrite=["recorded_at"]
+        )
     # The version stays as it is, so that the mail service's next event replaces this row.
     calls = [
         {"person_id": member_id, "do_not_call": True, "version": 0}
         for member_id, channel in opt_outs
         if channel == "calls"
     ]
-    upsert_all(session, CallChoice, calls, "do_not_call")
+    upsert_all(session, CallChoice, calls, overwrite=["do_not_call"])
     outbox.append(session, *events)
 
 
@@ -241,7 +243,7 @@ def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
         )
         for row in rows
     ]
-    insert_ignore(session, BouncedAddress, copies, "person_id")
+    insert_ignore(session, BouncedAddress, copies, returning="person_id")
 
 
 def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:

@@ -25,7 +25,7 @@ from services.membership.member_details.vocabulary import (
 
 
 class MemberRecordEntrypoints(EntrypointsBase):
-    @http("GET", "/members", "membership:read", stable=True)
+    @http("GET", "/members", "membership:read", in_stable_api=True)
     def list_members(
         self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
@@ -40,7 +40,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         page = list_in_union(view.vault, query, read, attrgetter("personal"))
         return Page(view.show_members(page.items, "list"), page.next)
 
-    @http("GET", "/members/<uuid:member_id>", "membership:read", stable=True)
+    @http("GET", "/members/<uuid:member_id>", "membership:read", in_stable_api=True)
     def get_member(
         self, session: Session, member: Member, headers: OptionalPurpose
     ) -> ShownMemberResponse:
@@ -51,7 +51,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose)
         return view.show_members([member], "read")[0]
 
-    @http("GET", "/vocabulary", "membership:read", response=WordResponse, stable=True)
+    @http("GET", "/vocabulary", "membership:read", response=WordResponse, in_stable_api=True)
     def list_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the vocabulary of interests and competences."""
         return vocabulary.list_words(session, query)

@@ -438,7 +438,7 @@ def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, nam
         {"blind_index": blind_index, "prospect_id": prospect_id}
         for blind_index in blind_indexes_of_name(vault, name)
     ]
-    insert_ignore(session, ProspectNameWord, rows, "prospect_id")
+    insert_ignore(session, ProspectNameWord, rows, returning="prospect_id")
 
 
 def erase_prospect_names(session: Session, prospect_ids: Collection[UUID]) -> None:

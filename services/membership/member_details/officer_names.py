@@ -33,7 +33,7 @@ def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
     if member.personal and session.scalar(select(appointed_condition)):
         name = vault.encrypt(PersonalData(name=vault.decrypt(member.personal)["name"]))
         row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION.officer_names}
-        upsert_all(session, OfficerName, [row], "kept_until")
+        upsert_all(session, OfficerName, [row], overwrite=["kept_until"])
 
 
 def erase_officer_names(session: Session, member_ids: Collection[UUID]) -> None:

@@ -125,7 +125,7 @@ def add_word(session: Session, request: WordRequest) -> Created[VocabularyWord]:
     label = request.label or request.word
     word = VocabularyWord(kind=request.kind, word=request.word, label=label)
     is_known = (request.kind, request.word) in PROGRAMME_LABELS
-    is_new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], "word"))
+    is_new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], returning="word"))
     stored = _all_words(session)[request.kind, request.word]
     if stored.label != label:
         raise Conflict(
@@ -138,7 +138,7 @@ def add_word(session: Session, request: WordRequest) -> Created[VocabularyWord]:
 def add_interests(session: Session, words: Iterable[str]) -> None:
     """Add conversation topics to the interests that members can choose, ignoring duplicates."""
     rows = [{"kind": "interest", "word": word, "label": word.capitalize()} for word in words]
-    insert_ignore(session, VocabularyWord, rows, "word")
+    insert_ignore(session, VocabularyWord, rows, returning="word")
 
 
 def list_words(session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:

@@ -162,7 +162,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
     if session.get(Commitment, (unit, key, year)) is None:
         _check_fulfilment(tree, kind, unit, day)
         commitment = Commitment(unit=unit, key=key, year=year, fulfilled_on=day)
-        if insert_ignore(session, Commitment, [commitment], "unit"):
+        if insert_ignore(session, Commitment, [commitment], returning="unit"):
             outbox.append(session, CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
     stored = session.get_one(Commitment, (unit, key, year))
     if stored.fulfilled_on != day:
@@ -329,7 +329,7 @@ def publish_commitments(session: Session) -> bool:
     queued = (
         select(Bundle[Any]("change", *changed)).order_by(*changed).with_for_update(skip_locked=True)
     )
-    batch = take_batch(session, queued.limit(MAX_CHANGES), FactChange.unit)
+    batch = take_batch(session, queued.limit(MAX_CHANGES), id_column=FactChange.unit)
     if not batch:
         return False
     session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in batch])))
@@ -366,7 +366,7 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
         else:
             events.append(CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
             fulfilled.append({"unit": unit, "year": year, "key": key, "fulfilled_on": day})
-    upsert_all(session, PublishedCommitment, fulfilled, "fulfilled_on")
+    upsert_all(session, PublishedCommitment, fulfilled, overwrite=["fulfilled_on"])
     outbox.append(session, *events)
 
 

@@ -104,7 +104,7 @@ def set_contact_address(
     content = vault.encrypt(EmailData(email=email))
     blind_index = vault.index("email", email.casefold())
     row = {"id": unit, "content": content, "email_index": blind_index}
-    upsert_all(session, ContactAddress, [row], "content", "email_index")
+    upsert_all(session, ContactAddress, [row], overwrite=["content", "email_index"])
 
 
 def delete_contact_address(session: Session, unit: str) -> None:

@@ -54,4 +54,4 @@ def find_harassment_contacts(
 
 
 def set_harassment_text(session: Session, text: str | None) -> None:
-    upsert_all(session, HarassmentText, [{"id": 1, "text": text}], "text")
+    upsert_all(session, HarassmentText, [{"id": 1, "text": text}], overwrite=["text"])

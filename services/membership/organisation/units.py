@@ -280,7 +280,7 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
         )
         for unit in units
     ]
-    insert_ignore(session, UnitVersion, versions, "unit")
+    insert_ignore(session, UnitVersion, versions, returning="unit")
 
 
 def parent_history(session: Session, unit: str) -> list[Place]:

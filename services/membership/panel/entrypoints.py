@@ -40,7 +40,7 @@ PartyWave = Annotated[Wave, check_party_wide]
 
 
 class PanelEntrypoints(EntrypointsBase):
-    @http("POST", "/panel/waves", "membership:organise", passkey=False)
+    @http("POST", "/panel/waves", "membership:organise", needs_recent_passkey=False)
     def plan_wave(
         self, session: Session, body: schemas.WaveRequest
     ) -> Created[schemas.WaveResponse]:
@@ -65,7 +65,7 @@ class PanelEntrypoints(EntrypointsBase):
         "POST",
         "/panel/waves/<uuid:wave_id>/invitations",
         "membership:organise",
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def invite_to_wave(
         self, session: Session, tree: LockedTree, wave: PartyWave, body: schemas.InvitationsRequest
@@ -79,7 +79,12 @@ class PanelEntrypoints(EntrypointsBase):
         response = from_attributes(schemas.InvitationsResponse, created.value)
         return Created(response, is_new=created.is_new)
 
-    @http("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", passkey=False)
+    @http(
+        "POST",
+        "/panel/waves/<uuid:wave_id>/close",
+        "membership:organise",
+        needs_recent_passkey=False,
+    )
     def close_wave(
         self, session: Session, wave: PartyWave, body: EmptyRequest
     ) -> schemas.WaveResponse:

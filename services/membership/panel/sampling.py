@@ -132,7 +132,7 @@ def _store_sample(session: Session, draw: Draw, members: MembersByDistrict) -> N
         common = {"wave_id": draw.wave_id, "draw_id": draw.id, "unit": unit}
         drawn += (SampledMember(member_id=member_id, **common) for member_id in ids)
     for part in in_chunks(drawn, MEMBERS_PER_PART):
-        insert_ignore(session, SampledMember, part, "member_id")
+        insert_ignore(session, SampledMember, part, returning="member_id")
     for unit, count in Counter(sampled_member.unit for sampled_member in drawn).items():
         tally = session.get(Tally, (draw.wave_id, unit))
         if tally is None:

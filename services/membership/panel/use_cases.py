@@ -81,7 +81,7 @@ def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None
     tally = session.get_one(Tally, (wave_id, unit), with_for_update=True)
     is_open = session.get_one(Wave, wave_id).is_open(clock.today())
     used = UsedToken(wave_id=wave_id, digest=hash_token(request.token))
-    if not is_open or not insert_ignore(session, UsedToken, [used], "digest"):
+    if not is_open or not insert_ignore(session, UsedToken, [used], returning="digest"):
         # Use one message for both cases, so that the error does not reveal whether the member has
         # answered.
         raise Conflict("panel_token_unusable", "The token has been used, or its wave is not open.")
@@ -104,7 +104,7 @@ def close_finished_wave(session: Session, today: date) -> bool:
     Several processes can run this at once without blocking each other.
     """
     finished = select(Wave).where(Wave.closed_on.is_(None), Wave.closes_on < today)
-    wave = take_first(session, finished.with_for_update(skip_locked=True), Wave.id)
+    wave = take_first(session, finished.with_for_update(skip_locked=True), id_column=Wave.id)
     if wave is not None:
         _close(session, wave)
     return wave is not None

@@ -183,7 +183,9 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
 def check_readings(session: Session, tree: Tree) -> bool:
     """Report anybody who read too many people's details in a day. Returns whether work remains."""
     query = select(UncheckedReading).order_by(UncheckedReading.id).limit(BATCH_SIZE)
-    unchecked = take_batch(session, query.with_for_update(skip_locked=True), UncheckedReading.who)
+    unchecked = take_batch(
+        session, query.with_for_update(skip_locked=True), id_column=UncheckedReading.who
+    )
     for day, who in sorted({(reading.day, reading.who) for reading in unchecked}):
         entry_id = uuid5(NAMESPACE_OID, f"reading/{day}/{who}")
         readings = select(Access).where(Access.counted_on == day, Access.who == who)

@@ -185,9 +185,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         "POST",
         "/prospects/<uuid:prospect_id>/erase",
         "membership:erase",
-        manual_auth=("prospect_id",),
-        passkey=False,
-        change_log=None,
+        handler_authorises=("prospect_id",),
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def erase_prospect(
         self, session: Session, vault: Vault, prospect_id: UUID, body: EraseRequest
@@ -206,10 +206,10 @@ class PrivacyEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/erase",
         "membership:erase",
-        stable=True,
-        manual_auth=("member_id",),
-        passkey=False,
-        change_log=None,
+        in_stable_api=True,
+        handler_authorises=("member_id",),
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def erase_member(
         self, session: Session, vault: Vault, member_id: UUID, body: EraseRequest
@@ -239,9 +239,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/pseudonymise",
         "membership:erase",
-        manual_auth=("member_id",),
-        passkey=False,
-        change_log=None,
+        handler_authorises=("member_id",),
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def pseudonymise_member(
         self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EraseRequest

@@ -50,7 +50,7 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     tree = load_tree(session)
     due = _expired_members(session, tree)
     batch = due.where(Member.id.not_in(_applicants(session, vault, due))).limit(MEMBERS_PER_BATCH)
-    members = take_batch(session, batch.with_for_update(skip_locked=True), Member.id)
+    members = take_batch(session, batch.with_for_update(skip_locked=True), id_column=Member.id)
     for member in members:
         keep_officer_name(session, vault, member)
         if member.erasure_unit:
@@ -162,9 +162,9 @@ def _delete_entries(
     *conditions: ColumnElement[bool],
 ) -> int:
     expired = select(log.id).where(log.at < before, *conditions).limit(ENTRIES_PER_BATCH)
-    ids = take_batch(session, expired, log.id)
+    ids = take_batch(session, expired, id_column=log.id)
     if ids:
         expiry = {"log": log.__tablename__, "expired_before": before}
-        upsert_all(session, LogExpiry, [expiry], "expired_before")
+        upsert_all(session, LogExpiry, [expiry], overwrite=["expired_before"])
         session.execute(delete(log).where(log.id.in_(ids)))
     return len(ids)

@@ -93,7 +93,9 @@ def anonymise_expired_calls(session: Session) -> bool:
             model.recorded_at < clock.now() - RETENTION.calls, model.sender.is_distinct_from(b"")
         )
         ids = take_batch(
-            session, expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True), model.id
+            session,
+            expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True),
+            id_column=model.id,
         )
         session.execute(update(model).where(model.id.in_(ids)).values({**nobody, **values}))
         counts.append(len(ids))

@@ -283,7 +283,7 @@ def store_matches(session: Session, member_id: UUID, likely: Mapping[UUID, Itera
         for other, reasons in likely.items()
         for reason in reasons
     ]
-    insert_ignore(session, LikelyMatch, rows, "first")
+    insert_ignore(session, LikelyMatch, rows, returning="first")
 
 
 def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
@@ -328,7 +328,10 @@ def dismiss_duplicate(
 
 def mark_different(session: Session, *ids: UUID) -> None:
     insert_ignore(
-        session, DifferentMembers, [DifferentMembers(first=min(ids), second=max(ids))], "first"
+        session,
+        DifferentMembers,
+        [DifferentMembers(first=min(ids), second=max(ids))],
+        returning="first",
     )
 
 

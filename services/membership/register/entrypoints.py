@@ -83,7 +83,14 @@ class MembersBatch(Batch):
 
 
 class RegisterEntrypoints(EntrypointsBase):
-    @http("POST", "/members", "membership:join", stable=True, passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/members",
+        "membership:join",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def join(
         self, session: Session, tree: LockedTree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
@@ -108,7 +115,9 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return Created(describe_member(member), is_new=created.is_new)
 
-    @http("POST", "/members/batch", "membership:write", stable=True, passkey=False)
+    @http(
+        "POST", "/members/batch", "membership:write", in_stable_api=True, needs_recent_passkey=False
+    )
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.is_demo and self.caller.subject != DEMO_CALLER:
@@ -137,8 +146,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/confirm",
         "membership:welcome",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
@@ -148,7 +157,7 @@ class RegisterEntrypoints(EntrypointsBase):
             record(session, "member_confirmed", member.unit, [member.id])
         return describe_member(member)
 
-    @http("POST", "/members/<uuid:member_id>/leave", "membership:write", stable=True)
+    @http("POST", "/members/<uuid:member_id>/leave", "membership:write", in_stable_api=True)
     def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
         """End a membership. Record a departure on its day or later: a future day is refused.
 
@@ -174,8 +183,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/correct",
         "membership:write",
-        stable=True,
-        passkey=False,
+        in_stable_api=True,
+        needs_recent_passkey=False,
     )
     def correct_membership(
         self,
@@ -201,7 +210,7 @@ class RegisterEntrypoints(EntrypointsBase):
             self.caller.require_recent_auth()
         return describe_member(member)
 
-    @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", stable=True)
+    @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", in_stable_api=True)
     def transfer_member(
         self, session: Session, tree: LockedTree, member: Member, body: TransferRequest
     ) -> MemberResponse:
@@ -233,8 +242,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/rejoin",
         "membership:write",
-        stable=True,
-        passkey=False,
+        in_stable_api=True,
+        needs_recent_passkey=False,
     )
     def rejoin(
         self, session: Session, tree: LockedTree, member: Member, body: RejoinRequest
@@ -248,10 +257,10 @@ class RegisterEntrypoints(EntrypointsBase):
         "PATCH",
         "/members/<uuid:member_id>",
         "membership:welcome",
-        manual_auth=("member_id",),
-        stable=True,
-        passkey=False,
-        change_log="short",
+        handler_authorises=("member_id",),
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_member(
         self,
@@ -324,14 +333,26 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return PairsResponse(items=pairs, next=page.next, total=total)
 
-    @http("POST", "/duplicates/dismiss", "membership:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/duplicates/dismiss",
+        "membership:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
         duplicates.dismiss_duplicate(session, body, require_access)
         return body
 
-    @http("POST", "/duplicates/dismiss/void", "membership:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/duplicates/dismiss/void",
+        "membership:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Undo the decision that two members are different, so they are listed as duplicates."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
@@ -342,9 +363,9 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/merge",
         "membership:write",
-        manual_auth=("member_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("member_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def merge_member(
         self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
@@ -372,9 +393,9 @@ class RegisterEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/merge/void",
         "membership:write",
-        manual_auth=("member_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("member_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_merge(
         self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EmptyRequest
@@ -406,8 +427,8 @@ class RegisterEntrypoints(EntrypointsBase):
         "PUT",
         "/members/<uuid:member_id>/union-contact",
         "membership:union",
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
         """Record that a member agreed to be contacted about union work, or no longer does.

@@ -148,7 +148,9 @@ def _addresses(session: Session, member: Member) -> list[bytes | None]:
 def publish_notices(session: Session) -> bool:
     """Hand a batch of new notices to the mail service. Returns whether more may remain."""
     query = select(MembershipNotice).filter_by(is_published=False).limit(NOTICES_PER_EVENT)
-    notices = take_batch(session, query.with_for_update(skip_locked=True), MembershipNotice.id)
+    notices = take_batch(
+        session, query.with_for_update(skip_locked=True), id_column=MembershipNotice.id
+    )
     session.info[UNCHANGED] = not notices
     for notice in notices:
         notice.is_published = True

@@ -80,7 +80,7 @@ def set_union_consent(
     else:
         member.check_no_code_name()
         row = {"member_id": member.id, "consent_at": clock.now(), "notice_version": notice_version}
-        insert_ignore(session, UnionConsent, [row], "member_id")
+        insert_ignore(session, UnionConsent, [row], returning="member_id")
 
 
 def list_union_contacts(

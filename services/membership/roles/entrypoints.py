@@ -55,8 +55,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def start_role(
         self, session: Session, tree: LockedTree, body: held_roles.RoleRequest
@@ -75,8 +75,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/end",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def end_role(
         self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
@@ -91,8 +91,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def evaluate_role(
         self,
@@ -111,8 +111,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/void",
         "membership:welcome",
         response=held_roles.RoleResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_role(self, session: Session, held_role: HeldRole, body: EmptyRequest) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
@@ -120,7 +120,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_roles.void_role(session, held_role)
         return held_role
 
-    @http("POST", "/boards", APPOINT_SCOPE, change_log="short")
+    @http("POST", "/boards", APPOINT_SCOPE, change_log_retention="short")
     def record_board(
         self, session: Session, tree: LockedTree, body: boards.BoardRequest
     ) -> boards.BoardResponse:
@@ -138,7 +138,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         with self.database.transaction() as session:
             return terms.expire_terms(session) == terms.BATCH_SIZE
 
-    @http("GET", "/roles", "membership:read", stable=True)
+    @http("GET", "/roles", "membership:read", in_stable_api=True)
     def list_roles(
         self,
         session: Session,
@@ -175,7 +175,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         ]
         return Page(items, page.next)
 
-    @http("GET", "/roles/<uuid:role_id>", "membership:read", stable=True)
+    @http("GET", "/roles/<uuid:role_id>", "membership:read", in_stable_api=True)
     def get_role(self, held_role: HeldRole) -> held_roles.RoleResponse:
         """Read a role, even if it has ended or was voided."""
         return from_attributes(held_roles.RoleResponse, held_role)
@@ -185,8 +185,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks",
         "membership:welcome",
         response=tasks.TaskRequest,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def add_task(
         self, session: Session, tree: LockedTree, body: tasks.TaskRequest
@@ -199,8 +199,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks/<uuid:task_id>",
         "membership:welcome",
         response=tasks.TaskRequest,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_task(self, session: Session, task: LocalTask, body: tasks.TaskPatch) -> LocalTask:
         """Change an unassigned task."""
@@ -212,8 +212,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/tasks/<uuid:task_id>/withdraw",
         "membership:welcome",
         response=tasks.TaskRequest,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def withdraw_task(self, session: Session, task: LocalTask, body: EmptyRequest) -> LocalTask:
         """Withdraw an unassigned task."""
@@ -261,8 +261,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/members/<uuid:member_id>/willingness",
         "membership:welcome",
         response=willingness.WillingnessResponse,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def set_willingness(
         self, session: Session, member: Member, body: willingness.WillingnessRequest
@@ -304,7 +304,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         units = map(tree.check_known, tree.path(get_own_member(session).unit))
         return Page([from_attributes(nominees.OwnUnit, unit) for unit in units], None)
 
-    @http("POST", "/me/nominees", "me", response=NominationResponse, manual_auth=("unit",))
+    @http("POST", "/me/nominees", "me", response=NominationResponse, handler_authorises=("unit",))
     def nominate(
         self, session: Session, tree: LockedTree, vault: Vault, body: nominees.NominationRequest
     ) -> Created[Nomination]:
@@ -330,8 +330,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/nominees/<uuid:nomination_id>/match",
         NOMINATIONS_SCOPE,
         response=NominationResponse,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def match_nominee(
         self,
@@ -351,8 +351,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "POST",
         "/nominees/<uuid:nomination_id>/discard",
         NOMINATIONS_SCOPE,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def discard_nominee(
         self, session: Session, nomination: Nomination, body: EmptyRequest

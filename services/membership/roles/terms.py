@@ -23,7 +23,7 @@ BATCH_SIZE = 200
 def expire_terms(session: Session) -> int:
     """Publish the expiry of up to BATCH_SIZE terms whose last day has passed. Returns how many."""
     query = select(HeldRole).where(_expiry_due_condition()).order_by(HeldRole.id).limit(BATCH_SIZE)
-    held_roles = take_batch(session, query.with_for_update(skip_locked=True), HeldRole.id)
+    held_roles = take_batch(session, query.with_for_update(skip_locked=True), id_column=HeldRole.id)
     for held_role in held_roles:
         _publish_expiry(session, held_role)
     return len(held_roles)

@@ -197,5 +197,7 @@ def _upsert(
     session: Session, member_id: UUID, request: WillingnessRequest, notice_version: int | None
 ) -> TaskConsent:
     row = {"member_id": member_id, **vars(request), "notice_version": notice_version}
-    upsert_all(session, TaskConsent, [row], "tasks", "offices", "consent_at", "notice_version")
+    upsert_all(
+        session, TaskConsent, [row], overwrite=["tasks", "offices", "consent_at", "notice_version"]
+    )
     return TaskConsent(**row)

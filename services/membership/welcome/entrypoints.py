@@ -78,8 +78,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/call-list/search",
         CONTACTS_SCOPE,
         writes=False,
-        passkey=False,
-        change_log=None,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def search_people_to_call(
         self,
@@ -125,8 +125,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/calls",
         "membership:welcome",
         response=MemberCallResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def record_member_call(
         self, session: Session, member: Member, body: MemberCallRequest
@@ -142,9 +142,9 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/member-calls/<uuid:call_id>/void",
         "membership:welcome",
         response=MemberCallResponse,
-        manual_auth=("call_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("call_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_member_call(self, session: Session, call_id: UUID, body: EmptyRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The previous call becomes the latest again."""
@@ -166,8 +166,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def start_mentorship(
         self, session: Session, tree: LockedTree, body: mentorships.MentorshipRequest
@@ -180,8 +180,8 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships/<uuid:mentorship_id>/end",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def end_mentorship(
         self, session: Session, mentorship: Mentorship, body: EndRequest

@@ -321,7 +321,7 @@ def _store_first_days(session: Session, members: Collection[UUID], kind: str) ->
     column = COMPLETION_COLUMNS[kind].key
     days = first_completions(session, members, kind)
     first_days = [{"member_id": member_id, column: days.get(member_id)} for member_id in members]
-    upsert_all(session, Journey, first_days, column)
+    upsert_all(session, Journey, first_days, overwrite=[column])
 
 
 def apply_attendance(
@@ -366,7 +366,7 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
             changed[key] = obligation
     rows = [obligation._asdict() for obligation in changed.values()]
     columns = [name for name in Obligation._fields if name not in ("member_id", "kind")]
-    upsert_all(session, OwedTraining, rows, *columns)
+    upsert_all(session, OwedTraining, rows, overwrite=columns)
     due_days: dict[UUID, list[date]] = defaultdict(list)
     for obligation in owed.values():
         days = due_days[obligation.member_id]
@@ -376,7 +376,7 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
         {"member_id": member, "next_due_on": min(days, default=None)}
         for member, days in due_days.items()
     ]
-    upsert_all(session, Journey, next_days, "next_due_on")
+    upsert_all(session, Journey, next_days, overwrite=["next_due_on"])
 
 
 def export_journey(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
@@ -428,7 +428,9 @@ def _move_completions(
 
 def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
     """Lock the members' onboarding progress rows until the commit, creating any missing rows."""
-    upsert_all(session, Journey, [{"member_id": member} for member in members], "member_id")
+    upsert_all(
+        session, Journey, [{"member_id": member} for member in members], overwrite=["member_id"]
+    )
 
 
 def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:

@@ -36,4 +36,4 @@ def _store_versions(session: Session) -> None:
     if CHANGED_BOARDS in session.info and not session.in_nested_transaction():
         version = secrets.randbits(48)
         rows = [{"unit": unit, "version": version} for unit in session.info[CHANGED_BOARDS]]
-        upsert_all(session, BoardVersion, rows, "version")
+        upsert_all(session, BoardVersion, rows, overwrite=["version"])

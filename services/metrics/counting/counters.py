@@ -276,7 +276,7 @@ def store_unit_versions(session: Session, events: Iterable[Event[UnitData]]) -> 
         )
         for event in events
     ]
-    return insert_ignore(session, UnitVersion, new_versions, "unit")
+    return insert_ignore(session, UnitVersion, new_versions, returning="unit")
 
 
 def load_history(session: Session) -> UnitHistory:

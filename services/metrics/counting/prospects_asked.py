@@ -47,7 +47,7 @@ def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Incre
         change = -1 if event.type == VOIDED else 1
         changes[data.prospect_id][f"{data.asked_on} {data.unit}"] += change
     rows = [{"prospect_id": prospect_id, "asks": {}} for prospect_id in sorted(changes)]
-    insert_ignore(session, CountedAsk, rows, "prospect_id")
+    insert_ignore(session, CountedAsk, rows, returning="prospect_id")
     increments = []
     query = select(CountedAsk).where(CountedAsk.prospect_id.in_(changes))
     for stored in session.scalars(query.order_by(CountedAsk.prospect_id).with_for_update()).all():

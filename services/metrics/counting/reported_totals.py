@@ -58,7 +58,7 @@ def store_segments(session: Session, events: Sequence[Event[SegmentData]]) -> No
         )
         for event in events
     ]
-    insert_ignore(session, ReportedSegment, segments, "unit")
+    insert_ignore(session, ReportedSegment, segments, returning="unit")
     note_changed(session, ALL_UNITS)
 
 
@@ -74,7 +74,7 @@ def store_years(session: Session, events: Sequence[Event[YearData]]) -> None:
         )
         for event in events
     ]
-    insert_ignore(session, ReportedYear, years, "unit")
+    insert_ignore(session, ReportedYear, years, returning="unit")
     note_changed(session, *(reported_year.unit for reported_year in years))
 
 

@@ -31,7 +31,7 @@ def store_unit_merges(session: Session, events: Sequence[Event[UnitMergeData]]) 
         )
         for event in events
     ]
-    insert_ignore(session, MergedUnit, merges, "unit")
+    insert_ignore(session, MergedUnit, merges, returning="unit")
     note_changed(session, ALL_UNITS)
 
 

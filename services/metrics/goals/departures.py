@@ -7,7 +7,7 @@ same inference, so it is restricted too.
 
 from collections.abc import Collection
 
-from infra.core.errors import Forbidden, retry_if_stale
+from infra.core.errors import Forbidden, recheck_after_pending_events
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 
@@ -32,7 +32,7 @@ def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:
 def check_read(caller: Caller, counts: str, path: Collection[str]) -> None:
     """Raise Forbidden unless the caller may read the counter `counts` for the unit at `path`."""
     if not may_read(caller, counts, path):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden(
                 "How many members left a unit is shown to callers who may read its members. "
                 "Use a token with membership:read for this unit or one above it.",

@@ -12,8 +12,8 @@ from infra.contracts.weeks import (
     year_turn_ends_on,
 )
 from infra.core.chunks import in_chunks
-from infra.core.errors import Forbidden, invalid, retry_if_stale
-from infra.database.job_records import job_has_failed_records, take_unless_failed
+from infra.core.errors import Forbidden, invalid, recheck_after_pending_events
+from infra.database.job_records import job_has_failed_records, skip_failed_records
 from infra.database.paging import Page
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.localisation import clock
@@ -84,12 +84,12 @@ class GoalEntrypoints(WithLag):
     boards = Shared(lambda resources: BoardCache(resources.database))
     last_check = Shared(lambda _: statuses.LastCheck())
 
-    @http("GET", "/goals", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http("GET", "/goals", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 
-    @http("GET", "/goals/<key>", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http("GET", "/goals/<key>", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit."""
         goal = get_goal(key)
@@ -109,7 +109,13 @@ class GoalEntrypoints(WithLag):
             behind_seconds=board.behind_seconds,
         )
 
-    @http("GET", "/goals/<key>/breakdown", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http(
+        "GET",
+        "/goals/<key>/breakdown",
+        "metrics:read",
+        handler_authorises=ANY_UNIT,
+        in_stable_api=True,
+    )
     def get_goal_breakdown(
         self, session: Session, tree: Tree, key: str, query: BreakdownQuery
     ) -> BreakdownResponse:
@@ -119,7 +125,7 @@ class GoalEntrypoints(WithLag):
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
-    @http("GET", "/member-counts", "metrics:read", manual_auth=ANY_UNIT)
+    @http("GET", "/member-counts", "metrics:read", handler_authorises=ANY_UNIT)
     def list_member_counts(
         self, session: Session, tree: Tree, query: BreakdownQuery
     ) -> MemberCountsResponse:
@@ -127,7 +133,7 @@ class GoalEntrypoints(WithLag):
         period = requested_period(query.year, query.as_of)
         return GoalReader(session, tree, period).member_counts(query.unit, query.level)
 
-    @http("GET", "/goals.csv", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http("GET", "/goals.csv", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True)
     def export_goals(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as CSV.
 
@@ -135,12 +141,12 @@ class GoalEntrypoints(WithLag):
         """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @http("GET", "/goals.xlsx", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http("GET", "/goals.xlsx", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True)
     def export_goal_workbook(self, query: GoalsQuery) -> RawResponse:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @http("GET", "/commitments/open", "metrics:read", manual_auth=ANY_UNIT)
+    @http("GET", "/commitments/open", "metrics:read", handler_authorises=ANY_UNIT)
     def list_open_commitments(
         self, session: Session, tree: Tree, query: BoardQuery
     ) -> OpenCommitmentsResponse:
@@ -154,7 +160,7 @@ class GoalEntrypoints(WithLag):
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @http("GET", "/targets", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http("GET", "/targets", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True)
     def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
         reader = GoalReader(session, tree, requested_period(query.year))
@@ -165,7 +171,7 @@ class GoalEntrypoints(WithLag):
         """Whether a unit has been given a target for any goal and year."""
         return TargetsStatus(has_targets=queries.has_targets(session, query.unit))
 
-    @http("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", passkey=False)
+    @http("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", needs_recent_passkey=False)
     def change_targets(
         self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
     ) -> ChangedGoals:
@@ -179,7 +185,7 @@ class GoalEntrypoints(WithLag):
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[change.key for change in body.goals])
 
-    @http("PUT", TARGET_URL, "metrics:targets", stable=True, passkey=False)
+    @http("PUT", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
@@ -195,7 +201,7 @@ class GoalEntrypoints(WithLag):
             self._check_above(tree, unit)
         return breakdown.give_target(reader, goal, unit, body, by=by)
 
-    @http("DELETE", TARGET_URL, "metrics:targets", stable=True, passkey=False)
+    @http("DELETE", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:
@@ -220,7 +226,7 @@ class GoalEntrypoints(WithLag):
         goal = get_goal(key)
         return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
 
-    @http("POST", f"{TARGET_URL}/break-down", "metrics:targets", passkey=False)
+    @http("POST", f"{TARGET_URL}/break-down", "metrics:targets", needs_recent_passkey=False)
     def break_target_down(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
     ) -> BreakDownResponse:
@@ -230,7 +236,7 @@ class GoalEntrypoints(WithLag):
         reader = _year_reader(session, tree, year)
         return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
-    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", passkey=False)
+    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", needs_recent_passkey=False)
     def set_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:
@@ -290,7 +296,7 @@ class GoalEntrypoints(WithLag):
             with self.database.read_only() as session:
                 units = statuses.watched_units(self.units.tree(session))
             size = 1 if job_has_failed_records() else UNITS_PER_STATUS_BATCH
-            for batch in take_unless_failed(in_chunks(units, size), "units", tuple):
+            for batch in skip_failed_records(in_chunks(units, size), "units", tuple):
                 self._publish_statuses(batch)
             if not job_has_failed_records():
                 self.last_check.inputs = inputs
@@ -360,7 +366,7 @@ class GoalEntrypoints(WithLag):
     def _check_above(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller has access to the unit's parent, or to the party."""
         if not self.caller.can_access(tree, tree.check_known(unit).parent or ROOT):
-            raise retry_if_stale(
+            raise recheck_after_pending_events(
                 Forbidden(
                     "Only the unit above can set this. Send `local` to set the unit's own target."
                 )

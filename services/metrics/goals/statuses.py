@@ -122,7 +122,7 @@ def publish_changes(session: Session, changes: Sequence[StatusChange]) -> int:
         for c in changes
         if c.previous is None
     ]
-    insert_ignore(session, GoalStatus, first, "unit")
+    insert_ignore(session, GoalStatus, first, returning="unit")
     known = {(c.unit, c.year, c.goal.key): c for c in changes if c.previous is not None}
     if not known:
         return 0

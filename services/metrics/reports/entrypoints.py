@@ -14,7 +14,7 @@ from services.metrics.reports.annual_report import default_year, first_year, wri
 
 
 class ReportEntrypoints(WithLag):
-    @http("GET", "/annual-report", "metrics:read", manual_auth=ANY_UNIT)
+    @http("GET", "/annual-report", "metrics:read", handler_authorises=ANY_UNIT)
     def get_annual_report(self, query: schemas.AnnualReportQuery) -> schemas.AnnualReport:
         """Show a unit's annual report, for one or more years, with today's figures.
 

@@ -19,14 +19,26 @@ from services.metrics.trends.series import goal_series, series_table, values_by_
 
 
 class TrendEntrypoints(Service):
-    @http("GET", "/goals/<key>/series", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http(
+        "GET",
+        "/goals/<key>/series",
+        "metrics:read",
+        handler_authorises=ANY_UNIT,
+        in_stable_api=True,
+    )
     def get_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> schemas.SeriesResponse:
         """A time series of one goal for a unit."""
         return self._series(session, tree, key, query)
 
-    @http("GET", "/goals/<key>/series.csv", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http(
+        "GET",
+        "/goals/<key>/series.csv",
+        "metrics:read",
+        handler_authorises=ANY_UNIT,
+        in_stable_api=True,
+    )
     def export_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> RawResponse:
@@ -35,7 +47,9 @@ class TrendEntrypoints(Service):
             csv.lines(series_table(self._series(session, tree, key, query))), csv.CONTENT_TYPE
         )
 
-    @http("GET", "/goals/<key>/waves", "metrics:read", manual_auth=ANY_UNIT, stable=True)
+    @http(
+        "GET", "/goals/<key>/waves", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True
+    )
     def get_goal_waves(
         self, session: Session, tree: Tree, key: str, query: schemas.WavesQuery
     ) -> schemas.WavesResponse:
@@ -46,7 +60,7 @@ class TrendEntrypoints(Service):
         goal = get_goal(key)
         return panel_waves(session, tree, goal, query.unit)
 
-    @http("GET", "/panel-results", "metrics:read", manual_auth=ANY_UNIT)
+    @http("GET", "/panel-results", "metrics:read", handler_authorises=ANY_UNIT)
     def list_panel_results(
         self, session: Session, tree: Tree, query: schemas.WavesQuery
     ) -> schemas.PanelResultsResponse:

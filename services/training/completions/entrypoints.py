@@ -47,10 +47,10 @@ class CompletionEntrypoints(Service):
         "/sessions/<uuid:session_id>/completions",
         "training:write",
         response=schemas.CompletionResponse,
-        manual_auth=("session_id",),
-        stable=True,
-        passkey=False,
-        change_log="short",
+        handler_authorises=("session_id",),
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def complete_course(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.CompletionRequest
@@ -64,7 +64,13 @@ class CompletionEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return use_cases.complete_course(session, can_access, course_session, body)
 
-    @http("GET", "/completions", "training:read", response=schemas.CompletionResponse, stable=True)
+    @http(
+        "GET",
+        "/completions",
+        "training:read",
+        response=schemas.CompletionResponse,
+        in_stable_api=True,
+    )
     def list_completions(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[Completion]:
@@ -76,8 +82,8 @@ class CompletionEntrypoints(Service):
         "/completions/<uuid:completion_id>",
         "training:read",
         response=schemas.CompletionResponse,
-        manual_auth=("completion_id",),
-        stable=True,
+        handler_authorises=("completion_id",),
+        in_stable_api=True,
     )
     def get_completion(self, session: Session, tree: Tree, completion_id: UUID) -> Completion:
         """Read a completion, even if it was voided. Those of erased members are not found."""
@@ -87,9 +93,9 @@ class CompletionEntrypoints(Service):
         "POST",
         "/completions/batch",
         "training:write",
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
@@ -102,10 +108,10 @@ class CompletionEntrypoints(Service):
         "/completions/<uuid:completion_id>/void",
         "training:write",
         response=schemas.CompletionResponse,
-        manual_auth=("completion_id",),
-        stable=True,
-        passkey=False,
-        change_log="short",
+        handler_authorises=("completion_id",),
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def void_completion(
         self,

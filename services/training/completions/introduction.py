@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import String, delete, select, types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Forbidden, NotFound, retry_if_stale, unknown_member
+from infra.core.errors import Forbidden, NotFound, recheck_after_pending_events, unknown_member
 from infra.database import Base, insert_ignore, upsert_all
 from infra.database.attempts import count_own_action
 from infra.localisation import clock
@@ -111,13 +111,18 @@ def replace_texts(session: Session, request: IntroductionRequest) -> None:
         if text in (None, _programme_texts()[language]):
             session.execute(delete(IntroductionText).filter_by(language=language))
         else:
-            upsert_all(session, IntroductionText, [{"language": language, "text": text}], "text")
+            upsert_all(
+                session,
+                IntroductionText,
+                [{"language": language, "text": text}],
+                overwrite=["text"],
+            )
 
 
 def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
     """Return the introductory course's text, and whether this current member has completed it."""
     if former_members(session, [member_id]):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden(
                 "You are no longer a member. Contact your branch to join again.",
                 code="membership_ended",

@@ -3,7 +3,7 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Forbidden, NotFound, retry_if_stale
+from infra.core.errors import Forbidden, NotFound, recheck_after_pending_events
 from infra.database.paging import Page, page
 from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
@@ -34,7 +34,7 @@ def get_completion(
         can_access(completion.unit) or is_within_reach(session, can_access, completion.member_id)
     ):
         text = "The token does not reach the completion's unit. Use one that does."
-        raise retry_if_stale(Forbidden(text))
+        raise recheck_after_pending_events(Forbidden(text))
     return completion
 
 

@@ -17,7 +17,7 @@ from infra.core.errors import (
     Forbidden,
     Problem,
     invalid,
-    retry_if_stale,
+    recheck_after_pending_events,
     unknown_member,
 )
 from infra.core.ids import new_id
@@ -220,7 +220,7 @@ class _CompletionRules:
         if not is_own and (problem or seat is None or course_session.always_open):
             raise unknown_member("member_id")
         if problem:
-            raise retry_if_stale(invalid("member_id", problem.detail))
+            raise recheck_after_pending_events(invalid("member_id", problem.detail))
 
 
 def void_completion(
@@ -324,6 +324,6 @@ def _check_reach(can_access: UnitAccessCheck, course_session: CourseSession, is_
     For a self-paced course, access to the participant's own unit (`is_own`) is enough.
     """
     if not (can_access(course_session.unit) or (course_session.always_open and is_own)):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden("The token does not reach the session's unit. Use one that does.")
         )

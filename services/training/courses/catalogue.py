@@ -224,4 +224,4 @@ def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> 
 
 def _insert_requirements(session: Session, course_id: UUID, required: list[UUID]) -> None:
     rows = [{"course_id": course_id, "required_id": required_id} for required_id in required]
-    insert_ignore(session, Requirement, rows, "required_id")
+    insert_ignore(session, Requirement, rows, returning="required_id")

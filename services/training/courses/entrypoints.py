@@ -52,7 +52,13 @@ class CourseEntrypoints(Service):
         for event in events:
             hand_over_courses(session, resolve_merge(session, event.data))
 
-    @http("POST", "/courses", "training:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/courses",
+        "training:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def create_course(
         self, session: Session, tree: Tree, body: catalogue.CourseRequest
     ) -> Created[catalogue.CourseResponse]:
@@ -61,7 +67,13 @@ class CourseEntrypoints(Service):
         (response,) = _course_responses(session, [created.value])
         return Created(response, is_new=created.is_new)
 
-    @http("PATCH", "/courses/<uuid:course_id>", "training:write", passkey=False, change_log="short")
+    @http(
+        "PATCH",
+        "/courses/<uuid:course_id>",
+        "training:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def change_course(
         self, session: Session, course: Course, body: catalogue.CourseChange
     ) -> catalogue.CourseResponse:
@@ -73,8 +85,8 @@ class CourseEntrypoints(Service):
         "PUT",
         "/courses/<uuid:course_id>/required",
         "training:write",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def set_required_courses(
         self, session: Session, course: Course, body: catalogue.RequiredRequest
@@ -83,7 +95,7 @@ class CourseEntrypoints(Service):
         catalogue.require_courses(session, course, body.required)
         return _course_responses(session, [course])[0]
 
-    @http("GET", "/courses", "training:read", stable=True)
+    @http("GET", "/courses", "training:read", in_stable_api=True)
     def list_courses(
         self, session: Session, tree: Tree, query: catalogue.CoursesQuery
     ) -> Page[catalogue.CourseResponse]:
@@ -95,14 +107,21 @@ class CourseEntrypoints(Service):
         "GET",
         "/courses/<uuid:course_id>",
         "training:read",
-        manual_auth=("course_id",),
-        stable=True,
+        handler_authorises=("course_id",),
+        in_stable_api=True,
     )
     def get_course(self, session: Session, course_id: UUID) -> catalogue.CourseResponse:
         """Read a course. Any unit can do so, because any unit can hold a session of it."""
         return _course_responses(session, [get_row(session, Course, course_id)])[0]
 
-    @http("POST", "/sessions", "training:write", stable=True, passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/sessions",
+        "training:write",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
@@ -115,9 +134,9 @@ class CourseEntrypoints(Service):
         "PATCH",
         "/sessions/<uuid:session_id>",
         "training:write",
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def change_session(
         self,
@@ -131,7 +150,7 @@ class CourseEntrypoints(Service):
             update_participants(session, course_session)
         return _session_responses(session, [course_session])[0]
 
-    @http("GET", "/sessions", "training:read", stable=True)
+    @http("GET", "/sessions", "training:read", in_stable_api=True)
     def list_sessions(
         self, session: Session, tree: Tree, query: sessions.SessionsQuery
     ) -> Page[sessions.SessionResponse]:
@@ -140,7 +159,7 @@ class CourseEntrypoints(Service):
         page = sessions.list_sessions(session, tree, query, *conditions)
         return Page(_session_responses(session, page.items), page.next)
 
-    @http("GET", "/sessions/<uuid:session_id>", "training:read", stable=True)
+    @http("GET", "/sessions/<uuid:session_id>", "training:read", in_stable_api=True)
     def get_session(
         self, session: Session, course_session: VisibleSession
     ) -> sessions.SessionResponse:
@@ -154,9 +173,9 @@ class CourseEntrypoints(Service):
         "POST",
         "/sessions/<uuid:session_id>/nobody-completed",
         "training:write",
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def set_nobody_completed(
         self,
@@ -182,9 +201,9 @@ class CourseEntrypoints(Service):
         "POST",
         "/sessions/<uuid:session_id>/cancel",
         "training:write",
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def cancel_session(
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest

@@ -42,10 +42,10 @@ class EnrolmentEntrypoints(Service):
         "POST",
         "/sessions/<uuid:session_id>/enrolments",
         "training:write",
-        manual_auth=("session_id",),
-        stable=True,
-        passkey=False,
-        change_log="short",
+        handler_authorises=("session_id",),
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def enrol(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
@@ -72,7 +72,7 @@ class EnrolmentEntrypoints(Service):
             ]
         )
 
-    @http("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", stable=True)
+    @http("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", in_stable_api=True)
     def list_enrolments(
         self, session: Session, course_session: CourseSession, query: schemas.EnrolmentsQuery
     ) -> Page[schemas.ListedEnrolment]:
@@ -83,8 +83,8 @@ class EnrolmentEntrypoints(Service):
         "GET",
         "/members/<uuid:member_id>/courses",
         "training:read",
-        manual_auth=("member_id",),
-        stable=True,
+        handler_authorises=("member_id",),
+        in_stable_api=True,
     )
     def get_member_courses(
         self, session: Session, tree: Tree, member_id: UUID
@@ -98,10 +98,10 @@ class EnrolmentEntrypoints(Service):
         "/sessions/<uuid:session_id>/enrolments/<uuid:member_id>/withdraw",
         "training:write",
         response=schemas.EnrolmentResponse,
-        manual_auth=("session_id", "member_id"),
-        stable=True,
-        passkey=False,
-        change_log="short",
+        handler_authorises=("session_id", "member_id"),
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def withdraw_enrolment(
         self,
@@ -139,7 +139,7 @@ class EnrolmentEntrypoints(Service):
         "/me/enrolments/<uuid:session_id>",
         "me",
         response=own_courses.OwnEnrolmentResponse,
-        manual_auth=("session_id",),
+        handler_authorises=("session_id",),
     )
     def enrol_self(
         self, session: Session, tree: Tree, session_id: UUID, body: EmptyRequest
@@ -153,7 +153,7 @@ class EnrolmentEntrypoints(Service):
         "/me/enrolments/<uuid:session_id>/withdraw",
         "me",
         response=own_courses.OwnEnrolmentResponse,
-        manual_auth=("session_id",),
+        handler_authorises=("session_id",),
     )
     def withdraw_self(self, session: Session, session_id: UUID, body: EmptyRequest) -> Enrolment:
         """Give up the signed-in member's seat, or leave the waiting list."""

@@ -9,7 +9,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, NotFound, retry_if_stale, unknown_member
+from infra.core.errors import (
+    Conflict,
+    Forbidden,
+    NotFound,
+    recheck_after_pending_events,
+    unknown_member,
+)
 from infra.database.attempts import count_own_action
 from infra.database.queries import get_row, rows_by_id
 from infra.programme.tree import Tree
@@ -179,7 +185,7 @@ def unit_of_member(session: Session, member_id: UUID) -> str | None:
 
 def _check_not_left(session: Session, member_id: UUID) -> None:
     if former_members(session, [member_id]):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden(
                 "The membership has ended. Join again to take courses.", code="membership_ended"
             )

@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import NO_SUCH_MEMBER, NotFound, retry_if_stale
+from infra.core.errors import NO_SUCH_MEMBER, NotFound, recheck_after_pending_events
 from infra.database.paging import Page, page
 from infra.database.queries import among_condition, equality_filters
 from infra.programme.tree import ROOT, Tree
@@ -97,7 +97,7 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
     current_id = resolve_merged_ids(session, [member_id])[member_id]
     member_unit = unit_of(session, current_id)
     if member_unit is None or (unit != ROOT and not tree.within(member_unit, unit)):
-        raise retry_if_stale(NotFound(NO_SUCH_MEMBER))
+        raise recheck_after_pending_events(NotFound(NO_SUCH_MEMBER))
 
 
 def list_member_courses(session: Session, member_id: UUID) -> list[MemberCourse]:

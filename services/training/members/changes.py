@@ -82,7 +82,7 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
         )
         for departure in departures
     ]
-    insert_ignore(session, MembershipEnd, rows, "member_id")
+    insert_ignore(session, MembershipEnd, rows, returning="member_id")
     for departure in departures:
         member_id = departure.data.member_id
         left_on = departure.data.left_on
@@ -114,7 +114,7 @@ def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]
         )
         for transfer in transfers
     ]
-    insert_ignore(session, Transfer, rows, "member_id")
+    insert_ignore(session, Transfer, rows, returning="member_id")
     recompute_members(session, causes)
 
 

@@ -43,7 +43,7 @@ def release_and_store_seats(session: Session, members: Collection[UUID]) -> None
         {"enrolment_id": enrolment.id, "member_id": enrolment.member_id}
         for enrolment in {*before} - after
     ]
-    insert_ignore(session, ReleasedSeat, rows, "enrolment_id")
+    insert_ignore(session, ReleasedSeat, rows, returning="enrolment_id")
 
 
 def restore_seats(session: Session, members: Collection[UUID]) -> None:

@@ -40,7 +40,7 @@ class OffersBatch(Batch):
 
 
 class ObligationEntrypoints(Service):
-    @http("GET", "/obligations", "training:read", stable=True)
+    @http("GET", "/obligations", "training:read", in_stable_api=True)
     def list_obligations(
         self, session: Session, tree: Tree, query: schemas.ObligationsQuery
     ) -> Page[schemas.ObligationResponse]:
@@ -48,7 +48,7 @@ class ObligationEntrypoints(Service):
         page = queries.list_obligations(session, tree, query)
         return Page(queries.describe_obligations(session, page.items), page.next)
 
-    @http("GET", "/obligations.csv", "training:read", stable=True)
+    @http("GET", "/obligations.csv", "training:read", in_stable_api=True)
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> RawResponse:
         """Export the obligations to offer members training, in and below a unit, as CSV."""
         read = self.export_reader(queries.export_rows, schemas.ObligationsQuery, query)
@@ -68,7 +68,13 @@ class ObligationEntrypoints(Service):
         """Count training obligations by status, for a unit and each of its direct children."""
         return Page(queries.summarise_parts(session, tree, query), None)
 
-    @http("POST", "/obligations/open", "training:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/obligations/open",
+        "training:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
@@ -92,8 +98,8 @@ class ObligationEntrypoints(Service):
         "/offers",
         "training:offer",
         response=offers.OfferResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def record_offer(
         self, session: Session, tree: Tree, body: offers.OfferRequest
@@ -105,7 +111,13 @@ class ObligationEntrypoints(Service):
         can_access = partial(self.caller.can_access, tree)
         return offers.record_offer(session, can_access, body)
 
-    @http("POST", "/offers/batch", "training:write", passkey=False, change_log="short")
+    @http(
+        "POST",
+        "/offers/batch",
+        "training:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(
@@ -117,9 +129,9 @@ class ObligationEntrypoints(Service):
         "/offers/<uuid:offer_id>/withdraw",
         "training:offer",
         response=offers.OfferResponse,
-        manual_auth=("offer_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("offer_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def withdraw_offer(
         self, session: Session, tree: Tree, offer_id: UUID, body: EmptyRequest
@@ -136,9 +148,9 @@ class ObligationEntrypoints(Service):
         "/members/<uuid:member_id>/offers/withdraw",
         "training:offer",
         response=offers.KindWithdrawalResponse,
-        manual_auth=("member_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("member_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def withdraw_member_offers(
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest

@@ -34,7 +34,7 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
         .limit(limit)
         .with_for_update(skip_locked=True)
     )
-    ids = take_batch(session, due, Obligation.id)
+    ids = take_batch(session, due, id_column=Obligation.id)
     erased_condition = exists().where(
         KnownMember.member_id == TABLE.c.member_id, KnownMember.is_erased
     )

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, and_, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Forbidden, retry_if_stale
+from infra.core.errors import Forbidden, recheck_after_pending_events
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, subtree_condition
 from infra.localisation import clock
@@ -64,7 +64,7 @@ UnitAccessCheck = Callable[[str], bool]
 def require_any_unit(can_access: UnitAccessCheck, obligations: Iterable[Obligation]) -> None:
     """Raise Forbidden unless the caller can access at least one obligation's unit."""
     if not any(can_access(obligation.unit) for obligation in obligations):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             Forbidden("The token does not reach the member's unit. Use one that does.")
         )
 

@@ -90,4 +90,4 @@ def remember_offer_owners(session: Session, current_ids: Mapping[UUID, UUID]) ->
     query = select(Offer.id.label("record_id"), Offer.member_id)
     merged = [member for member, current in current_ids.items() if member != current]
     rows = [row._asdict() for row in session.execute(query.where(Offer.member_id.in_(merged)))]
-    insert_ignore(session, MovedRecord, rows, "record_id")
+    insert_ignore(session, MovedRecord, rows, returning="record_id")

@@ -125,7 +125,7 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
         for start in starts
         if not start.data.has_code_name
     ]
-    insert_ignore(session, MembershipStart, rows, "event_id")
+    insert_ignore(session, MembershipStart, rows, returning="event_id")
     _insert(
         session,
         [

@@ -73,4 +73,7 @@ def test_connection_scopes_open_every_stable_operation() -> None:
         for scope in CONNECTION_SCOPES
         for included_scope in INCLUDED_SCOPES.get(scope, ())
     }
-    assert {route.scope for route in routes if route.stable} <= {*CONNECTION_SCOPES, *included}
+    assert {route.scope for route in routes if route.in_stable_api} <= {
+        *CONNECTION_SCOPES,
+        *included,
+    }

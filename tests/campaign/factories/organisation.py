@@ -58,5 +58,5 @@ def add_members(session: Session, *members: UUID, unit: str = "1280") -> None:
     """Store members in a unit, as if their `member_joined` events had been handled."""
     values = {"since": date(2020, 1, 1), "unit": unit, "recorded_at": CONFIRMED_AT}
     rows = [{"member_id": member_id, "event_id": uuid4(), **values} for member_id in members]
-    insert_ignore(session, MemberUnit, rows, "event_id")
+    insert_ignore(session, MemberUnit, rows, returning="event_id")
     store_confirmations(session, [(member_id, CONFIRMED_AT) for member_id in members])

@@ -71,8 +71,10 @@ def stored(session: Session) -> list[dict[str, Any]]:
 
 def test_insert_ignore_returns_only_keys_of_new_rows(kept: Database) -> None:
     with kept.transaction() as session:
-        assert insert_ignore(session, Kept, [OTHER], "name") == {"null"}
-        assert insert_ignore(session, Kept, [ROW, {**OTHER, "number": 1}], "name") == {ROW["name"]}
+        assert insert_ignore(session, Kept, [OTHER], returning="name") == {"null"}
+        assert insert_ignore(session, Kept, [ROW, {**OTHER, "number": 1}], returning="name") == {
+            ROW["name"]
+        }
     with kept.read_only() as session:
         assert {row["name"]: row for row in stored(session)} == {ROW["name"]: ROW, "null": OTHER}
 
@@ -91,7 +93,7 @@ def test_existing_row_can_be_incremented_or_overwritten(kept: Database) -> None:
         increment_all(session, Kept, [OTHER], "number")
         increment_all(session, Kept, [{**ROW, "name": "null", "number": 7}], "number")
         assert stored(session) == [{**OTHER, "number": 2}]
-        upsert_all(session, Kept, [changed], "number", "sealed", "note", "words")
+        upsert_all(session, Kept, [changed], overwrite=["number", "sealed", "note", "words"])
         assert stored(session) == [changed]
 
 

@@ -7,7 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import OperationalError
 
 from infra.database import Database, job_records
-from infra.database.job_records import take, take_batch, take_unless_failed
+from infra.database.job_records import skip_failed_records, take, take_batch
 from infra.database.restarts import ProcessStart as Row
 from infra.localisation import clock
 from tests.support.job_runs import run_job
@@ -22,7 +22,7 @@ def test_only_bad_records_remain_even_if_they_fill_a_batch(
     def sweep() -> bool:
         with database.transaction() as session:
             query = select(Row).order_by(Row.place).limit(BATCH_SIZE)
-            rows = take_batch(session, query.with_for_update(skip_locked=True), Row.place)
+            rows = take_batch(session, query.with_for_update(skip_locked=True), id_column=Row.place)
             for row in rows:
                 if row.place in bad:
                     row.crashes = None  # type: ignore[assignment]  # This fails at the commit.
@@ -47,7 +47,7 @@ def test_outage_or_too_many_bad_records_fail_the_job(
     seen = []
 
     def sweep() -> bool:
-        for number in take_unless_failed(range(9), "number"):
+        for number in skip_failed_records(range(9), "number"):
             seen.append(number)
             raise error
         return False

@@ -10,7 +10,7 @@ from sqlalchemy.exc import OperationalError
 from sqlalchemy.orm import Session
 
 from infra.database import Database, is_outage
-from infra.database.job_records import take_unless_failed
+from infra.database.job_records import skip_failed_records
 from infra.events import outbox, relay
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
@@ -95,7 +95,7 @@ def test_job_skips_the_record_that_the_database_refuses(database: Database) -> N
     handled = set()
 
     def sweep() -> bool:
-        for number in take_unless_failed(range(3), "number"):
+        for number in skip_failed_records(range(3), "number"):
             if number == 1:
                 with database.transaction() as session:
                     fail(session)

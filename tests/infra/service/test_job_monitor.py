@@ -64,7 +64,7 @@ def time_out() -> None:
 
 
 def fail_on_record() -> None:
-    for name in job_records.take_unless_failed(["Åsa"], "name"):
+    for name in job_records.skip_failed_records(["Åsa"], "name"):
         raise KeyError(name)
 
 

@@ -40,7 +40,7 @@ def test_only_statements_that_change_a_row_count(any_database: Database) -> None
             recording(Action(name, "crm", "SE", is_person=False)),
             any_database.transaction() as session,
         ):
-            upsert_all(session, LogExpiry, [row], "expired_before")
+            upsert_all(session, LogExpiry, [row], overwrite=["expired_before"])
             session.execute(update(Member).filter_by(id=uuid4()).values(unit="SE"))
             log_access(session, who="crm", members=[uuid4()], purpose="Insyn", what="read")
 

@@ -22,8 +22,8 @@ class PictureEntrypoints(Service):
         "campaign:activities",
         max_body=MAX_PICTURE_BODY,
         writes=False,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def set_activity_picture(
         self, activity: OrganisedActivity, body: PictureRequest
@@ -33,14 +33,20 @@ class PictureEntrypoints(Service):
         title = select(Activity.title).filter_by(id=activity.id)
         return upload_picture(self.database, activity.picture_owner, body, title)
 
-    @http("DELETE", PICTURE_URL, "campaign:activities", passkey=False, change_log="short")
+    @http(
+        "DELETE",
+        PICTURE_URL,
+        "campaign:activities",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
     def delete_activity_picture(
         self, session: Session, activity: OrganisedActivity
     ) -> PictureResponse:
         """Remove the picture of an activity and the other dates of its series, if there is one."""
         return delete_picture(session, activity.picture_owner)
 
-    @http("GET", f"{PICTURE_URL}/<name>", None, quiet=True)
+    @http("GET", f"{PICTURE_URL}/<name>", None, logs_only_failures=True)
     def get_activity_picture_file(
         self, session: Session, activity_id: UUID, name: str
     ) -> RawResponse:

@@ -3,7 +3,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Forbidden, retry_if_stale, unknown_member
+from infra.core.errors import Forbidden, recheck_after_pending_events, unknown_member
 from infra.database import Created
 from infra.database.paging import Page
 from infra.events.event import Event
@@ -38,8 +38,8 @@ class SignupEntrypoints(Service):
         "/activities/<uuid:activity_id>/signups",
         "campaign:activities",
         response=SignupResponse,
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def sign_up(
         self,
@@ -74,9 +74,9 @@ class SignupEntrypoints(Service):
         "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
         "campaign:activities",
         response=SignupResponse,
-        manual_auth=("signup_id",),
-        passkey=False,
-        change_log="short",
+        handler_authorises=("signup_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def cancel_signup(
         self,
@@ -90,7 +90,7 @@ class SignupEntrypoints(Service):
         signup = use_cases.get_signup(session, activity, signup_id)
         if not self._can_access_signup(session, tree, activity, signup.member_id):
             text = "The token does not reach the member's unit. Use one that does."
-            raise retry_if_stale(Forbidden(text))
+            raise recheck_after_pending_events(Forbidden(text))
         return use_cases.cancel_signup(session, activity, signup_id)
 
     @http("GET", "/me/activities", "me")
@@ -111,7 +111,7 @@ class SignupEntrypoints(Service):
         "/me/signups/<uuid:signup_id>/cancel",
         "me",
         response=OwnSignup,
-        manual_auth=("signup_id",),
+        handler_authorises=("signup_id",),
     )
     def cancel_own_signup(
         self, session: Session, signup_id: UUID, body: OwnCancelRequest

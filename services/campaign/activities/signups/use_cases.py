@@ -9,7 +9,7 @@ from marshmallow import ValidationError
 from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Invalid, NotFound, invalid, retry_if_stale
+from infra.core.errors import Conflict, Invalid, NotFound, invalid, recheck_after_pending_events
 from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
@@ -242,9 +242,11 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
     if signup.member_id is not None and has_left(session, signup.member_id):
-        raise retry_if_stale(invalid("member_id", "The member has left. Only members can sign up."))
+        raise recheck_after_pending_events(
+            invalid("member_id", "The member has left. Only members can sign up.")
+        )
     if signup.member_id is not None and is_hidden_from_member(session, activity, signup.member_id):
-        raise retry_if_stale(
+        raise recheck_after_pending_events(
             invalid("member_id", "The meeting is for the board. Choose one of its members.")
         )
     same_person_condition = Signup.member_id == signup.member_id

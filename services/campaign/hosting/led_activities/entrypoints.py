@@ -47,7 +47,10 @@ class LeaderEntrypoints(Service):
         return use_cases.list_led(session, tree, member.id, query)
 
     @http(
-        "POST", "/me/led-activities/<uuid:activity_id>/answer", "me", manual_auth=("activity_id",)
+        "POST",
+        "/me/led-activities/<uuid:activity_id>/answer",
+        "me",
+        handler_authorises=("activity_id",),
     )
     def answer_leader_request(
         self, session: Session, tree: Tree, activity_id: UUID, body: LeaderAnswerRequest
@@ -60,7 +63,12 @@ class LeaderEntrypoints(Service):
         activity = use_cases.answer_request(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
-    @http("POST", "/me/led-activities/<uuid:activity_id>/sheet", "me", manual_auth=("activity_id",))
+    @http(
+        "POST",
+        "/me/led-activities/<uuid:activity_id>/sheet",
+        "me",
+        handler_authorises=("activity_id",),
+    )
     def report_sheet(
         self, session: Session, tree: Tree, activity_id: UUID, body: SheetReport
     ) -> LedActivity:
@@ -70,7 +78,10 @@ class LeaderEntrypoints(Service):
         return use_cases.describe_led(session, tree, activity)
 
     @http(
-        "POST", "/me/led-activities/<uuid:activity_id>/cancel", "me", manual_auth=("activity_id",)
+        "POST",
+        "/me/led-activities/<uuid:activity_id>/cancel",
+        "me",
+        handler_authorises=("activity_id",),
     )
     def cancel_hosted(self, session: Session, tree: Tree, activity_id: UUID) -> LedActivity:
         """Cancel an activity that the caller hosts. Those who have signed up are mailed."""

@@ -80,5 +80,5 @@ def _store_bounces(session: Session, rows: dict[UUID, WorkingRow]) -> None:
         # The file may be about an e-mail address that the member has since replaced.
         if stored and rows[member_id].indexes["email_index"] in (None, stored)
     ]
-    for member_id in insert_ignore(session, BouncedAddress, flags, "person_id"):
+    for member_id in insert_ignore(session, BouncedAddress, flags, returning="person_id"):
         rows[member_id].note_changes("has_bounced")

@@ -54,4 +54,4 @@ def get_fee(session: Session) -> Fee:
 
 
 def set_rule(session: Session, rule: JoiningRule) -> None:
-    upsert_all(session, JoiningSettings, [{"id": 1, **vars(rule)}], *vars(rule))
+    upsert_all(session, JoiningSettings, [{"id": 1, **vars(rule)}], overwrite=vars(rule))

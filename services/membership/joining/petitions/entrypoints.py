@@ -35,7 +35,7 @@ UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
 
 class PetitionEntrypoints(EntrypointsBase):
-    @http("POST", "/petitions", ORGANISE, passkey=False)
+    @http("POST", "/petitions", ORGANISE, needs_recent_passkey=False)
     def create_petition(
         self, session: Session, tree: LockedTree, body: schemas.PetitionRequest
     ) -> Created[PetitionResponse]:
@@ -52,7 +52,7 @@ class PetitionEntrypoints(EntrypointsBase):
         petitions = page(session, own, (Petition.last_day, Petition.id), query)
         return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
 
-    @http("GET", "/petitions/<uuid:petition_id>", None, manual_auth=("petition_id",))
+    @http("GET", "/petitions/<uuid:petition_id>", None, handler_authorises=("petition_id",))
     def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
         """Get a petition and its number of signatures, without the signers' names."""
         return describe_petition(session, tree, get_row(session, Petition, petition_id))
@@ -63,7 +63,7 @@ class PetitionEntrypoints(EntrypointsBase):
         unit = get_own_member(session).unit
         return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
 
-    @http("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, passkey=False)
+    @http("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, needs_recent_passkey=False)
     def change_petition(
         self, session: Session, tree: LockedTree, petition: Petition, body: schemas.PetitionPatch
     ) -> PetitionResponse:
@@ -75,7 +75,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(session, tree, petition)
 
-    @http("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, passkey=False)
+    @http("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, needs_recent_passkey=False)
     def close_petition(
         self, session: Session, tree: LockedTree, petition: Petition, body: EmptyRequest
     ) -> PetitionResponse:
@@ -83,7 +83,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.close_petition(petition)
         return describe_petition(session, tree, petition)
 
-    @http("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, passkey=False)
+    @http("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, needs_recent_passkey=False)
     def write_petition_outcome(
         self, session: Session, tree: LockedTree, petition: Petition, body: schemas.OutcomeRequest
     ) -> PetitionResponse:
@@ -91,7 +91,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(session, tree, petition)
 
-    @http("POST", UPDATES_URL, ORGANISE, passkey=False)
+    @http("POST", UPDATES_URL, ORGANISE, needs_recent_passkey=False)
     def write_petition_update(
         self,
         session: Session,
@@ -107,8 +107,8 @@ class PetitionEntrypoints(EntrypointsBase):
         "DELETE",
         f"{UPDATES_URL}/<uuid:update_id>",
         ORGANISE,
-        manual_auth=("update_id",),
-        passkey=False,
+        handler_authorises=("update_id",),
+        needs_recent_passkey=False,
     )
     def delete_petition_update(
         self, session: Session, tree: LockedTree, petition: Petition, update_id: UUID
@@ -134,7 +134,7 @@ class PetitionEntrypoints(EntrypointsBase):
         ORGANISE,
         max_body=MAX_PICTURE_BODY,
         writes=False,
-        passkey=False,
+        needs_recent_passkey=False,
     )
     def set_petition_picture(
         self, tree: Tree, petition: Petition, body: PictureRequest
@@ -144,12 +144,12 @@ class PetitionEntrypoints(EntrypointsBase):
         title = select(Petition.title).filter_by(id=petition.id)
         return upload_picture(self.database, petition.picture_owner, body, title)
 
-    @http("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, passkey=False)
+    @http("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, needs_recent_passkey=False)
     def delete_petition_picture(self, session: Session, petition: Petition) -> PictureResponse:
         """Remove a petition's picture, if it has one."""
         return delete_picture(session, petition.picture_owner)
 
-    @http("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, quiet=True)
+    @http("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, logs_only_failures=True)
     def get_petition_picture_file(
         self, session: Session, petition_id: UUID, name: str
     ) -> RawResponse:
@@ -175,9 +175,9 @@ class PetitionEntrypoints(EntrypointsBase):
         "POST",
         "/signatures/<uuid:signature_id>/remove",
         ORGANISE,
-        manual_auth=("signature_id",),
-        passkey=False,
-        change_log=None,
+        handler_authorises=("signature_id",),
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def remove_signature(
         self, session: Session, signature_id: UUID, body: EmptyRequest

@@ -96,7 +96,9 @@ def delete_expired_signatures(session: Session) -> bool:
     old_condition = Signature.petition_id.in_(over) & (Signature.signed_on < cutoff)
     expired = select(Signature.id).where(or_(stale_condition, old_condition))
     ids = take_batch(
-        session, expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True), Signature.id
+        session,
+        expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True),
+        id_column=Signature.id,
     )
     session.execute(delete(Signature).where(Signature.id.in_(ids)))
     return len(ids) == DELETE_BATCH_SIZE

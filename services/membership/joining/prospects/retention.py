@@ -55,7 +55,7 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
         .limit(limit)
         .with_for_update(skip_locked=True)
     )
-    prospects = take_batch(session, query, Prospect.id)
+    prospects = take_batch(session, query, id_column=Prospect.id)
     _erase(session, prospects, status=DELETED)
     return len(prospects)
 

@@ -206,8 +206,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/bounce/remove",
         "membership:welcome",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def remove_member_bounce(
         self, session: Session, member: Member, body: EmptyRequest
@@ -220,8 +220,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         "POST",
         "/members/<uuid:member_id>/opt-out",
         "membership:welcome",
-        stable=True,
-        passkey=False,
+        in_stable_api=True,
+        needs_recent_passkey=False,
     )
     def record_member_opt_out(
         self, session: Session, member: Member, body: OptOutRequest
@@ -234,8 +234,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         "POST",
         "/prospects/<uuid:prospect_id>/bounce/remove",
         "membership:welcome",
-        passkey=False,
-        change_log="short",
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def remove_prospect_bounce(
         self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest

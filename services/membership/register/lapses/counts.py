@@ -120,5 +120,5 @@ def publish_lapses(session: Session) -> None:
             lapsed_moved=moved - old_moved,
         )
         events.append(event)
-    upsert_all(session, PublishedLapses, rows, "unrenewed", "lapsed", "lapsed_moved")
+    upsert_all(session, PublishedLapses, rows, overwrite=["unrenewed", "lapsed", "lapsed_moved"])
     outbox.append(session, *events)

@@ -234,7 +234,7 @@ def find_running(session: Session) -> LapseEnding | None:
             ~remaining_condition
             | remaining_condition.where(not_skipped_condition(EndedLapse.member_id))
         )
-    return take_first(session, query, LapseEnding.id)
+    return take_first(session, query, id_column=LapseEnding.id)
 
 
 def advance_endings(session: Session, tree: Tree) -> bool:
@@ -248,7 +248,9 @@ def advance_endings(session: Session, tree: Tree) -> bool:
         session.execute(text("SET LOCAL enable_bitmapscan = off"))
     query = select(EndedLapse).filter_by(ending_id=ending.id).limit(BATCH_MEMBERS)
     rows = take_batch(
-        session, query.filter_by(left_on=None) if is_ending else query, EndedLapse.member_id
+        session,
+        query.filter_by(left_on=None) if is_ending else query,
+        id_column=EndedLapse.member_id,
     )
     if not rows:
         ending.status = "ended" if is_ending else "undone"

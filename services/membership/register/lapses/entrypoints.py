@@ -29,7 +29,11 @@ class LapseEntrypoints(EntrypointsBase):
         return endings.preview_lapses(session, tree, query.unit)
 
     @http(
-        "POST", "/lapses/endings", "membership:write", response=EndingResponse, change_log="short"
+        "POST",
+        "/lapses/endings",
+        "membership:write",
+        response=EndingResponse,
+        change_log_retention="short",
     )
     def end_lapses(
         self, session: Session, tree: LockedTree, body: endings.EndingRequest
@@ -44,8 +48,8 @@ class LapseEntrypoints(EntrypointsBase):
         "POST",
         "/lapses/endings/<uuid:ending_id>/undo",
         "membership:write",
-        manual_auth=("ending_id",),
-        change_log="short",
+        handler_authorises=("ending_id",),
+        change_log_retention="short",
     )
     def undo_ended_lapses(
         self, session: Session, ending_id: UUID, body: EmptyRequest

@@ -75,7 +75,13 @@ class ListEntrypoints(EntrypointsBase):
         """Count the members on each predefined list, such as `unpaid`, without personal data."""
         return named_lists.count_lists(session, tree, query)
 
-    @http("POST", "/member-list/search", NAMES_SCOPE, passkey=False, change_log=None)
+    @http(
+        "POST",
+        "/member-list/search",
+        NAMES_SCOPE,
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
     def search_member_lists(
         self, tree: Tree, vault: Vault, body: SearchRequest, headers: RequiredPurpose
     ) -> named_lists.FoundListedMembers:
@@ -138,7 +144,12 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((voter.id for voter in roll.voters), headers.purpose, "export")
         return roll
 
-    @http("GET", "/letters/<uuid:message_id>", "membership:letters", manual_auth=("message_id",))
+    @http(
+        "GET",
+        "/letters/<uuid:message_id>",
+        "membership:letters",
+        handler_authorises=("message_id",),
+    )
     def export_letters(
         self, tree: Tree, vault: Vault, message_id: UUID, headers: RequiredPurpose
     ) -> letters.LettersResponse:
@@ -168,9 +179,9 @@ class ListEntrypoints(EntrypointsBase):
         "/members/search",
         CONTACTS_SCOPE,
         writes=False,
-        stable=True,
-        passkey=False,
-        change_log=None,
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def search_members(
         self,
@@ -202,7 +213,9 @@ class ListEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 
-    @http("POST", "/names/search", NAMES_SCOPE, passkey=False, change_log=None)
+    @http(
+        "POST", "/names/search", NAMES_SCOPE, needs_recent_passkey=False, change_log_retention=None
+    )
     def search_names(
         self, tree: Tree, vault: Vault, body: profiles.NamesRequest, headers: RequiredPurpose
     ) -> profiles.NamesResponse:
@@ -241,9 +254,9 @@ class ListEntrypoints(EntrypointsBase):
         "/fees/search",
         FEES_SCOPE,
         writes=False,
-        stable=True,
-        passkey=False,
-        change_log=None,
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention=None,
     )
     def search_fees(
         self,
@@ -268,7 +281,7 @@ class ListEntrypoints(EntrypointsBase):
         """Count the members by whether they have paid their fee. This reads no personal data."""
         return fees.count_fees(session, tree, query.unit, self.caller.scopes)
 
-    @http("GET", "/fee-system/changes", EXPORT_SCOPE, stable=True)
+    @http("GET", "/fee-system/changes", EXPORT_SCOPE, in_stable_api=True)
     def list_fee_system_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
     ) -> Page[outgoing.FeeSystemChange]:
@@ -322,9 +335,9 @@ class ListEntrypoints(EntrypointsBase):
         "PUT",
         "/members/<uuid:member_id>/fee",
         FEES_SCOPE,
-        stable=True,
-        passkey=False,
-        change_log="short",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
     )
     def set_fee(
         self,

@@ -152,7 +152,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         tasks.take_task(session, tree, member, body.task_id)
         return tasks.list_tasks(session, vault, tree, member)
 
-    @http("POST", "/me/tasks/<uuid:role_id>/end", "me", manual_auth=("role_id",))
+    @http("POST", "/me/tasks/<uuid:role_id>/end", "me", handler_authorises=("role_id",))
     def end_my_task(
         self, session: Session, vault: Vault, role_id: UUID, body: EmptyRequest
     ) -> tasks.OwnTasks:
@@ -215,7 +215,12 @@ class LeaderEntrypoints(EntrypointsBase):
             view = self._view(session, vault, leaders.FINDING)
             return leaders.name_offers(view, tree, offers.items, query)
 
-    @http("GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", manual_auth=("activity_id",))
+    @http(
+        "GET",
+        "/me/led-activities/<uuid:activity_id>/sheet",
+        "me",
+        handler_authorises=("activity_id",),
+    )
     def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
         """List who signed up for an activity that the caller leads, within a week of its date.
 

@@ -15,7 +15,7 @@ class Endpoint:
 
     url = "/"
     untraced = True
-    quiet = False
+    logs_only_failures = False
     route = None
 
     def __init__(self) -> None:

@@ -93,7 +93,7 @@ def operations(document: dict[str, Any]) -> dict[str, Any]:
 def test_served_reference_has_exactly_the_stable_operations(embedded: System, service: str) -> None:
     routes = openapi.list_routes(service_class(service))
     served = operations(embedded.call("GET", service, "/openapi.json").json())
-    assert set(served) == {method.__name__ for method, route in routes if route.stable}
+    assert set(served) == {method.__name__ for method, route in routes if route.in_stable_api}
 
 
 @pytest.mark.parametrize("service", ["membership", "campaign", "training", "metrics"])

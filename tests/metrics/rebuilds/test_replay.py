@@ -491,6 +491,31 @@ def test_rebuild_continues_in_a_new_epoch_that_has_lost_nothing(briefly_counted:
 
 
 @FEEDS_ALONE
+def test_rebuild_fails_if_live_handling_enters_an_epoch_that_the_replay_never_saw(
+    empty_metrics: Metrics,
+) -> None:
+    publish_units(empty_metrics)
+    empty_metrics.deliver()
+    campaign = empty_metrics.feeds["campaign"]
+    report = {"unit": "1001", "arena": "door", "held_on": "2026-03-03", "count": 5}
+
+    def count_report_in_new_epoch() -> None:
+        campaign.epoch = "second"
+        campaign.publish("conversation_logged", report)
+        empty_metrics.deliver()
+
+    # The rebuild reads training's empty feed twice: at its start, and last of all before the swap.
+    on_read = iter([lambda: None, count_report_in_new_epoch])
+    empty_metrics.feeds["training"].before_read = lambda _: next(on_read)()
+
+    status = rebuild(empty_metrics)
+
+    assert status.state == "failed"
+    assert "campaign began a new epoch" in status.error
+    assert ("1001", "conversations.door", 2026, 5) in rows(empty_metrics.database)["year_counter"]
+
+
+@FEEDS_ALONE
 def test_rebuild_fails_if_source_is_unreachable(
     briefly_counted: Metrics, monkeypatch: pytest.MonkeyPatch
 ) -> None:

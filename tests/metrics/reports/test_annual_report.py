@@ -161,6 +161,15 @@ def test_moved_branch_is_explained_in_both_districts(metrics: Metrics) -> None:
     assert goals_of(before)["programme_officers"].target == 2
 
 
+def test_moved_club_is_listed_by_its_branches_but_not_above_them(metrics: Metrics) -> None:
+    deliver(metrics, registered("1001-c", 2, parent="1002", valid_from="2025-06-01"))
+
+    units = ("1001-c", "1001", "1002", "north", "SE")
+    listing = [unit for unit in units if report_of(metrics, unit).moves]
+
+    assert listing == ["1001-c", "1001", "1002"]
+
+
 @pytest.mark.parametrize(("members", "branches"), [(0, 1), (5, 2)])
 def test_commitments_are_counted_for_started_branches_at_year_end(
     metrics: Metrics, members: int, branches: int

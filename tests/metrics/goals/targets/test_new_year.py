@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
@@ -12,6 +13,7 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.breakdown import set_parts, withdraw_target
+from services.metrics.goals.targets.models import TargetChange
 from services.metrics.goals.targets.queries import (
     has_divided_targets,
     has_targets,
@@ -110,6 +112,21 @@ def test_withdrawing_a_carried_target_restores_the_default_for_good(metrics: Met
         assert left.target == 10_000
     targets = [target(metrics, RECRUITED, year, "SE").value for year in (2026, 2027, 2028)]
     assert targets == [200, 10_000, 10_000]
+
+
+def test_history_records_confirming_and_withdrawing_a_carried_target(metrics: Metrics) -> None:
+    give(metrics, RECRUITED, 2026, "north", 60)
+    give(metrics, RECRUITED, 2026, "south", 40)
+
+    give(metrics, RECRUITED, 2027, "north", 60)
+    with metrics.database.transaction() as session:
+        reader = reader_on(session, NEW_YEAR)
+        withdraw_target(reader, GOALS[RECRUITED], "south", local=False, by="a")
+
+    query = select(TargetChange.unit, TargetChange.previous, TargetChange.value)
+    with metrics.database.read_only() as session:
+        changes = session.execute(query.where(TargetChange.year == 2027)).all()
+    assert set(changes) == {("north", None, 60), ("south", 40, None)}
 
 
 @pytest.mark.parametrize("parts", [{"north": 60, "south": 40}, {"north": 60}])

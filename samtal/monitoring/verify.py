@@ -36,14 +36,10 @@ from services.campaign.conversations.recount import select_conversations
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.register.recount import select_members, select_recruits
 from services.metrics.counting import verification
-from services.metrics.counting.counters import (
-    Increment,
-    UnitHistory,
-    Verification,
-    reversed_increments,
-)
+from services.metrics.counting.counters import Increment, Verification, reversed_increments
 from services.metrics.counting.goal_rules import MEMBERS
 from services.metrics.counting.measures import Measure
+from services.metrics.counting.unit_history import UnitHistory
 from services.metrics.counting.verification import STREAMED, Difference
 from services.training.completions.recount import select_completions
 

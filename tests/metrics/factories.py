@@ -19,7 +19,8 @@ from infra.database import Database
 from infra.domain.organisation import units
 from infra.events.event import Event
 from infra.events.feed_table import Entry
-from services.metrics.counting.counters import Increment, add_increments, load_history
+from services.metrics.counting.counters import Increment, add_increments
+from services.metrics.counting.unit_history import load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal

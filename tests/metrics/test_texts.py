@@ -8,7 +8,7 @@ from infra.programme.counters import COUNTERS
 from infra.programme.vocabulary import FIGURES
 from scripts.published.goal_definitions import screen_texts
 from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
-from services.metrics.goals.board import SUMMED_MEASURES
+from services.metrics.goals.figures import SUMMED_MEASURES
 from tests.support.process import PROJECT
 
 KEYS = {*SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, *UNION_SEGMENTS, "days_to_first_task"}

@@ -1,6 +1,10 @@
 """Counts the commitments (duties set by the party) that each unit has fulfilled.
 
-A yearly commitment counts until the end of its year. Other commitments never expire.
+A yearly commitment counts until the end of its year. Other commitments never expire, but
+all stop counting when the unit closes.
+
+Events can arrive in any order. `apply_commitments` therefore subtracts all that the units counted
+before the events, and adds all that they count afterwards.
 """
 
 from collections import Counter, defaultdict
@@ -31,6 +35,7 @@ class CountedCommitment(Base):
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     key: Mapped[str] = mapped_column(String(64), primary_key=True)
+    # The day of the fulfilment or of the reopening.
     fulfilled_on: Mapped[date] = mapped_column(primary_key=True)
     count: Mapped[int] = mapped_column(server_default="1")
 
@@ -38,7 +43,7 @@ class CountedCommitment(Base):
 def apply_commitments(
     session: Session, events: Sequence[Event[CommitmentData | ReopenedData]]
 ) -> list[Increment]:
-    """Store events about units' commitments (duties), and return the changes to the counters.
+    """Store events about units' commitments, and return the changes to the counters.
 
     Commitments that the party has not configured are stored too. The caller must have locked the
     units.
@@ -64,7 +69,7 @@ def apply_commitments(
 
 
 def recount_commitments(session: Session) -> list[Increment]:
-    """Return the counter corrections needed after the party redefined units' commitments (duties).
+    """Return the counter corrections needed after the party redefined units' commitments.
 
     The caller must have locked the units.
     """
@@ -100,13 +105,13 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
 
 
 def open_commitments(session: Session, unit: str, unit_kind: str, day: date) -> list[str]:
-    """Return the keys of the commitments (duties) that the unit has not fulfilled on `day`."""
+    """Return the keys of the commitments that the unit has not fulfilled on `day`."""
     fulfilled = fulfilled_on_day(session, [unit], day)
     return [key for key in CATALOGUE if applies_to(key, unit_kind) and (unit, key) not in fulfilled]
 
 
 def fulfilled_on_day(session: Session, units: Collection[str], day: date) -> set[tuple[str, str]]:
-    """Return (unit, key) for each commitment (a unit's duty) that is fulfilled on `day`."""
+    """Return (unit, key) for each commitment that is fulfilled on `day`."""
     counts: dict[tuple[str, str], dict[date, int]] = defaultdict(dict)
     rows = select(CountedCommitment.__table__).where(CountedCommitment.unit.in_(units))
     for unit, key, changed_on, count in session.execute(rows):
@@ -121,7 +126,7 @@ def _is_fulfilled(key: str, counts: Mapping[date, int], day: date) -> bool:
 
 
 def _intervals(key: str, counts: Mapping[date, int]) -> Iterator[Interval]:
-    """Yield the date intervals during which the commitment (a unit's duty) `key` is fulfilled.
+    """Yield the date intervals during which the commitment `key` is fulfilled.
 
     `counts` maps each day to fulfilments minus undone fulfilments. The commitment is fulfilled
     while the running total is positive. For a yearly commitment, the total resets every year.

@@ -1,3 +1,14 @@
+"""The event handlers that keep the counters current.
+
+Nearly every handler locks the units, turns its batch of events into increments, and adds those to
+the counters. The increments come from one of two places:
+
+- A "rule" is a function that needs only the event. For example, `conversation_logged` adds the
+  report's count to `conversations.door`. `goal_rules` and `figure_rules` list them by event type.
+- An `apply_...` function is for counts that depend on earlier events, such as whether a branch has
+  any chair. It stores the events, and returns the difference that they made to the counts.
+"""
+
 from collections.abc import Callable, Collection, Mapping
 from typing import TypeVar, get_args, get_type_hints
 
@@ -20,14 +31,10 @@ from services.metrics.counting.commitments import (
 )
 from services.metrics.counting.counters import (
     Increment,
-    UnitHistory,
     add_increments,
-    load_history,
     move_units,
     reversed_increments,
-    store_unit_versions,
 )
-from services.metrics.counting.figure_rules import increments_of
 from services.metrics.counting.intervals import unit_states
 from services.metrics.counting.latest_state import apply_latest
 from services.metrics.counting.leader_education import (
@@ -42,29 +49,39 @@ from services.metrics.counting.officers import units_with_officers
 from services.metrics.counting.panel_answers import apply_answers
 from services.metrics.counting.prospects_asked import apply_asks
 from services.metrics.counting.reported_totals import store_segments, store_years
+from services.metrics.counting.unit_history import UnitHistory, load_history, store_unit_versions
 from services.metrics.counting.unit_merges import store_unit_merges
 
-# The imports above have loaded every rule.
+# Each module imported above has registered ("claimed") the measures that it writes. Refuse to
+# start if a declared measure has no writer, because a goal based on it would always show 0.
 check_all_claimed()
 
 Method = TypeVar("Method")
 
 
 def subscribe_rules(rules: Mapping[str, Callable[..., object]]) -> Callable[[Method], Method]:
-    """Return a decorator that subscribes a method to every event type in `rules`.
-
-    A rule is the function that counts one event type. Its type hints give the event's data class.
-    """
+    """Return a decorator that acts as one `@event_handler` for each event type in `rules`."""
 
     def register(method: Method) -> Method:
         for event_type, rule in rules.items():
-            hints = get_type_hints(rule)
-            data_class = hints["data"] if "data" in hints else get_args(hints["event"])[0]
             source, _, name = event_type.partition(".")
-            event_handler(source, name, data_class=data_class)(method)
+            event_handler(source, name, data_class=_data_class_of(rule))(method)
         return method
 
     return register
+
+
+def _data_class_of(rule: Callable[..., object]) -> type:
+    """Return the class with which the data of a rule's event is validated.
+
+    A goal rule takes `data: JoinedData`, for example. A figure rule takes the whole event, as in
+    `event: Event[ProposalData]`, because it may need the day on which the event was published.
+    """
+    parameter_types: dict[str, type] = get_type_hints(rule)
+    if "data" in parameter_types:
+        return parameter_types["data"]
+    data_class: type = get_args(parameter_types["event"])[0]
+    return data_class
 
 
 class CountingEntrypoints(Service):
@@ -72,6 +89,10 @@ class CountingEntrypoints(Service):
 
     @classmethod
     def prepare(cls, settings: Config, database: Database) -> None:
+        """Before the service starts, correct the counts that depend on the programme's settings.
+
+        Somebody may have edited its commitments, or its deadline for leader education.
+        """
         with database.transaction() as session:
             history = VersionCache(load_history).get(session, lock=True)
             corrections = [*recount_commitments(session), *recount_leaders(session)]
@@ -93,6 +114,8 @@ class CountingEntrypoints(Service):
 
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
+        # Only elected offices need moving back. Membership publishes the duplicate's
+        # `member_joined` and later events again, and those restore what `count_merges` subtracted.
         add_increments(session, self._lock_units(session), apply_merges(session, events))
 
     @event_handler("training", "obligation_opened")
@@ -105,16 +128,21 @@ class CountingEntrypoints(Service):
         self, session: Session, events: list[Event[schemas.ObligationData]]
     ) -> None:
         history = self._lock_units(session)
-        others = [event for event in events if event.data.kind != LEADER_EDUCATION]
-        increments = apply_latest(session, CountedObligation, others)
-        add_increments(session, history, [*increments, *apply_offers(session, events)])
+        # Leader education is counted per elected member, and other training per obligation.
+        leader_events = [event for event in events if event.data.kind == LEADER_EDUCATION]
+        other_events = [event for event in events if event.data.kind != LEADER_EDUCATION]
+        increments = apply_latest(session, CountedObligation, other_events)
+        increments += apply_offers(session, leader_events)
+        add_increments(session, history, increments)
 
-    @subscribe_rules(figure_rules.TASK_RULES)
+    @subscribe_rules(figure_rules.TASK_RULES)  # role_started and role_voided
     @event_handler("membership", "role_ended", data_class=EndedData)
     @event_handler("membership", "role_term_changed", data_class=TermData)
     def count_roles(self, session: Session, events: list[Event[RoleData]]) -> None:
         history = self._lock_units(session)
-        add_increments(session, history, [*apply_roles(session, events), *increments_of(events)])
+        officers = apply_roles(session, events)
+        first_tasks = figure_rules.increments_of(events)
+        add_increments(session, history, [*officers, *first_tasks])
 
     @event_handler("membership", "commitment_fulfilled", data_class=schemas.CommitmentData)
     @event_handler("membership", "commitment_reopened", data_class=schemas.ReopenedData)
@@ -126,7 +154,7 @@ class CountingEntrypoints(Service):
 
     @subscribe_rules(figure_rules.RULES)
     def count_others(self, session: Session, events: list[Event[object]]) -> None:
-        add_increments(session, self._lock_units(session), increments_of(events))
+        add_increments(session, self._lock_units(session), figure_rules.increments_of(events))
 
     @event_handler("membership", "prospect_asked")
     @event_handler("membership", "prospect_ask_voided")
@@ -157,16 +185,19 @@ class CountingEntrypoints(Service):
     @event_handler("membership", "unit_changed")
     def place_units(self, session: Session, events: list[Event[UnitData]]) -> None:
         """Store unit changes, and correct the counters of the affected units."""
+        # Raising the version takes the lock for which `_lock_units` waits, so it must come first.
         units.bump_tree_version(session)
         codes = {event.data.code for event in events}
         old_history = load_history(session)
-        old_counts = _counted_by_unit(session, codes)
+        old_counts = _role_and_commitment_counts(session, codes)
+
         units.apply_unit_events(session, events)
-        moved = store_unit_versions(session, events)
-        history = load_history(session)
-        counts = _counted_by_unit(session, codes)
-        move_units(session, old_history, history, moved)
-        add_increments(session, history, [*reversed_increments(old_counts), *counts])
+        changed_units = store_unit_versions(session, events)
+        new_history = load_history(session)
+        new_counts = _role_and_commitment_counts(session, codes)
+
+        move_units(session, old_history, new_history, changed_units)
+        add_increments(session, new_history, [*reversed_increments(old_counts), *new_counts])
 
     @event_handler("membership", "unit_merged")
     def note_unit_merges(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
@@ -177,6 +208,10 @@ class CountingEntrypoints(Service):
         return self.unit_history.get(session, lock=True)
 
 
-def _counted_by_unit(session: Session, codes: Collection[str]) -> list[Increment]:
+def _role_and_commitment_counts(session: Session, codes: Collection[str]) -> list[Increment]:
+    """Return all that these units' filled roles and fulfilled commitments add to the counters.
+
+    These counts depend on the unit itself: they are kept by level, and end when the unit closes.
+    """
     states = unit_states(session, codes)
     return [*units_with_officers(session, states), *fulfilled_commitments(session, states)]

@@ -24,7 +24,7 @@ from services.metrics.counting.schemas import (
 PROSPECTS = MeasureFamily("prospects.")
 SIGNATURES = claim_measure("signatures")
 LAPSED = claim_measure("lapsed")
-"""A running total: the members who would not be counted if lapsed memberships were ended."""
+"""A stock: the members whose membership has lapsed, but whom `members` still includes."""
 LAPSED_IN_YEAR = claim_measure("lapsed_in_year")
 UNRENEWED = claim_measure("unrenewed")
 MENTORSHIPS = claim_measure("mentorships")
@@ -50,7 +50,11 @@ def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
 
 
 def lapses_counted(event: Event[LapsesData]) -> Iterator[Increment]:
-    """Count lapsed and unrenewed members from the month in which they would leave."""
+    """Count lapsed and unrenewed members from the month in which they would leave.
+
+    A member is "unrenewed" if their fee has expired or expires this year. `lapsed_moved` is the
+    net number of lapsed members who were transferred into the unit. They are not its departures.
+    """
     data = event.data
     day = event.data.month
     yield Increment(data.unit, LAPSED, day, data.lapsed + data.lapsed_moved)

@@ -66,7 +66,8 @@ def member_transferred(data: TransferredData) -> Iterator[Increment]:
 def member_merged(data: MergedData) -> Iterator[Increment]:
     """Reverse the counter increments of a duplicate member who was merged into another.
 
-    The count of prospects who became members (`prospects_joined`) is left unchanged.
+    The count of prospects who became members (`prospects_joined`) is left unchanged. This rule is
+    not in RULES, because its handler also moves the duplicate's elected offices.
     """
     yield from reversed_increments([*_membership_began(data), *_membership_changed(data)])
 

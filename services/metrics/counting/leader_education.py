@@ -1,4 +1,17 @@
-"""Counts members with an elected office, and how many of them were offered leadership training."""
+"""Counts members with an elected office, and how many of them were offered leader education.
+
+The three measures are stocks: DUE counts the members in office, and OFFERED and TOOK_PART count
+those among them who have had an offer or completed the course. A new officer is left out until
+they have had an offer, or their deadline has passed. For example, with a deadline of six months:
+
+    10 January    Anna is elected.              Nothing is counted yet.
+    11 July       Her deadline has passed.      DUE +1
+    1 September   She is offered the course.    OFFERED +1
+    1 December    She leaves office.            DUE -1, OFFERED -1
+
+Events can arrive in any order. Each `apply_...` function therefore subtracts all that the affected
+members counted before the change, and adds all that they count afterwards.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
@@ -36,6 +49,7 @@ def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID
 
 DUE = obligations.DUE.of(LEADER_EDUCATION)
 OFFERED = obligations.ON_TIME.of(LEADER_EDUCATION)
+"""Includes late offers. It is stored as `.on_time`, which is every training goal's numerator."""
 TOOK_PART = obligations.TOOK_PART.of(LEADER_EDUCATION)
 
 
@@ -67,21 +81,24 @@ def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Inc
     current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
     members = {*current_ids.values(), *_holders(session, elected)}
     before = counted_leaders(session, members)
-    # Both counts read an elected officer's row, so each must be taken before the row changes.
-    filled = apply_officers(session, events)
+    # `apply_officers` stores the dates of an elected role such as chair, so it must follow the
+    # count above. It stores neither holders nor elected offices, which `store_roles` then adds.
+    filled_roles = apply_officers(session, events)
     store_roles(session, elected, current_ids)
-    return [*filled, *reversed_increments(before), *counted_leaders(session, members)]
+    after = counted_leaders(session, members)
+    return [*filled_roles, *reversed_increments(before), *after]
 
 
 def apply_offers(session: Session, events: Sequence[Event[ObligationData]]) -> list[Increment]:
-    offers = [event for event in events if event.data.kind == LEADER_EDUCATION]
-    if not offers:
+    """Store events about obligations to offer leader education, and return the increments."""
+    if not events:
         return []
     lock_roles(session)
-    members = {event.data.member_id for event in offers}
+    members = {event.data.member_id for event in events}
     before = counted_leaders(session, members)
-    store_latest(session, CountedOffer, offers)
-    return [*reversed_increments(before), *counted_leaders(session, members)]
+    store_latest(session, CountedOffer, events)
+    after = counted_leaders(session, members)
+    return [*reversed_increments(before), *after]
 
 
 def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[Increment]:
@@ -91,27 +108,38 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
     offices back. Training offers are not moved.
     """
     lock_roles(session)
-    merged = {
+    named_ids = {
         member_id for merge in merges for member_id in (merge.data.member_id, merge.data.into_id)
     }
-    members = {*merged, *resolve_merged_ids(session, merged).values()}
+    survivors_before = resolve_merged_ids(session, named_ids).values()
     store_merges(session, MergedMember, merges)
-    members |= set(resolve_merged_ids(session, merged).values())
+    survivors_after = resolve_merged_ids(session, named_ids).values()
+    members = {*named_ids, *survivors_before, *survivors_after}
+    # Storing the merges changed no count, because the offices have not moved yet.
     before = counted_leaders(session, members)
-    offices = session.scalars(select(CountedRole).where(CountedRole.member_id.in_(members))).all()
-    for office in offices:
-        office.holder_id = office.holder_id or office.member_id
-    holders = {office.holder_id for office in offices if office.holder_id is not None}
-    current_ids = resolve_merged_ids(session, holders)
-    for office in offices:
-        office.member_id = office.holder_id and current_ids[office.holder_id]
-    session.flush()
-    after = counted_leaders(session, members | set(current_ids.values()))
+    new_holders = _move_offices_to_survivors(session, members)
+    after = counted_leaders(session, members | new_holders)
     return [*reversed_increments(before), *after]
 
 
+def _move_offices_to_survivors(session: Session, members: Collection[UUID]) -> set[UUID]:
+    """Make these members' offices follow the stored merges, and return who now has the offices.
+
+    An office's `holder_id` is the member who was elected, and no merge changes it. Its `member_id`
+    is the member for whom the office counts.
+    """
+    offices = session.scalars(select(CountedRole).where(CountedRole.member_id.in_(members))).all()
+    holders = {office.holder_id for office in offices if office.holder_id is not None}
+    current_ids = resolve_merged_ids(session, holders)
+    for office in offices:
+        if office.holder_id is not None:
+            office.member_id = current_ids[office.holder_id]
+    session.flush()
+    return set(current_ids.values())
+
+
 def recount_leaders(session: Session) -> list[Increment]:
-    """Return the counter corrections needed after the programme changed a new officer's months.
+    """Return the corrections that are needed if the programme's deadline for offers has changed.
 
     The caller must have locked the units.
     """
@@ -128,14 +156,7 @@ def recount_leaders(session: Session) -> list[Increment]:
 
 def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increment]:
     """Return everything that these members' stored offices and offers add to the counters."""
-    first_days: dict[UUID, dict[Measure, date]] = defaultdict(dict)
-    query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
-    query = query.where(among_condition(session, CountedOffer.member_id, members))
-    for member_id, *days in session.execute(query):
-        first = first_days[member_id]
-        for measure, day in zip((OFFERED, TOOK_PART), days, strict=True):
-            if day is not None:
-                first[measure] = min(day, first.get(measure, day))
+    first_days = _first_days(session, members)
     return [
         increment
         for member_id, offices in _offices(session, members).items()
@@ -143,32 +164,51 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
     ]
 
 
+def _first_days(session: Session, members: Collection[UUID]) -> dict[UUID, dict[Measure, date]]:
+    """Return the day of each member's first offer (OFFERED) and first completion (TOOK_PART)."""
+    first_days: dict[UUID, dict[Measure, date]] = defaultdict(dict)
+    query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
+    query = query.where(among_condition(session, CountedOffer.member_id, members))
+    for member_id, offered_on, completed_on in session.execute(query):
+        earliest = first_days[member_id]
+        for measure, day in ((OFFERED, offered_on), (TOOK_PART, completed_on)):
+            if day is not None:
+                earliest[measure] = min(day, earliest.get(measure, day))
+    return first_days
+
+
+def _counted_on(
+    day: date,
+    offices: Sequence[CountedRole],
+    first_days: dict[Measure, date],
+    deadlines: dict[date, date],
+) -> set[tuple[str, Measure]]:
+    """Return the (unit, measure) pairs in which one member counts on `day`.
+
+    A member with several offices is counted in the unit of the office that started first.
+    `deadlines` maps the first day of each unbroken time in office to its deadline for an offer.
+    """
+    held_offices = [office for office in offices if office.is_held(day)]
+    if not held_offices:
+        return set()
+    reached = [measure for measure, first_day in first_days.items() if first_day <= day]
+    in_office_since = max(start for start in deadlines if start <= day)
+    if OFFERED not in reached and day <= deadlines[in_office_since]:
+        return set()
+    return {(held_offices[0].unit, measure) for measure in (DUE, *reached)}
+
+
 def _increments(
     offices: Sequence[CountedRole], first_days: dict[Measure, date]
 ) -> Iterator[Increment]:
-    """Yield increments that count a member once while they hold any elected office.
-
-    A member with several offices is counted in the unit of the office that started first.
-    A new officer is left out until they have had an offer, or their deadline has passed.
-    """
+    """Yield one member's increments, by visiting each day on which their counts can change."""
     deadlines = offer_deadlines(offices)
-
-    def measures_on(day: date) -> set[tuple[str, Measure]]:
-        unit = next((office.unit for office in offices if office.is_held(day)), None)
-        if unit is None:
-            return set()
-        reached = [measure for measure, first in first_days.items() if first <= day]
-        in_office_since = max(start for start in deadlines if start <= day)
-        if OFFERED not in reached and day <= deadlines[in_office_since]:
-            return set()
-        return {(unit, measure) for measure in (DUE, *reached)}
-
     days = {day for office in offices for day in office.change_days}
     days.update(first_days.values())
     days.update(deadline + timedelta(days=1) for deadline in deadlines.values())
     before: set[tuple[str, Measure]] = set()
     for day in sorted(days):
-        after = measures_on(day)
+        after = _counted_on(day, offices, first_days, deadlines)
         yield from (Increment(unit, measure, day, -1) for unit, measure in before - after)
         yield from (Increment(unit, measure, day, 1) for unit, measure in after - before)
         before = after

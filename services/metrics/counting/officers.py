@@ -1,4 +1,15 @@
-"""Stores the roles that members hold, and counts the units in which each role is filled."""
+"""Stores the roles that members hold, and counts the units in which each role is filled.
+
+For example, a branch has one chair from 1 March to 1 June, and another from 1 May to 1 September.
+The measure `roles.chair.branch` then gets +1 on 1 March and -1 on 1 September.
+
+Events can arrive in any order, so one event does not tell how the count changes. `apply_officers`
+therefore subtracts all that the stored roles counted before the events, and adds all that they
+count afterwards.
+
+Only the programme's own roles are counted here. BUILT_IN_ROLES, such as tasks and elected offices,
+are not, but `leader_education` stores elected offices in the same table.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -48,7 +59,8 @@ def store_roles(
 ) -> None:
     """Store the events that start, end and void roles.
 
-    `member_ids` maps the member ids in the events to their current ids after merges.
+    Storing an event twice changes nothing. Who holds a role is stored only if `member_ids` is
+    given. It maps the member ids in the events to their current ids after merges.
     """
     stored = rows_by_id(session, CountedRole, {event.data.role_id for event in events})
     for event in events:
@@ -58,7 +70,8 @@ def store_roles(
             held_role = CountedRole(id=data.role_id, unit=data.unit, role=data.role, revision=0)
             stored[held_role.id] = held_role
             session.add(held_role)
-        if held_role.apply(event) and member_ids is not None:
+        is_valid_start = held_role.apply(event)
+        if is_valid_start and member_ids is not None:
             held_role.holder_id = data.member_id
             held_role.member_id = member_ids[data.member_id]
     session.flush()
@@ -70,21 +83,25 @@ def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[
     Roles that the party has not configured are counted too, so that configuring one later needs no
     recount. The caller must have locked the units.
     """
-    offices = [event for event in events if event.data.role not in BUILT_IN_ROLES]
-    if not offices:
+    officer_events = [event for event in events if event.data.role not in BUILT_IN_ROLES]
+    if not officer_events:
         return []
     lock_roles(session)
-    units = unit_states(session, {event.data.unit for event in offices})
-    roles = {event.data.role for event in offices}
+    units = unit_states(session, {event.data.unit for event in officer_events})
+    roles = {event.data.role for event in officer_events}
     before = units_with_officers(session, units, roles)
-    store_roles(session, offices)
-    return [*reversed_increments(before), *units_with_officers(session, units, roles)]
+    store_roles(session, officer_events)
+    after = units_with_officers(session, units, roles)
+    return [*reversed_increments(before), *after]
 
 
 def units_with_officers(
     session: Session, units: UnitStates, roles: Collection[str] | None = None
 ) -> list[Increment]:
-    """Return counter changes: +1 on the day a unit fills a role, and -1 when it falls vacant."""
+    """Return counter changes: +1 on the day a unit fills a role, and -1 when it falls vacant.
+
+    A unit's roles fall vacant when it closes. Without `roles`, all officers' roles are counted.
+    """
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     column = CountedRole.role
     counted_condition = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)
@@ -92,6 +109,7 @@ def units_with_officers(
         CountedRole.unit, CountedRole.role, CountedRole.started_on, CountedRole.ended_on
     ).where(CountedRole.unit.in_(units), counted_condition)
     for unit, role, started_on, ended_on in session.execute(query):
+        # A role has no start if it was voided, or if the event of its end arrived first.
         if started_on is not None:
             intervals[unit, role].append((started_on, units[unit].until(ended_on)))
     return [

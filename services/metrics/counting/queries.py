@@ -1,5 +1,15 @@
 """Reads counters.
 
+A measure is the name of one stored number, and the tables hold its changes. Suppose that a branch
+has these yearly rows:
+
+    measure               2025    2026
+    conversations.door      40       7     a flow: its value in 2026 is 7
+    members                100      -3     a stock: its value in 2026 is 97
+
+Some functions take "patterns". A pattern is a measure's full name, or a prefix that ends with a
+dot, such as `conversations.` for the conversations in all arenas.
+
 The queries use Core tables, because the ORM classes make them twice as slow.
 """
 
@@ -16,6 +26,8 @@ from infra.programme.current import PROGRAMME
 from services.metrics.counting.counters import FIRST_TASK, ROLES, STOCKS, DayCounter, YearCounter
 
 Measures = dict[str, int]
+"""One unit's values by measure."""
+
 YEAR = cast("Table", YearCounter.__table__).c
 DAY = cast("Table", DayCounter.__table__).c
 
@@ -25,14 +37,21 @@ DECIDING_KINDS = [
 OF_DECISION_MEETINGS = frozenset(
     f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS
 )
-"""The counters of formal meetings, which goals and prefix queries (`activities.`) leave out."""
+"""The measures of decision meetings and board meetings, which no prefix matches.
+
+These meetings must not count towards the goal for activities. The pattern `activities.` therefore
+leaves them out, and only their full names find them.
+"""
 
 
-def matches(measure: str, names: Collection[str]) -> bool:
-    """Return whether `names` has the measure or, unless it counts formal meetings, its prefix."""
-    if measure in names:
+def matches(measure: str, patterns: Collection[str]) -> bool:
+    """Return whether one of the patterns selects the measure."""
+    if measure in patterns:
         return True
-    return measure[: measure.find(".") + 1] in names and measure not in OF_DECISION_MEETINGS
+    if measure in OF_DECISION_MEETINGS:
+        return False
+    first_word, dot, _ = measure.partition(".")
+    return bool(dot) and f"{first_word}." in patterns
 
 
 def ratio(part: int, whole: int) -> float | None:
@@ -46,15 +65,15 @@ def values_in_year(
     year: int,
     *,
     stocks: Collection[str] = STOCKS,
-    flows: bool = True,
+    with_flows: bool = True,
 ) -> dict[str, Measures]:
     """Return the year's counter values by unit and measure.
 
-    `stocks` names the running totals to return, as of the end of the year. With `flows`, the year's
-    sums of the measures that are not running totals are returned too, except for `first_task.*`.
+    `stocks` has the full names of the stocks to read, as of the end of the year. The default lacks
+    `roles.*`. `with_flows` adds every flow except `first_task.*`, which `first_tasks` reads.
     """
     values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
-    query = _values_in_year(frozenset(stocks), flows)
+    query = _values_in_year(frozenset(stocks), with_flows)
     for unit, measure, value in session.execute(query, {"units": units, "year": year}):
         values[unit][measure] = int(value)
     return values
@@ -67,7 +86,7 @@ def changes_after(
     day: date,
     last: date | None = None,
 ) -> list[tuple[str, str, int]]:
-    """Return (unit, measure, change) for the named counters, from `day` until `last`.
+    """Return (unit, measure, change) for measures given by full name, from `day` until `last`.
 
     Changes on `day` itself are not included. `last` defaults to the end of that year.
     """
@@ -77,21 +96,25 @@ def changes_after(
 
 
 def year_sums(
-    session: Session, units: Sequence[str], measures: Sequence[str], year: int
+    session: Session, units: Sequence[str], patterns: Sequence[str], year: int
 ) -> dict[str, int]:
-    """Return each unit's sum of these counters for the year, or a running total at its end."""
-    year_condition = YEAR.year <= year if STOCKS.issuperset(measures) else YEAR.year == year
-    measures_condition = or_(*(_measure_condition(measure) for measure in measures))
+    """Return each unit's total of the matching measures in the year.
+
+    Pass either only flows, or only names from STOCKS, which are read as of the end of the year.
+    """
+    are_stocks = STOCKS.issuperset(patterns)
+    year_condition = YEAR.year <= year if are_stocks else YEAR.year == year
+    measures_condition = or_(*(_pattern_condition(pattern) for pattern in patterns))
     query = select(YEAR.unit, func.sum(YEAR.value)).group_by(YEAR.unit)
     rows = session.execute(query.where(YEAR.unit.in_(units), year_condition, measures_condition))
     return {unit: int(total) for unit, total in rows}
 
 
 def day_sums(
-    session: Session, units: Collection[str], measures: Sequence[str], first: date, last: date
+    session: Session, units: Collection[str], patterns: Sequence[str], first: date, last: date
 ) -> dict[str, dict[date, int]]:
-    """Return each unit's sums of these counters, for the days from `first` to `last` with data."""
-    measures_condition = or_(*(_measure_condition(measure, DAY.measure) for measure in measures))
+    """Return each unit's total of the matching measures, for each day that has data."""
+    measures_condition = or_(*(_pattern_condition(pattern, DAY.measure) for pattern in patterns))
     query = select(DAY.unit, DAY.day, func.sum(DAY.value)).group_by(DAY.unit, DAY.day)
     query = query.where(DAY.unit.in_(units), DAY.day.between(first, last), measures_condition)
     sums: dict[str, dict[date, int]] = defaultdict(dict)
@@ -100,25 +123,26 @@ def day_sums(
     return sums
 
 
-def first_year_with(session: Session, unit: str, measures: Sequence[str]) -> int | None:
-    measures_condition = or_(*(_measure_condition(measure) for measure in measures))
+def first_year_with(session: Session, unit: str, patterns: Sequence[str]) -> int | None:
+    measures_condition = or_(*(_pattern_condition(pattern) for pattern in patterns))
     query = select(func.min(YEAR.year)).where(YEAR.unit == unit, YEAR.value > 0, measures_condition)
     return cast("int | None", session.scalar(query))
 
 
 def first_tasks(session: Session, unit: str, year: int) -> Measures:
-    conditions = (YEAR.unit == unit, YEAR.year == year, _measure_condition(FIRST_TASK))
+    """Return the year's `first_task.<n>`: the members who took a task n days after joining."""
+    conditions = (YEAR.unit == unit, YEAR.year == year, _pattern_condition(FIRST_TASK))
     return {row.measure: row.value for row in session.execute(select(*YEAR).where(*conditions))}
 
 
 # These statements are cached because building them takes as long as running them.
 @cache
-def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
+def _values_in_year(stocks: frozenset[str], with_flows: bool) -> Select[Any]:
     year = bindparam("year", type_=YEAR.year.type)
     parts = []
-    if flows:
+    if with_flows:
         flow_condition = and_(
-            YEAR.measure.not_in(STOCKS), ~_measure_condition(FIRST_TASK), ~_measure_condition(ROLES)
+            YEAR.measure.not_in(STOCKS), ~_pattern_condition(FIRST_TASK), ~_pattern_condition(ROLES)
         )
         parts.append(and_(YEAR.year == year, flow_condition))
     if stocks:
@@ -137,16 +161,12 @@ def _changes_after() -> Select[Any]:
     return sums.where(units_condition, measures_condition, *day_conditions)
 
 
-def _measure_condition(
-    measure: str, column: ColumnElement[str] = YEAR.measure
+def _pattern_condition(
+    pattern: str, column: ColumnElement[str] = YEAR.measure
 ) -> ColumnElement[bool]:
-    """Return the SQL condition for a measure's name, or for a prefix if it ends with a dot."""
-    if not measure.endswith("."):
-        return column == measure
-    excluded = [
-        meeting_measure
-        for meeting_measure in OF_DECISION_MEETINGS
-        if meeting_measure.startswith(measure)
-    ]
-    prefix_condition = column.startswith(measure, autoescape=True)
+    """Return the SQL condition that selects the same measures as `matches` does."""
+    if not pattern.endswith("."):
+        return column == pattern
+    excluded = [measure for measure in OF_DECISION_MEETINGS if measure.startswith(pattern)]
+    prefix_condition = column.startswith(pattern, autoescape=True)
     return and_(prefix_condition, column.not_in(excluded)) if excluded else prefix_condition

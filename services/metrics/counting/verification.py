@@ -1,4 +1,9 @@
-"""Compares the stored counters with a count of the records, for `samtal verify`."""
+"""Compares the stored counters with a count of the records, for `samtal verify`.
+
+The records are the other services' own rows, such as campaign's conversation reports, and they are
+the truth. The command passes them in as increments. Events that metrics has not handled yet would
+show up as differences, so the command first subtracts their `increments_of` from the records.
+"""
 
 import heapq
 from collections import Counter
@@ -14,12 +19,17 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.events.fast_validation import loader_of
 from services.metrics.counting import goal_rules, schemas
-from services.metrics.counting.counters import DayCounter, Increment, UnitHistory, YearCounter
+from services.metrics.counting.counters import DayCounter, Increment, YearCounter
+from services.metrics.counting.unit_history import UnitHistory
 
 STREAMED = {"yield_per": 5000}
 
 Sums = Counter[tuple[str, str, str]]
-"""Numbers by unit, measure and period."""
+"""Numbers by unit, measure and period. The period is a label that the command prints."""
+
+NOW_BY_DAYS = "now, by the days"
+NOW_BY_YEARS = "now, by the years"
+NOW_OWN = "now, without the units below"
 
 COMPARED_EVENTS: dict[str, type] = {
     "membership.member_joined.v1": schemas.JoinedData,
@@ -40,7 +50,9 @@ class Difference(NamedTuple):
     measure: str
     period: str
     counted: int
+    """What the stored counter says."""
     recorded: int
+    """What the counter should say, according to the records."""
 
 
 def increments_of(event: Event[Any]) -> Iterable[Increment]:
@@ -61,32 +73,41 @@ def find_differences(
     `records` must be sorted by day, because only one day at a time is held in memory.
     """
     days = select(DayCounter.__table__).where(DayCounter.measure.startswith(prefix))
-    stored: Iterable[Any] = session.execute(
+    counter_rows: Iterable[Any] = session.execute(
         days.order_by(DayCounter.day), execution_options=STREAMED
     )
     recorded_years: Sums = Counter()
-    by_day = attrgetter("day")
-    for day, rows in groupby(heapq.merge(stored, records, key=by_day), by_day):
-        counted: Sums = Counter()
-        recorded: Sums = Counter()
-        year = str(day.year)
+    for day, day_counters, day_records in _pair_by_day(counter_rows, records):
         subtree_label = str(day)
         own_label = f"{day}, without the units below"
-        for row in rows:
-            if isinstance(row, Increment):
-                recorded[row.unit, row.measure, own_label] += row.amount
-                for unit in history.path(row.unit, day):
-                    recorded[unit, row.measure, subtree_label] += row.amount
-                    recorded_years[unit, row.measure, year] += row.amount
-            else:
-                counted[row.unit, row.measure, own_label] = row.own
-                counted[row.unit, row.measure, subtree_label] = row.value
+        counted: Sums = Counter()
+        for row in day_counters:
+            counted[row.unit, row.measure, own_label] = row.own
+            counted[row.unit, row.measure, subtree_label] = row.value
+        recorded: Sums = Counter()
+        for record in day_records:
+            recorded[record.unit, record.measure, own_label] += record.amount
+            for unit in history.path(record.unit, day):
+                recorded[unit, record.measure, subtree_label] += record.amount
+                recorded_years[unit, record.measure, str(day.year)] += record.amount
         yield from _compare(counted, recorded)
     years = session.execute(
         select(YearCounter.__table__).where(YearCounter.measure.startswith(prefix))
     )
     counted = Counter({(row.unit, row.measure, str(row.year)): row.value for row in years})
     yield from _compare(counted, recorded_years)
+
+
+def _pair_by_day(
+    counter_rows: Iterable[Any], records: Iterable[Increment]
+) -> Iterator[tuple[date, list[Any], list[Increment]]]:
+    """Read two streams that are sorted by day, and yield each day with its items from both."""
+    by_day = attrgetter("day")
+    for day, group in groupby(heapq.merge(counter_rows, records, key=by_day), by_day):
+        rows = list(group)
+        day_counters = [row for row in rows if not isinstance(row, Increment)]
+        day_records = [row for row in rows if isinstance(row, Increment)]
+        yield day, day_counters, day_records
 
 
 def find_member_differences(
@@ -97,19 +118,21 @@ def find_member_differences(
     The counters are summed over all days, so the result depends on no date and no clock.
     """
     measure = goal_rules.MEMBERS
-    own = "now, without the units below"
-    totals = {"now, by the days": DayCounter.value, "now, by the years": YearCounter.value}
     counted: Sums = Counter()
-    for label, column in (totals | {own: DayCounter.own}).items():
-        table = column.class_
+    for label, table, column in (
+        (NOW_BY_DAYS, DayCounter, DayCounter.value),
+        (NOW_BY_YEARS, YearCounter, YearCounter.value),
+        (NOW_OWN, DayCounter, DayCounter.own),
+    ):
         query = select(table.unit, func.sum(column)).where(table.measure == measure)
-        sums = session.execute(query.group_by(table.unit))
-        counted.update({(unit, measure, label): int(n) for unit, n in sums})
+        for unit, total in session.execute(query.group_by(table.unit)):
+            counted[unit, measure, label] = int(total)
     recorded: Sums = Counter()
     for unit, count in members:
-        recorded[unit, measure, own] += count
+        recorded[unit, measure, NOW_OWN] += count
         for code in history.path(unit, date.max):
-            recorded.update({(code, measure, label): count for label in totals})
+            recorded[code, measure, NOW_BY_DAYS] += count
+            recorded[code, measure, NOW_BY_YEARS] += count
     return _compare(counted, recorded)
 
 

@@ -1,11 +1,15 @@
-"""Reads a unit's goal board for any year or day: its goals, and its statistics without a target."""
+"""Reads a unit's goal board for any year or day: its goals, and its figures without a target.
 
-from collections import Counter
+`GoalReader` first reads the units' measures, which are the stored numbers such as `members` and
+`conversations.door`, and then their targets. `_describe` combines these into one goal's value and
+status. A goal's `counts` says what it is based on, such as `obligations.welcome_call`, and its
+`counter` and `part` are the two halves of that name.
+"""
+
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
-from statistics import median
 
 from sqlalchemy.orm import Session
 
@@ -13,23 +17,20 @@ from infra.core.green_threads import cooperative_yield
 from infra.programme.counters import SHARES, Kind
 from infra.programme.tree import ROOT, Node, Tree
 from infra.validation.schema import from_attributes, not_none
-from services.metrics.counting.counters import CONFERENCE, FIRST_TASK, STOCKS
+from services.metrics.counting.counters import CONFERENCE, STOCKS
 from services.metrics.counting.figure_rules import LAPSED
 from services.metrics.counting.panel_answers import latest_answers
 from services.metrics.counting.queries import (
-    DECIDING_KINDS,
     Measures,
     changes_after,
     day_sums,
-    first_tasks,
-    matches,
     values_in_year,
 )
-from services.metrics.counting.reported_totals import segment_totals, year_totals
 from services.metrics.goals import lapses, schemas
-from services.metrics.goals.pace import Pace, Period, as_number, pace_of_goal
-from services.metrics.goals.programme import GOALS, MEMBERS, PANEL_UNITS, Goal, goals_of
-from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
+from services.metrics.goals.figures import reported_figures, split_figures, summed_figures
+from services.metrics.goals.pace import Pace, Period, pace_of_goal
+from services.metrics.goals.programme import GOALS, MEMBERS, Goal, goals_of
+from services.metrics.goals.targets.effective import EffectiveTargets, effective_targets
 from services.metrics.goals.waiting import WITH_DEADLINE, count_waiting
 
 
@@ -90,7 +91,7 @@ class GoalReader:
         If `level` is given, all descendants of that unit kind are listed instead. The response's
         `own_part` field holds the unit's value and target minus those of the listed units.
         """
-        nodes = [n for n in self.units_below(unit, level) if goal.is_followed_in(n.kind)]
+        nodes = [node for node in self.units_below(unit, level) if goal.is_followed_in(node.kind)]
         codes = [node.code for node in nodes]
         measures = self.measures([unit, *codes], goal)
         targets = self.targets([unit, *codes], goal)
@@ -160,54 +161,68 @@ class GoalReader:
         return effective_targets(self.session, self.tree, units, self.period, goals)
 
     def _counted(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
-        year, day, past = self.period
-        stocks = (
-            goal.stocks
-            if goal
-            else STOCKS.union(*(known_goal.stocks for known_goal in GOALS.values()))
-        )
-        flows = goal is None or not stocks or goal.must_grow
+        """Return the units' measures for the period, except for the member panel's answers."""
+        if goal is None:
+            # The goals add the stocks of filled roles, which STOCKS does not list.
+            stocks = STOCKS.union(*(known_goal.stocks for known_goal in GOALS.values()))
+            with_flows = True
+        else:
+            stocks = goal.stocks
+            # If the number of members must grow, its status also needs the flow `lapsed_in_year`.
+            with_flows = not goal.stocks or goal.must_grow
+        # Any goal's status can depend on whether the unit has members.
         stocks |= MEMBERS.stocks | {LAPSED}
-        measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
-        cut_off_at_day = set(stocks)
-        # Subtract changes dated after `day`: always from stocks, and from flows only if `past`.
-        if past:
-            cut_off_at_day.update(*measures.values())
-        if cut_off_at_day and year == day.year:
-            for unit, measure, count in changes_after(self.session, units, cut_off_at_day, day):
-                measures[unit][measure] -= count
-        first = date(year, 1, 1)
-        last = day if past else date(year, 12, 31)
-        for kind in WITH_DEADLINE:
-            if goal is None or goal.counts == f"obligations.{kind}":
-                for unit, count in count_waiting(self.session, kind, units, first, last).items():
-                    measures[unit][f"{kind}.waiting"] = count
+        measures = values_in_year(
+            self.session, units, self.period.year, stocks=stocks, with_flows=with_flows
+        )
+        self._subtract_later_changes(units, measures, stocks)
+        self._add_waiting(units, measures, goal)
         return measures
+
+    def _subtract_later_changes(
+        self, units: Sequence[str], measures: dict[str, Measures], stocks: frozenset[str]
+    ) -> None:
+        """Turn the values at the end of the year into the values on the period's day.
+
+        This always applies to stocks, so that a member who leaves next month still counts today.
+        It applies to flows only if the request asked for a certain day.
+        """
+        day = self.period.day
+        if day.year != self.period.year:
+            return
+        names = set(stocks)
+        if self.period.cut_off_at_day:
+            for unit_measures in measures.values():
+                names.update(unit_measures.keys())
+        for unit, measure, change in changes_after(self.session, units, names, day):
+            measures[unit][measure] -= change
+
+    def _add_waiting(
+        self, units: Sequence[str], measures: dict[str, Measures], goal: Goal | None
+    ) -> None:
+        """Add measures such as `welcome_call.waiting`: the members who can still be called in time.
+
+        They depend on today's date, so they are not stored. `Goal.value` leaves these members out.
+        """
+        first = date(self.period.year, 1, 1)
+        last = self.period.day if self.period.cut_off_at_day else date(self.period.year, 12, 31)
+        for obligation in WITH_DEADLINE:
+            if goal is None or goal.counts == f"obligations.{obligation}":
+                waiting = count_waiting(self.session, obligation, units, first, last)
+                for unit, count in waiting.items():
+                    measures[unit][f"{obligation}.waiting"] = count
 
     def _describe(
         self, goal: Goal, unit: str, measures: Mapping[str, int], targets: EffectiveTargets
     ) -> schemas.GoalResponse:
         value = goal.value(measures)
         target = targets.target(goal, unit)
-        kind = self.tree.check_known(unit).kind
-        pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
-        has_result = bool(value) or goal.kind in SHARES
-        members = measures.get("members", 0)
-        has_members = members > 1 or (members == 1 and not self._has_only_first_chair)
-        if not has_result and not has_members and (target or self._counts_units(goal, unit)):
-            pace = replace(pace, status="not_started", rate_needed=None)
-        if goal.counter == "conference" and pace.status == "behind" and self._awaits_conference:
-            pace = Pace("too_early")
-        if goal.kind is Kind.PANEL:
-            pace = self._judge_survey(goal, unit, measures, targets, pace)
-        if target and self.tree.is_closed_on(unit, self.period.as_of):
-            pace = Pace("closed")
+        pace = self._judge(goal, unit, value, target, measures, targets)
+        # Setting a target of 0 is the way to say that a unit has no target.
+        target = target or None
         local_target = targets.local(goal, unit) or None
-        lapsed = lapses.count_lapsed(goal, measures)
-        origin = targets.origin(goal, unit) if target else None
-        if lapsed and target and pace.status in ("met", "on_pace"):
-            status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
-            pace = replace(pace, status=status)
+        local_carried_from = targets.carried_from(goal, unit, local=True)
+        unit_kind = self.tree.check_known(unit).kind
         return schemas.GoalResponse(
             key=goal.key,
             counts=goal.counts,
@@ -215,19 +230,72 @@ class GoalReader:
             kind=goal.kind.value,
             value=value,
             yes_or_no=self._is_yes_or_no(goal, unit),
-            target=target or None,
-            target_from=origin,
+            target=target,
+            target_from=targets.origin(goal, unit) if target else None,
             carried_from=targets.carried_from(goal, unit) if target else None,
             local_target=local_target,
-            local_carried_from=targets.carried_from(goal, unit, local=True)
-            if local_target
-            else None,
+            local_carried_from=local_carried_from if local_target else None,
             baseline=targets.baseline(goal, unit),
-            split=goal.split(measures) if goal.has_split_in(kind) else {},
-            lapsed=lapsed,
+            split=goal.split(measures) if goal.has_split_in(unit_kind) else {},
+            lapsed=lapses.count_lapsed(goal, measures),
             provisional=lapses.is_provisional(goal, measures, self.period),
             **vars(pace),
         )
+
+    def _judge(
+        self,
+        goal: Goal,
+        unit: str,
+        value: float | None,
+        target: float | None,
+        measures: Mapping[str, int],
+        targets: EffectiveTargets,
+    ) -> Pace:
+        """Compare the value with the target. The first exception that applies sets the status."""
+        pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
+        is_not_started = self._is_not_started(goal, unit, value, target, measures)
+        is_behind = pace.status == "behind" and not is_not_started
+        awaits_conference = goal.counter == "conference" and is_behind and self._awaits_conference
+
+        if target and self.tree.is_closed_on(unit, self.period.as_of):
+            return Pace("closed")
+        if goal.kind is Kind.PANEL:
+            return self._judge_survey(goal, unit, measures, targets, pace)
+        if is_not_started:
+            return replace(pace, status="not_started", rate_needed=None)
+        if awaits_conference:
+            return Pace("too_early")
+        # A goal must not look good only because nobody has ended the lapsed memberships.
+        if target and pace.status in ("met", "on_pace") and lapses.count_lapsed(goal, measures):
+            origin = targets.origin(goal, unit)
+            status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
+            return replace(pace, status=status)
+        return pace
+
+    def _is_not_started(
+        self,
+        goal: Goal,
+        unit: str,
+        value: float | None,
+        target: float | None,
+        measures: Mapping[str, int],
+    ) -> bool:
+        """Return whether something is expected of a unit that has neither members nor a result.
+
+        For example, a branch whose register has not been imported yet is not called behind.
+        """
+        has_result = bool(value) or goal.kind in SHARES
+        if self._has_members(measures) or has_result:
+            return False
+        # A goal such as "every branch has a chair" gets its target only once there are members.
+        return bool(target) or self._has_counted_units(goal, unit)
+
+    def _has_members(self, measures: Mapping[str, int]) -> bool:
+        """Return whether a unit has members, apart from the chair whom `samtal setup` creates."""
+        members = measures.get("members", 0)
+        if members == 1:
+            return not self._has_only_first_chair
+        return members > 1
 
     def _judge_survey(
         self,
@@ -240,12 +308,10 @@ class GoalReader:
         """Replace the status if the year has no survey, or if chance could explain the result."""
         if targets.last_wave_on and targets.last_wave_on.year < self.period.year:
             return replace(pace, status="not_measured")
-        good, answers = (measures.get(f"{goal.part}.{name}", 0) for name in ("good", "answers"))
-        if (
-            answers
-            and pace.expected
-            and targets.is_within_margin_of_error(goal, unit, good, answers)
-        ):
+        good = measures.get(f"{goal.part}.good", 0)
+        answers = measures.get(f"{goal.part}.answers", 0)
+        has_result_and_target = answers and pace.expected
+        if has_result_and_target and targets.is_within_margin_of_error(goal, unit, good, answers):
             is_from_baseline = targets.origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace
@@ -266,86 +332,14 @@ class GoalReader:
         kind = self.tree.check_known(unit).kind
         if goal.counter == "commitments" or kind not in goal.per_unit:
             return False
-        return not any(self._counts_units(goal, child) for child in self.tree.children(unit))
+        return not any(self._has_counted_units(goal, child) for child in self.tree.children(unit))
 
-    def _counts_units(self, goal: Goal, unit: str) -> bool:
-        nodes = map(self.tree.get, self.tree.subtree(unit) if goal.per_unit else ())
+    def _has_counted_units(self, goal: Goal, unit: str) -> bool:
+        """Return whether the goal asks something of each unit at a level in this unit's subtree.
+
+        For a goal that every branch has a union leader, this is true of a branch and of a district.
+        """
+        if not goal.per_unit:
+            return False
+        nodes = [self.tree.get(code) for code in self.tree.subtree(unit)]
         return any(node and node.kind in goal.per_unit for node in nodes)
-
-
-SUMMED_MEASURES = {
-    "participants": ("participants.",),
-    "guests": ("guests.",),
-    "signatures": ("signatures",),
-    "decision_meetings": tuple(f"activities.{kind}" for kind in DECIDING_KINDS),
-    "prospects": ("prospects.",),
-    "prospects_asked": ("prospects_asked",),
-    "prospects_joined": ("prospects_joined",),
-    "mentorships": ("mentorships",),
-    "courses_completed": ("courses.",),
-    "proposals_received": ("proposals.",),
-    "proposals_answered": ("proposals_answered.",),
-}
-"""Maps each figure without a target to the counters it sums. `name.` means all `name.*`."""
-
-SPLIT_FIGURES = (
-    "prospects",
-    "courses_completed",
-    "proposals_received",
-    "proposals_answered",
-)
-
-DAYS_OF_A_RECRUIT = 365
-
-UNITS_WITH_YEAR_TOTALS = ("party", "district", "branch")
-
-
-def summed_figures(measures: Mapping[str, int]) -> dict[str, float | None]:
-    return {
-        name: sum(count for measure, count in measures.items() if matches(measure, summed))
-        for name, summed in SUMMED_MEASURES.items()
-        if summed
-    }
-
-
-def split_figures(measures: Mapping[str, int]) -> dict[str, dict[str, int]]:
-    return {
-        name: {
-            measure.removeprefix(prefix): count
-            for measure, count in sorted(measures.items())
-            if measure.startswith(prefix) and count
-        }
-        for name in SPLIT_FIGURES
-        for prefix in SUMMED_MEASURES[name]
-    }
-
-
-def reported_figures(session: Session, node: Node, period: Period) -> dict[str, float | None]:
-    """Return the goal board statistics that are not simple counter sums.
-
-    Suppressed or unknown values are None.
-    """
-    unit = node.code
-    year = period.year
-    day = period.day
-    figures = {"days_to_first_task": days_to_first_task(session, unit, period)}
-    if node.kind in UNITS_WITH_YEAR_TOTALS:
-        figures |= year_totals(session, unit, year, day)
-    if node.kind in PANEL_UNITS:
-        figures |= segment_totals(session, unit, year, day)
-    return figures
-
-
-def days_to_first_task(session: Session, unit: str, period: Period) -> float | None:
-    """Return the median number of days from joining the party to a first volunteer task.
-
-    Only first tasks started in the period count. Waits longer than a year are excluded, because
-    those members joined before the system recorded tasks.
-    """
-    counts = Counter(first_tasks(session, unit, period.year))
-    if period.past:
-        for _, measure, count in changes_after(session, [unit], counts, period.day):
-            counts[measure] -= count
-    days = [int(measure.removeprefix(FIRST_TASK)) for measure in counts.elements()]
-    recent = [days_waited for days_waited in days if days_waited <= DAYS_OF_A_RECRUIT]
-    return as_number(median(recent)) if recent else None

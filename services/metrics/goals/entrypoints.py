@@ -1,3 +1,14 @@
+"""The routes for goals and targets, and the job that publishes changes of goal status.
+
+A caller with `metrics:read` may read the goals of any unit, which is why those routes switch off
+the usual check of the unit with ANY_UNIT. The only exception is the goal about members who left,
+which could reveal that somebody died or was expelled. `departures` guards it, and lets every other
+goal pass.
+
+The URLs have two similar words. A goal's `breakdown` lists the results of the units below, whereas
+a target's `break-down` divides the target among those units.
+"""
+
 from typing import Any
 
 from prometheus_client import Gauge
@@ -5,11 +16,8 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.weeks import (
     GET_METRICS_WEEK,
-    WEEKLY_COUNTERS,
-    GoalPace,
     GoalPaces,
     WeekRequest,
-    year_turn_ends_on,
 )
 from infra.core.chunks import in_chunks
 from infra.core.errors import Forbidden, invalid, recheck_after_pending_events
@@ -29,7 +37,7 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.board_cache import BoardCache
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import Period, requested_period
-from services.metrics.goals.programme import get_goal, goals_of
+from services.metrics.goals.programme import get_goal
 from services.metrics.goals.schemas import (
     FIRST_YEAR,
     LAST_YEAR,
@@ -37,7 +45,6 @@ from services.metrics.goals.schemas import (
     BoardResponse,
     BreakdownQuery,
     BreakdownResponse,
-    GoalResponse,
     GoalsQuery,
     MemberCountsResponse,
     OneGoalResponse,
@@ -59,7 +66,7 @@ from services.metrics.goals.targets.schemas import (
     TargetsStatus,
     WithdrawalQuery,
 )
-from services.metrics.reports.annual_report import has_last_report
+from services.metrics.reports.week import describe_week
 
 EXPORTED_GOAL = (
     "key", "value", "target", "local_target", "status", "expected", "baseline",
@@ -181,7 +188,7 @@ class GoalEntrypoints(WithLag):
         """
         reader = _year_reader(session, tree, year)
         if any(change.target is not UNSET or change.baseline is not UNSET for change in body.goals):
-            self._check_above(tree, unit)
+            self._check_access_to_parent(tree, unit)
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[change.key for change in body.goals])
 
@@ -198,7 +205,7 @@ class GoalEntrypoints(WithLag):
         by = self._author()
         reader = _year_reader(session, tree, year)
         if not body.local:
-            self._check_above(tree, unit)
+            self._check_access_to_parent(tree, unit)
         return breakdown.give_target(reader, goal, unit, body, by=by)
 
     @http("DELETE", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
@@ -215,7 +222,7 @@ class GoalEntrypoints(WithLag):
         by = self._author()
         reader = _year_reader(session, tree, year)
         if not local:
-            self._check_above(tree, unit)
+            self._check_access_to_parent(tree, unit)
         return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
 
     @http("GET", f"{TARGET_URL}/break-down", "metrics:read")
@@ -264,25 +271,7 @@ class GoalEntrypoints(WithLag):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
-            is_year_turn = today <= year_turn_ends_on(today)
-            has_report = is_year_turn and has_last_report(session, tree, body.unit, today)
-            if not queries.is_set_up(reader):
-                return GoalPaces(items=[], has_last_report=has_report)
-            divided = None
-            if is_year_turn:
-                divided = queries.has_divided_targets(reader, body.unit, today.year)
-            targets_year = queries.year_to_set_targets(reader, body.unit)
-            goals = [
-                reader.goals([body.unit], goal)[body.unit][0]
-                for goal in goals_of(tree.check_known(body.unit).kind, today.year)
-                if goal.main and goal.counter in WEEKLY_COUNTERS and not body.skip_branch_work
-            ]
-        return GoalPaces(
-            items=[_pace_of(goal) for goal in goals if goal.target and goal.status != "too_early"],
-            targets_year=targets_year,
-            has_last_report=has_report,
-            has_divided_targets=divided,
-        )
+            return describe_week(reader, body)
 
     @timer(interval=60, eager=True)
     def watch_statuses(self) -> bool:
@@ -291,16 +280,14 @@ class GoalEntrypoints(WithLag):
         Nothing is published while the counters lag, because partial counts could produce false
         status changes.
         """
+        # A status can only change with the date, or after something was written.
         inputs = (clock.today(), self.database.written_at)
         if self.lag_watch.lag.current and inputs != self.last_check.inputs:
-            with self.database.read_only() as session:
-                units = statuses.watched_units(self.units.tree(session))
-            size = 1 if job_has_failed_records() else UNITS_PER_STATUS_BATCH
-            for batch in skip_failed_records(in_chunks(units, size), "units", tuple):
-                self._publish_statuses(batch)
+            self._publish_all_statuses()
+            # If a unit was skipped, the next run must try again, even if nothing has changed.
             if not job_has_failed_records():
                 self.last_check.inputs = inputs
-        return False
+        return False  # There is no further batch.
 
     def invalidate_caches(self) -> None:
         self.boards.invalidate()
@@ -310,13 +297,14 @@ class GoalEntrypoints(WithLag):
         today = clock.today()
         with self.database.read_only() as session:
             tree = self.units.tree(session)
-            units = [n.code for n in tree if n.kind in ("party", "district") and n.open]
+            units = [node.code for node in tree if node.kind in ("party", "district") and node.open]
             goals = GoalReader(session, tree, Period(today.year, today)).goals(units)
         # Clear the gauges, so that a goal disappears from them after its last year.
         VALUE_GAUGE.clear()
         TARGET_GAUGE.clear()
         for unit in units:
             for goal in goals[unit]:
+                # Gauges have no access check per unit, so they omit the districts' departures.
                 if goal.counts != departures.COUNTER or unit == ROOT:
                     _set_gauge(VALUE_GAUGE, goal.key, unit, goal.value)
                     _set_gauge(TARGET_GAUGE, goal.key, unit, goal.target)
@@ -328,12 +316,15 @@ class GoalEntrypoints(WithLag):
         return from_attributes(
             BoardResponse,
             board,
-            goals=[g for g in board.goals if departures.may_read(self.caller, g.counts, path)],
+            goals=[
+                goal for goal in board.goals if departures.may_read(self.caller, goal.counts, path)
+            ],
             current=lag.current,
             behind_seconds=lag.behind_seconds,
         )
 
     def _exported_goals(self, query: GoalsQuery) -> exports.Read:
+        """Return a function that reads one page of rows. Its cursor is an index into the units."""
         period = requested_period(query.year)
         caller = self.caller
         with self.database.read_only() as session:
@@ -363,7 +354,7 @@ class GoalEntrypoints(WithLag):
         caller = self.caller
         return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 
-    def _check_above(self, tree: Tree, unit: str) -> None:
+    def _check_access_to_parent(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller has access to the unit's parent, or to the party."""
         if not self.caller.can_access(tree, tree.check_known(unit).parent or ROOT):
             raise recheck_after_pending_events(
@@ -372,6 +363,18 @@ class GoalEntrypoints(WithLag):
                 )
             )
 
+    def _publish_all_statuses(self) -> None:
+        """Check the units in batches.
+
+        If a batch raises, the job's runner notes it as failed, and calls the job again. The units
+        are then checked one at a time, so that only the faulty unit is skipped.
+        """
+        with self.database.read_only() as session:
+            units = statuses.watched_units(self.units.tree(session))
+        batch_size = 1 if job_has_failed_records() else UNITS_PER_STATUS_BATCH
+        for batch in skip_failed_records(in_chunks(units, batch_size), kind="units", id_of=tuple):
+            self._publish_statuses(batch)
+
     def _publish_statuses(self, units: list[str]) -> None:
         with self.database.read_only() as session:
             tree = self.units.tree(session)
@@ -379,17 +382,6 @@ class GoalEntrypoints(WithLag):
         if changes:
             with self.database.transaction() as session:
                 statuses.publish_changes(session, changes)
-
-
-def _pace_of(goal: GoalResponse) -> GoalPace:
-    return GoalPace(
-        key=goal.key,
-        counts=goal.counts,
-        value=max(0, int(goal.value or 0)),
-        target=int(goal.target or 0),
-        expected=int(goal.expected or 0),
-        carried_from=goal.carried_from,
-    )
 
 
 def _year_reader(session: Session, tree: Tree, year: int) -> GoalReader:

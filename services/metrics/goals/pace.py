@@ -1,4 +1,10 @@
-"""Defines the reporting period, and works out whether a goal is on pace to reach its target."""
+"""Defines the reporting period, and works out whether a goal is on pace to reach its target.
+
+A target that is summed over the year is spread evenly over its days. For example, 2 July is day 183
+of 365, so 5,014 of a target of 10,000 recruits are due. A unit with 5,014 is `on_pace`, and one
+with 5,013 is `behind`. A limit on departures (Kind.CEILING) works the other way round. Any other
+goal, such as the number of members, is `behind` until it is `met`, or `missed` after the year.
+"""
 
 from calendar import isleap
 from dataclasses import dataclass
@@ -12,14 +18,23 @@ from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal
 
 
 class Period(NamedTuple):
-    """A reporting year, viewed as of a given day.
+    """A reporting year, viewed from a day, which is today unless the request named another.
 
-    If the `past` flag is true, yearly sums exclude everything dated after that day.
+    For example, on 5 May 2026:
+
+        this year             Period(2026, 5 May 2026)
+        last year             Period(2025, 5 May 2026), whose `as_of` is 31 December 2025
+        as of 1 March 2026    Period(2026, 1 March 2026, cut_off_at_day=True)
     """
 
     year: int
     day: date
-    past: bool = False
+    cut_off_at_day: bool = False
+    """Whether yearly sums leave out what is dated after `day`.
+
+    Normally they include it. For example, a course offer counts on its deadline, so an offer that
+    was made in advance has a future date.
+    """
 
     @property
     def as_of(self) -> date:
@@ -36,13 +51,14 @@ def requested_period(year: int | None, as_of: date | None = None) -> Period:
         raise invalid("as_of", "Use today's date or an earlier one.")
     if year is not None and as_of.year != year:
         raise invalid("as_of", "Use a day of `year`, or omit `year`.")
-    return Period(as_of.year, as_of, past=True)
+    return Period(as_of.year, as_of, cut_off_at_day=True)
 
 
 STATUSES = (
     "met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started",
     "too_early", "not_measured", "no_clear_change", "too_close", "closed",
 )  # fmt: skip
+"""This module decides the statuses up to `no_baseline`, and `too_early`. `board` adds the rest."""
 
 EARLY_DAYS = 28
 """How long a new year gets to begin, before any unit is called behind on a count."""
@@ -81,7 +97,8 @@ def _is_too_early(goal: Goal, year: int, today: date) -> bool:
     Shares and filled roles do not grow with the year, so it is never too early to judge them.
     """
     grows = goal.kind not in SHARES and goal.counter != "roles"
-    return grows and elapsed_days(year, today)[0] <= EARLY_DAYS
+    days, _ = elapsed_days(year, today)
+    return grows and days <= EARLY_DAYS
 
 
 def expected_value(goal: Goal, target: float, year: int, today: date) -> float:
@@ -97,13 +114,13 @@ def pace_of_goal(
 ) -> Pace:
     """Return the goal's status and pace as of `today`.
 
-    The status is `no_target` if the target is zero or None, or if the goal has no value. It is
-    `no_baseline` instead if the target is None and would be derived from a baseline.
+    A `target` of None means that there is none, and 0 that somebody has chosen to have none. A
+    `value` of None is a share of nobody, which cannot be judged and so gets `no_target` too.
     """
+    if target is None and _needs_baseline(goal, year):
+        return Pace("no_baseline")
     if not target:
-        needs_baseline = goal.kind in FROM_BASELINE and year not in goal.years_without_target
-        lacks_baseline = target is None and needs_baseline
-        return Pace("no_baseline" if lacks_baseline else "no_target")
+        return Pace("no_target")
     expected = expected_value(goal, target, year, today)
     if value is None:
         return Pace("no_target", expected)
@@ -114,7 +131,13 @@ def pace_of_goal(
     rate_needed = None
     if goal.kind is Kind.FLOW and days < total:
         rate_needed = as_number(round(max(0.0, target - value) / (total - days), 2))
-    return Pace(status, expected, as_number(round(expected - value, 4)), rate_needed)
+    gap = as_number(round(expected - value, 4))
+    return Pace(status, expected, gap, rate_needed)
+
+
+def _needs_baseline(goal: Goal, year: int) -> bool:
+    """Return whether the goal would get a target for the year if somebody entered a baseline."""
+    return goal.kind in FROM_BASELINE and year not in goal.years_without_target
 
 
 def _status(goal: Goal, value: float, target: float, expected: float, *, is_over: bool) -> str:
@@ -128,9 +151,17 @@ def _status(goal: Goal, value: float, target: float, expected: float, *, is_over
         return "met"
     if is_over:
         return "missed"
-    # Round the expected value, because members and activities are whole numbers. Otherwise every
-    # unit would be behind on 1 January.
-    due = 0 if expected < min(1, target / 2) else round(expected)
-    if goal.kind is not Kind.FLOW or value < due:
+    if goal.kind is not Kind.FLOW or value < _whole_number_due(expected, target):
         return "behind"
+    # A unit that has done nothing is not called on pace merely because nothing is due yet.
     return "on_pace" if value else "too_early"
+
+
+def _whole_number_due(expected: float, target: float) -> int:
+    """Round the expected value, because members and activities come in whole numbers.
+
+    Nothing is due until a whole one is expected: with a target of 12, the first is due after a
+    month. A target of 1 would then not be due until 31 December, so it is due after half the year.
+    """
+    first_is_due_at = min(1, target / 2)
+    return round(expected) if expected >= first_is_due_at else 0

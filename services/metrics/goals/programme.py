@@ -1,4 +1,19 @@
-"""The programme's goals, and how each goal's value is computed from measures."""
+"""The programme's goals, and how each goal's value is computed from measures.
+
+In the programme, a goal says what it `counts`: a `counter`, and optionally one `part` of it. From
+that follow its `measures`, which are the names of the stored numbers behind its value:
+
+    counts                      kind       measures
+    conversations               FLOW       conversations.  (the dot means all arenas)
+    conversations.door          FLOW       conversations.door
+    roles.welcome_officer       STOCK      roles.welcome_officer.branch, and so on for its `levels`
+    left                        CEILING    left.own_request, left.unpaid
+    obligations.welcome_call    SHARE      welcome_call.  (`on_time` out of `due`)
+    panel.voice_matters         PANEL      voice_matters.  (`good` out of `answers`)
+
+A CEILING's target is an upper limit, and only departures have that kind. SHARES means both SHARE
+and PANEL.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -43,18 +58,22 @@ class Goal(model.Goal):
 
     @property
     def is_divisible(self) -> bool:
-        """Whether a unit can divide the goal's target among the units below it."""
+        """Whether a unit can divide the goal's target among the units below it.
+
+        It cannot divide a percentage, or a target that follows from the number of units or from
+        each unit's own result last year (`must_grow`).
+        """
         counter = COUNTERS[self.counter]
         return not (counter.kind in SHARES or counter.counts_units or self.must_grow)
 
     @cached_property
     def part(self) -> str:
-        """The category that the goal is limited to, or "": `door` for `conversations.door`."""
+        """What follows the dot in `counts`, such as `door`. It is "" for a whole counter."""
         return self.counts.partition(".")[2]
 
     @cached_property
     def measures(self) -> tuple[str, ...]:
-        """The names of the counters behind the goal's value. A final dot marks a name prefix."""
+        """The names of the measures behind the goal's value. A final dot marks a name prefix."""
         if self.counter == "roles":
             return tuple(f"{self.counts}.{level}" for level in self.levels)
         if self.kind in SHARES:
@@ -65,9 +84,10 @@ class Goal(model.Goal):
 
     @cached_property
     def stocks(self) -> frozenset[str]:
-        """The goal's measures that are running totals."""
-        names = (*STOCKS, *self.measures)
-        return frozenset(name for name in names if is_stock(name) and matches(name, self.measures))
+        """The full names of the goal's measures that are stocks. Empty if it has only flows."""
+        # STOCKS supplies the full names for a prefix, such as `leader_education.due`.
+        known_stocks = {name for name in STOCKS if matches(name, self.measures)}
+        return frozenset(known_stocks | {name for name in self.measures if is_stock(name)})
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
@@ -82,7 +102,9 @@ class Goal(model.Goal):
         """A percentage goal's target, which is the same for all units. None for other goals."""
         if self.kind not in SHARES:
             return None
-        return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target
+        if self.target is None and self.part in TRAINING_OBLIGATIONS:
+            return 1  # By default, everybody who is owed training must get an offer.
+        return self.target
 
     def is_followed_in(self, unit_kind: str) -> bool:
         return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
@@ -101,10 +123,16 @@ class Goal(model.Goal):
 
         Returns None if the fraction's denominator is zero.
         """
-        if self.kind in SHARES:
-            names = ("good", "answers") if self.kind is Kind.PANEL else ("on_time", "due")
-            part, whole = (measures.get(f"{self.part}.{name}", 0) for name in names)
-            return ratio(part, whole - measures.get(f"{self.part}.waiting", 0))
+        if self.kind is Kind.PANEL:
+            good = measures.get(f"{self.part}.good", 0)
+            answers = measures.get(f"{self.part}.answers", 0)
+            return ratio(good, answers)
+        if self.kind is Kind.SHARE:
+            on_time = measures.get(f"{self.part}.on_time", 0)
+            due = measures.get(f"{self.part}.due", 0)
+            # Members whose call or offer can still be made in time do not lower the share.
+            waiting = measures.get(f"{self.part}.waiting", 0)
+            return ratio(on_time, due - waiting)
         return sum(count for name, count in measures.items() if matches(name, self.measures))
 
     def has_split_in(self, unit_kind: str) -> bool:
@@ -118,6 +146,7 @@ class Goal(model.Goal):
         """Return the goal's value by category, such as recruitment source or departure reason.
 
         Departures are listed by every reason, including reasons that do not count in the value.
+        Conversations get the subtotal `in_person` in addition to their arenas.
         """
         names = ("left.",) if self.kind is Kind.CEILING else self.measures
         parts = {
@@ -138,7 +167,9 @@ MEMBERS = Goal(key="members", name={}, counts="members")
 
 
 def goals_of(unit_kind: str, year: int) -> list[Goal]:
-    return [g for g in GOALS.values() if g.is_followed_in(unit_kind) and g.applies_in(year)]
+    return [
+        goal for goal in GOALS.values() if goal.is_followed_in(unit_kind) and goal.applies_in(year)
+    ]
 
 
 def get_goal(key: str) -> Goal:

@@ -80,7 +80,7 @@ class StatusChange(NamedTuple):
 
 @dataclass
 class LastCheck:
-    """The date and the time of the latest write when the statuses were last checked in full.
+    """The inputs of the last complete check: that day's date, and the time of the latest write.
 
     A status depends only on the data and the date, so it cannot change while both stay the same.
     """

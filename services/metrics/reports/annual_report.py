@@ -1,4 +1,12 @@
-"""Builds the annual report from goals and trends. Figures that nobody reported are null, not 0."""
+"""Builds the annual report from goals and trends.
+
+A number that nobody reported is null, and not 0. For example, a branch without conversation reports
+may well have talked to voters, so its goal is `not_reported` instead of `missed`. Numbers from the
+member register need no reporting, so their zeros are real.
+
+The report shows the organisation as it was at the end of its year. `tree` is always today's tree,
+from which `subtree.tree_on` derives the tree of that day for the `reader`.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -15,8 +23,8 @@ from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.schema import from_attributes
-from services.metrics.counting.counters import load_history
 from services.metrics.counting.queries import first_year_with, matches, values_in_year
+from services.metrics.counting.unit_history import load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal, goals_of
@@ -86,6 +94,7 @@ def first_year(session: Session) -> int:
 
 
 def _year_of_installation(session: Session) -> int:
+    # The feed's single head row is created together with the service's database.
     return clock.day_of(session.scalars(select(FeedHead.created_at)).one()).year
 
 
@@ -112,12 +121,13 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
     reported = tuple(subtree.REPORTED_MEASURES.values())
-    was_installed = year >= min(this_year, _year_of_installation(reader.session))
+    installed_in = _year_of_installation(reader.session)
+    was_installed = year == this_year or year >= installed_in
     was_used = was_installed or any(flows[name] for name in flows if matches(name, reported))
     return was_used and any(reader.measures([unit])[unit].values())
 
 
-def _reported(goal: Goal, value: float | None) -> float | None:
+def _value_if_reported(goal: Goal, value: float | None) -> float | None:
     """Turn zero into None ("not reported"), unless the goal is counted from the register."""
     return value if value or COUNTERS[goal.counter].from_register else None
 
@@ -130,6 +140,11 @@ def _figure(key: str, value: float | None) -> float | None:
 def _goal(
     reader: GoalReader, unit: str, response: GoalResponse, *, has_data: bool
 ) -> schemas.AnnualReportGoal:
+    """Turn a goal on the board into a goal in the report, with its texts and its latest survey.
+
+    The goal is `not_reported` if the unit has no data at all for the year, or if its value is zero
+    or missing for lack of reports.
+    """
     goal = GOALS[response.key]
     split = response.split if has_data else {}
     result = from_attributes(
@@ -144,17 +159,25 @@ def _goal(
         wave=None,
         parts_exceed_target=subtree.parts_exceed_target(reader, unit, goal),
     )
-    if has_data and goal.kind is Kind.PANEL:
+    if not has_data:
+        return _as_not_reported(result)
+    if goal.kind is Kind.PANEL:
         if response.status == "not_measured":
             return result
         waves = panel_waves(reader.session, reader.tree, goal, unit).waves
         closed = [wave for wave in waves if wave.closed_on <= reader.period.as_of]
         if closed:
             return replace(result, wave=closed[-1])
-    is_share_of_nobody = goal.kind is Kind.SHARE and response.value is None
-    if has_data and (is_share_of_nobody or _reported(goal, response.value) is not None):
+    if goal.kind is Kind.SHARE and response.value is None:
+        # Nobody was owed a call or an offer, so there was nothing to report.
         return result
-    return replace(result, value=None, status=schemas.NOT_REPORTED)
+    if _value_if_reported(goal, response.value) is None:
+        return _as_not_reported(result)
+    return result
+
+
+def _as_not_reported(goal: schemas.AnnualReportGoal) -> schemas.AnnualReportGoal:
+    return replace(goal, value=None, status=schemas.NOT_REPORTED)
 
 
 def _earlier_goals(
@@ -193,13 +216,16 @@ def _key_figures(unit_kind: str, year: int) -> list[Goal]:
 
 
 def _values(goals: Sequence[Goal], measures: Mapping[str, int]) -> dict[str, float | None]:
-    return {goal.key: _reported(goal, goal.value(measures)) for goal in goals}
+    return {goal.key: _value_if_reported(goal, goal.value(measures)) for goal in goals}
 
 
 def _years(
     reader: GoalReader, unit: str, goals: Sequence[Goal]
 ) -> list[schemas.AnnualReportPeriod]:
-    """Return the figures of the report's year and earlier years, skipping years without data."""
+    """Return the figures of the report's year and earlier years, skipping years without data.
+
+    Only the unit's own totals are read, so the reader's tree serves for all years.
+    """
     years = []
     for year in range(reader.period.year - EARLIER_YEARS, reader.period.year + 1):
         of_year = replace(reader, period=Period(year, reader.period.day))
@@ -219,7 +245,9 @@ def _months(
     return [
         schemas.AnnualReportPeriod(
             last_day=month.last,
-            values={goal.key: _reported(goal, values[goal.key][index].value) for goal in goals},
+            values={
+                goal.key: _value_if_reported(goal, values[goal.key][index].value) for goal in goals
+            },
         )
         for index, month in enumerate(months)
     ]

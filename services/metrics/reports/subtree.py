@@ -7,8 +7,8 @@ from datetime import date, timedelta
 from infra.domain.organisation.commitments import CATALOGUE, LEVELS
 from infra.programme.tree import Node, Tree
 from services.metrics.counting.commitments import fulfilled_on_day
-from services.metrics.counting.counters import UnitHistory
 from services.metrics.counting.queries import year_sums
+from services.metrics.counting.unit_history import UnitHistory
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import Goal
@@ -19,50 +19,66 @@ REPORTED_MEASURES = {
     "activities": "activities.",
     "courses": "courses.",
 }
+"""The work that units report themselves, with the prefix of each kind's measures."""
 
 
 def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
     """Return the unit tree, undoing changes of parent and closures of units made after `day`."""
-    return Tree(
-        replace(
-            node,
-            parent=next(iter(history.path(node.code, day)[1:]), node.parent),
-            open=node.open or node.valid_from > day,
-        )
-        for node in tree
-    )
+    nodes = []
+    for node in tree:
+        parent = _parent_on(history, node.code, day) or node.parent
+        # A closed unit's `valid_from` is the day on which it closed.
+        was_open = node.open or node.valid_from > day
+        nodes.append(replace(node, parent=parent, open=was_open))
+    return Tree(nodes)
+
+
+def _parent_on(history: UnitHistory, unit: str, day: date) -> str | None:
+    ancestors = history.path(unit, day)[1:]
+    return ancestors[0] if ancestors else None
 
 
 def moves(
     tree: Tree, history: UnitHistory, unit: str, period: Period
 ) -> list[schemas.AnnualReportMove]:
-    """Return the year's changes of parent for `unit`, its branches, and units moving in or out."""
+    """Return the year's changes of parent that the report of `unit` lists."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
-        old = history.path(code, day - timedelta(days=1))
-        new = history.path(code, day)
-        node = tree.get(code)
-        parents = [
-            parent.name
-            for parent_code in (*old[1:2], *new[1:2])
-            if (parent := tree.get(parent_code))
-        ]
-        if node is None or len(parents) != 2:
+        day_before = day - timedelta(days=1)
+        old_code = _parent_on(history, code, day_before)
+        new_code = _parent_on(history, code, day)
+        moved = tree.get(code)
+        old_parent = tree.get(old_code) if old_code else None
+        new_parent = tree.get(new_code) if new_code else None
+        if moved is None or old_parent is None or new_parent is None:
             continue
-        show_internal_move = code == unit or node.kind == "branch"
-        if unit in (set(old) | set(new) if show_internal_move else set(old) ^ set(new)):
+        was_inside = unit in history.path(code, day_before)
+        is_inside = unit in history.path(code, day)
+        if _is_listed(moved, unit, was_inside=was_inside, is_inside=is_inside):
             move = schemas.AnnualReportMove(
                 unit=code,
-                name=node.name,
+                name=moved.name,
                 moved_on=day,
-                old_parent=parents[0],
-                new_parent=parents[1],
+                old_parent=old_parent.name,
+                new_parent=new_parent.name,
             )
             result.append(move)
     return result
 
 
+def _is_listed(moved: Node, unit: str, *, was_inside: bool, is_inside: bool) -> bool:
+    """Return whether the report of `unit` lists a move.
+
+    It lists every move into or out of the unit. Of the moves within it, it lists only its own and
+    those of branches. So the party's report has a branch that changed district, but not a club.
+    """
+    if was_inside and is_inside:
+        return moved.code == unit or moved.kind == "branch"
+    return was_inside or is_inside
+
+
 def coverage(reader: GoalReader, unit: str) -> schemas.AnnualReportCoverage:
+    """Count the open branches that reported each kind of work in the year, and any kind."""
     branches = [node.code for node in _open_units(reader.tree, unit) if node.kind == "branch"]
     reporting = {}
     for key, measure in REPORTED_MEASURES.items():
@@ -80,25 +96,29 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommi
 
     A unit is left out if it has no members and has fulfilled no commitment.
     """
-    kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
-    pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
-    members = reader.members(list(kinds))
-    active = {code for code, _ in pairs}
-    units = Counter(kind for code, kind in kinds.items() if members[code] or code in active)
-    fulfilled = Counter((key, kinds[code]) for code, key in pairs)
-    return [
-        schemas.AnnualReportCommitment(
-            key=key,
-            undertaking=kind.undertaking,
-            levels=[
-                schemas.CommitmentLevel(level=level, units=count, fulfilled=fulfilled[key, level])
-                for level, count in units.items()
-                if level in kind.levels
-            ],
-        )
-        for key, kind in CATALOGUE.items()
-        if units.keys() & kind.levels
-    ]
+    level_of = {
+        node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS
+    }
+    fulfilments = fulfilled_on_day(reader.session, level_of, reader.period.as_of)
+    members = reader.members(list(level_of))
+    units_with_fulfilment = {code for code, _ in fulfilments}
+    included = [code for code in level_of if members[code] or code in units_with_fulfilment]
+    units_per_level = Counter(level_of[code] for code in included)
+    fulfilled = Counter((key, level_of[code]) for code, key in fulfilments)
+    result = []
+    for key, commitment in CATALOGUE.items():
+        levels = [
+            schemas.CommitmentLevel(level=level, units=count, fulfilled=fulfilled[key, level])
+            for level, count in units_per_level.items()
+            if level in commitment.levels
+        ]
+        if levels:
+            result.append(
+                schemas.AnnualReportCommitment(
+                    key=key, undertaking=commitment.undertaking, levels=levels
+                )
+            )
+    return result
 
 
 def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:

@@ -1,4 +1,9 @@
-"""Time series of a goal by day, week or month."""
+"""Time series of a goal by day, week or month.
+
+The period is cut into steps, and each step becomes one point. Counters are stored as changes per
+day, so `StepReader` first accumulates them. The sum of any range of days is then the difference
+between two accumulated values.
+"""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -15,13 +20,14 @@ from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import Period, expected_value
 from services.metrics.goals.programme import Goal
-from services.metrics.goals.targets.models import effective_targets
-from services.metrics.goals.waiting import WITH_DEADLINE, last_settled_day
+from services.metrics.goals.targets.effective import effective_targets
+from services.metrics.goals.waiting import last_settled_day
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of daily points
 ONE_DAY = timedelta(days=1)
 COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time_count", "expected")
+"""The header of the exported table. It must follow the order of `PointResponse`'s fields."""
 
 
 @dataclass(frozen=True)
@@ -44,7 +50,8 @@ def goal_series(
     """Return a goal's time series, with one point per day, week or month.
 
     The `span` argument is (first day, last day, step). The step is "day", "week" or "month". Future
-    points have no value, except that a percentage with deadlines counts what was done in advance.
+    points have no value, with one exception: a course offer counts on its deadline, so an offer
+    that was made in May and is due in October already shows in October's point.
 
     If the goal is summed over the year, each point holds the step's sum and the year-to-date total.
     If the goal is a running total, each point holds the value at the end of the step. If the goal
@@ -55,12 +62,10 @@ def goal_series(
         raise invalid("key", "This goal is measured by the panel. Use `GET /goals/{key}/waves`.")
     first, last, length = span
     steps = cut_into_steps(first, last, length)
-    targets = {
-        year: effective_targets(session, tree, [unit], Period(year, today), [goal]).target(
-            goal, unit
-        )
-        for year in range(first.year, last.year + 1)
-    }
+    targets = {}
+    for year in range(first.year, last.year + 1):
+        of_year = effective_targets(session, tree, [unit], Period(year, today), [goal])
+        targets[year] = of_year.target(goal, unit)
     values_of_steps = StepReader(session, unit, steps, today).values(goal)
     points = []
     for step, values in zip(steps, values_of_steps, strict=True):
@@ -130,40 +135,67 @@ class StepReader:
     today: date
 
     def values(self, goal: Goal) -> list[StepValues]:
+        """Return the goal's values, one for each step."""
         if goal.kind is Kind.STOCK:
             return [StepValues(value) for value in self._stock(*goal.measures)]
         if goal.kind is Kind.SHARE:
-            read = self._stock if goal.stocks else self._sums
-            dues = self._due(goal.part) if goal.part in WITH_DEADLINE else read(f"{goal.part}.due")
-            pairs = zip(dues, read(f"{goal.part}.on_time"), strict=True)
-            return [
-                StepValues(ratio(on_time or 0, due or 0), due=due, on_time_count=on_time)
-                for due, on_time in pairs
-            ]
-        totals = self._running_totals(*goal.measures)
+            return self._share_values(goal)
+        return self._flow_values(goal)
+
+    def _flow_values(self, goal: Goal) -> list[StepValues]:
+        accumulated = self._accumulate(*goal.measures)
         values = []
         for step in self.steps:
-            value = totals[step.last] - totals[step.first - ONE_DAY]
-            total = totals[step.last] - totals[date(step.last.year, 1, 1) - ONE_DAY]
-            values.append(StepValues() if step.first > self.today else StepValues(value, total))
+            if step.first > self.today:
+                values.append(StepValues())
+                continue
+            last_new_years_eve = date(step.last.year - 1, 12, 31)
+            in_step = accumulated[step.last] - accumulated[step.first - ONE_DAY]
+            in_year = accumulated[step.last] - accumulated[last_new_years_eve]
+            values.append(StepValues(value=in_step, total=in_year))
         return values
 
-    def _due(self, kind: str) -> list[int | None]:
-        """Count the members due in each step, leaving out those still waiting and not overdue."""
-        due, on_time = (self._running_totals(f"{kind}.{name}") for name in ("due", "on_time"))
+    def _share_values(self, goal: Goal) -> list[StepValues]:
+        """Return the share of members for whom an obligation, such as a welcome call, was met."""
+        obligation = goal.part
+        if goal.stocks:
+            # Leader education is a share of those in office on a day, so both numbers are stocks.
+            dues = self._stock(f"{obligation}.due")
+            on_times = self._stock(f"{obligation}.on_time")
+        else:
+            dues = self._due_without_waiting(obligation)
+            on_times = self._sums(f"{obligation}.on_time")
+        return [
+            StepValues(ratio(on_time or 0, due or 0), due=due, on_time_count=on_time)
+            for due, on_time in zip(dues, on_times, strict=True)
+        ]
+
+    def _due_without_waiting(self, obligation: str) -> list[int | None]:
+        """Count the members due in each step, except those who can still be reached in time.
+
+        A day is "settled" once the deadlines of the members counted on it have passed. For example,
+        a welcome call is due within seven days of joining, so on 20 May the days up to 12 May are
+        settled. May's count is then everybody who joined on 1 to 12 May, plus those who joined
+        later and have already been called.
+        """
+        due = self._accumulate(f"{obligation}.due")
+        on_time = self._accumulate(f"{obligation}.on_time")
         counts: list[int | None] = []
         for step in self.steps:
-            before = step.first - ONE_DAY
-            settled = min(max(last_settled_day(kind), before), step.last)
-            counts.append(due[settled] - due[before] + on_time[step.last] - on_time[settled])
+            day_before = step.first - ONE_DAY
+            # Keep the day within the step, which may be wholly settled or not at all.
+            last_settled = min(max(last_settled_day(obligation), day_before), step.last)
+            due_on_settled_days = due[last_settled] - due[day_before]
+            met_on_later_days = on_time[step.last] - on_time[last_settled]
+            counts.append(due_on_settled_days + met_on_later_days)
         return counts
 
     def _sums(self, *measures: str) -> list[int | None]:
-        totals = self._running_totals(*measures)
+        totals = self._accumulate(*measures)
         return [totals[step.last] - totals[step.first - ONE_DAY] for step in self.steps]
 
     def _stock(self, *measures: str) -> list[int | None]:
-        """Return the running total at the end of each time step.
+        """Return a stock's value at the end of each step, including all earlier years' changes.
 
         The current step ends today. Future steps get None.
         """
@@ -172,15 +204,20 @@ class StepReader:
             YearCounter.measure.in_(_matching(self.session, self.unit, measures)),
             YearCounter.year < self.steps[0].first.year,
         )
-        before = int(self.session.scalar(opening) or 0)
-        totals = self._running_totals(*measures)
-        ends = [None if s.first > self.today else min(s.last, self.today) for s in self.steps]
-        return [None if end is None else before + totals[end] for end in ends]
+        from_earlier_years = int(self.session.scalar(opening) or 0)
+        accumulated = self._accumulate(*measures)
+        values: list[int | None] = []
+        for step in self.steps:
+            if step.first > self.today:
+                values.append(None)
+            else:
+                values.append(from_earlier_years + accumulated[min(step.last, self.today)])
+        return values
 
-    def _running_totals(self, *measures: str) -> dict[date, int]:
-        """Return the running total of these measures for each day.
+    def _accumulate(self, *measures: str) -> dict[date, int]:
+        """Map each day to the sum of these measures' changes up to and including that day.
 
-        The totals start on 1 January of the year in which the series begins. The result also maps
+        The sums start on 1 January of the year in which the series begins. The result also maps
         the day before that to 0.
         """
         first = date(self.steps[0].first.year, 1, 1)

@@ -10,12 +10,8 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
 from infra.events.event import Event
-from services.metrics.counting.counters import (
-    Increment,
-    load_history,
-    move_units,
-    store_unit_versions,
-)
+from services.metrics.counting.counters import Increment, move_units
+from services.metrics.counting.unit_history import load_history, store_unit_versions
 
 UNITS = ("SE", "north", "south", "1001", "1002", "1002-a")
 DAYS = [date(2024, 12, 28) + timedelta(days=n) for n in range(0, 420, 7)]

@@ -14,13 +14,9 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.domain.organisation.units import UnitData, VersionCache
 from infra.events.event import Event
-from services.metrics.counting.counters import (
-    Increment,
-    add_increments,
-    load_history,
-    reversed_increments,
-)
+from services.metrics.counting.counters import Increment, add_increments, reversed_increments
 from services.metrics.counting.queries import values_in_year
+from services.metrics.counting.unit_history import load_history
 from tests.metrics.counting.histories import (
     DAYS,
     UNITS,

@@ -15,7 +15,8 @@ from hypothesis import strategies as st
 from infra.domain.organisation import units
 from infra.localisation import clock
 from services.metrics.counting.figure_rules import proposal_received
-from services.metrics.goals.board import GoalReader, days_to_first_task
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.figures import days_to_first_task
 from services.metrics.goals.pace import Period
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System
@@ -53,7 +54,7 @@ Row = tuple[str, str, date, int]
 def numbers(metrics: Metrics, unit: str, year: int = 2026, day: date = TODAY) -> dict[str, Any]:
     """Return the goal board's counters, with their breakdowns under the key `splits`."""
     with metrics.database.read_only() as session:
-        period = Period(year, day, past=day < TODAY)
+        period = Period(year, day, cut_off_at_day=day < TODAY)
         result = GoalReader(session, units.load_tree(session), period).board(unit)
     return {**result.counters, "splits": result.counter_splits}
 

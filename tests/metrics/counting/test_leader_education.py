@@ -12,8 +12,9 @@ from hypothesis import strategies as st
 
 from infra.domain.organisation import time_in_office, units
 from infra.localisation import clock
-from services.metrics.counting.counters import add_increments, load_history
+from services.metrics.counting.counters import add_increments
 from services.metrics.counting.leader_education import recount_leaders
+from services.metrics.counting.unit_history import load_history
 from services.metrics.goals.programme import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.series import goal_series

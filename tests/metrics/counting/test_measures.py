@@ -12,7 +12,7 @@ from infra.programme.counters import COUNTERS, Kind, available_counts
 from infra.programme.current import PROGRAMME
 from services.metrics.counting import entrypoints, figure_rules, goal_rules, measures
 from services.metrics.counting.measures import DECLARED, MeasureFamily, claim_measure
-from services.metrics.goals.board import SUMMED_MEASURES
+from services.metrics.goals.figures import SUMMED_MEASURES
 from tests.metrics.factories import TODAY, added_goals, board, increment, new_goal
 from tests.metrics.feeds import Metrics
 from tests.support.process import PROJECT

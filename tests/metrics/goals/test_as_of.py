@@ -17,7 +17,8 @@ from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
 from infra.events.event import Event
 from infra.localisation import clock
-from services.metrics.counting.counters import Increment, add_increments, load_history
+from services.metrics.counting.counters import Increment, add_increments
+from services.metrics.counting.unit_history import load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
@@ -71,7 +72,7 @@ def test_goal_board_is_correct_for_any_past_date(
         with database.transaction() as session:
             fill(session, increments, places)
         with database.read_only() as session:
-            period = Period(day.year, day, past=True)
+            period = Period(day.year, day, cut_off_at_day=True)
             reader = GoalReader(session, units.load_tree(session), period)
             for unit in UNITS:
                 result = {goal.key: goal.value for goal in reader.board(unit).goals}
@@ -101,7 +102,9 @@ def test_status_and_expected_value_depend_on_as_of_date(filled_session: Session)
     add_increments(filled_session, load_history(filled_session), [member])
 
     def check_goal(day: date, *, value: int, expected: int, status: str) -> None:
-        board = GoalReader(filled_session, tree, Period(2025, day, past=True)).board("1001")
+        board = GoalReader(filled_session, tree, Period(2025, day, cut_off_at_day=True)).board(
+            "1001"
+        )
         goal = next(result for result in board.goals if result.key == "conversations")
         assert goal.split.get("door", 0) == goal.value
         assert board.as_of == day

@@ -84,7 +84,7 @@ def test_past_day_is_judged_without_those_who_had_paid_for_it(metrics: Metrics) 
     deliver(metrics, ("lapses_counted", changes))
     with metrics.database.read_only() as session:
         lapsed = [
-            GoalReader(session, load_tree(session), Period(LAST_YEAR, day, past=True))
+            GoalReader(session, load_tree(session), Period(LAST_YEAR, day, cut_off_at_day=True))
             .board("north")
             .lapsed
             for day in (date(LAST_YEAR, 11, 30), date(LAST_YEAR, 12, 31))

@@ -7,7 +7,7 @@ import pytest
 from infra.programme.tree import Tree
 from services.metrics.goals.pace import elapsed_days, pace_of_goal
 from services.metrics.goals.programme import GOALS, max_departures
-from services.metrics.goals.targets.models import EffectiveTargets
+from services.metrics.goals.targets.effective import EffectiveTargets
 
 RECRUITED = GOALS["members_recruited"]
 TOTAL = GOALS["members_total"]
@@ -137,12 +137,12 @@ def test_elapsed_days_includes_today(year: int, today: date, days: tuple[int, in
 
 def test_election_year_has_no_conversation_target() -> None:
     for year, target in {2025: 200_000, 2026: None}.items():
-        targets = EffectiveTargets(Tree(()), year, {}, [], {}, {})
+        targets = EffectiveTargets(tree=Tree(()), year=year)
         assert targets.target(GOALS["conversations"], "SE") == target
 
 
 def test_district_has_no_default_recruitment_target() -> None:
-    targets = EffectiveTargets(Tree(()), 2025, {}, [], {}, {})
+    targets = EffectiveTargets(tree=Tree(()), year=2025)
     assert targets.target(RECRUITED, "SE") == 10_000
     assert targets.target(RECRUITED, "skane") is None
     assert targets.target(OFFERED, "1280") == 1.0

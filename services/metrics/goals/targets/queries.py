@@ -1,4 +1,4 @@
-"""Reads a unit's targets, their history, and the member counts used to split them among units."""
+"""Reads a unit's targets and their history, and whether the unit has divided its targets."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -13,7 +13,8 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, goals_of
 from services.metrics.goals.targets import schemas
-from services.metrics.goals.targets.models import Target, TargetChange, effective_targets
+from services.metrics.goals.targets.effective import effective_targets
+from services.metrics.goals.targets.models import Target, TargetChange
 
 
 def describe_targets(reader: GoalReader, unit: str) -> schemas.TargetsResponse:
@@ -57,12 +58,16 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
 
 
 def count_members(reader: GoalReader, units: Sequence[str]) -> dict[str, int]:
-    """Return each unit's number of members today, regardless of the year that `reader` is for."""
+    """Return each unit's number of members today, regardless of the year that `reader` is for.
+
+    The routes for targets take no `as_of`, so their reader's day is always today.
+    """
     today = reader.period.day
     return replace(reader, period=Period(today.year, today)).members(units)
 
 
 def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse:
+    """Say how complete the register is, since targets can be divided by numbers of members."""
     nodes = map(reader.tree.check_known, reader.tree.subtree(unit))
     branches = [node.code for node in nodes if node.kind == "branch" and node.open]
     members = count_members(reader, list({unit, *branches}))
@@ -95,8 +100,11 @@ def year_to_set_targets(reader: GoalReader, unit: str) -> int | None:
     """
     today = reader.period.day
     year = today.year if today.month == 1 else today.year + 1
-    is_due = today.month in (11, 12, 1) and has_divided_targets(reader, unit, year) is False
-    return year if is_due else None
+    if today.month not in (11, 12, 1):
+        return None
+    has_divided = has_divided_targets(reader, unit, year)
+    has_nothing_to_divide = has_divided is None
+    return None if has_nothing_to_divide or has_divided else year
 
 
 def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None:
@@ -113,12 +121,17 @@ def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None
     below = [code for code in tree.children(unit) if tree.check_known(code).open]
     goals = [goal for goal in goals_of(kind, year) if goal.main and goal.is_divisible]
     targets = effective_targets(reader.session, tree, [unit, *below], Period(year, today), goals)
-    divided = []
-    for goal in goals:
-        has_target = targets.target(goal, unit)
-        if has_target and (kind == "party" or targets.origin(goal, unit) == "set"):
-            divided.append(any(targets.origin(goal, code) == "set" for code in below or [unit]))
-    return all(divided) if divided else None
+    goals_to_divide = [goal for goal in goals if targets.target(goal, unit)]
+    if kind == "district":
+        # A district waits until the party has given it a part for that very year.
+        goals_to_divide = [goal for goal in goals_to_divide if targets.origin(goal, unit) == "set"]
+    if not goals_to_divide:
+        return None
+    # A unit without children cannot divide anything, so it is done once its own target is set.
+    recipients = below or [unit]
+    return all(
+        any(targets.origin(goal, code) == "set" for code in recipients) for goal in goals_to_divide
+    )
 
 
 def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:

@@ -13,7 +13,8 @@ from infra.programme.counters import SHARES
 from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
-from services.metrics.goals.targets.models import Baseline, Target, TargetChange, latest_targets
+from services.metrics.goals.targets.carry_over import latest_targets
+from services.metrics.goals.targets.models import Baseline, Target, TargetChange
 from services.metrics.goals.targets.schemas import BaselineRequest, TargetResponse
 
 
@@ -52,17 +53,20 @@ def set_targets(
     stored = {target.unit: target for target in session.scalars(query)}
     earlier = latest_targets(session, [goal], values, year, only_earlier=True)
     for unit, value in values.items():
-        carried = earlier[key].value if (key := (goal.key, unit, local)) in earlier else None
-        target = stored.get(unit) or Target(goal=goal.key, year=year, unit=unit, local=local)
-        # Confirming a target that carried over is recorded as setting it.
-        previous = carried if value is None and unit not in stored else target.value
-        if value is not None or carried is not None:
+        earlier_target = earlier.get((goal.key, unit, local))
+        carried_value = earlier_target.value if earlier_target else None
+        stored_target = stored.get(unit)
+        previous = _previous_value(stored_target, carried_value, is_withdrawal=value is None)
+        # Withdrawing a target that carries over needs a row with the value None, which stops it.
+        needs_row = value is not None or carried_value is not None
+        if needs_row:
+            target = stored_target or Target(goal=goal.key, year=year, unit=unit, local=local)
             target.value = value
             target.set_by = by
             target.set_at = now
             session.add(target)
-        elif unit in stored:
-            session.delete(target)
+        elif stored_target is not None:
+            session.delete(stored_target)
         if value == previous:
             continue
         change = TargetChange(
@@ -77,8 +81,24 @@ def set_targets(
             changed_at=now,
         )
         session.add(change)
-    if session.new or session.dirty or session.deleted:
-        note_changed(session, ALL_UNITS)  # A merged unit's target counts for its successor.
+    has_changes = session.new or session.dirty or session.deleted
+    if has_changes:
+        # Invalidate every cached board, and not only these units' boards, because a merged unit's
+        # target is also part of its successor's.
+        note_changed(session, ALL_UNITS)
+
+
+def _previous_value(
+    stored_target: Target | None, carried_value: float | None, *, is_withdrawal: bool
+) -> float | None:
+    """Return the value that the history shows as replaced.
+
+    Suppose that 400 has carried over from last year. Withdrawing it is recorded as "400 to none".
+    Setting 400 again is recorded as "none to 400", so that the history shows who confirmed it.
+    """
+    if stored_target is not None:
+        return stored_target.value
+    return carried_value if is_withdrawal else None
 
 
 def set_baseline(

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import VersionCache
-from services.metrics.counting.counters import load_history
 from services.metrics.counting.queries import day_sums, year_sums
+from services.metrics.counting.unit_history import load_history
 from services.metrics.counting.unit_merges import MergedUnit
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import Goal

@@ -36,9 +36,9 @@ TABLE_TIMEOUT_SECONDS = 600.0
 
 
 class ShadowDatabase:
-    def __init__(self, live: Database, number: str) -> None:
+    def __init__(self, live: Database, rebuild_id: str) -> None:
         self._live = live
-        self._name = PREFIX + number
+        self._name = PREFIX + rebuild_id
         self.database = Database(self._url(), live.service)
 
     def create(self) -> None:
@@ -71,12 +71,12 @@ class ShadowDatabase:
                 self._replace_live_table(session, cast("Table", inspect(model).local_table))
 
     def _replace_live_table(self, session: Session, live: Table) -> None:
-        # Joining on the primary key is six times faster than comparing the rows as sets.
         if not self._live.is_sqlite:
             session.execute(text(f"SET LOCAL statement_timeout = '{TABLE_TIMEOUT_SECONDS}s'"))
             session.execute(text(f"ANALYZE {self._name}.{live.name}"))
         rebuilt = live.to_metadata(MetaData(), schema=self._name)
         current = live.alias("there")
+        # Joining on the primary key is six times faster than comparing the rows as sets.
         keys = [column.name for column in live.primary_key]
         same_key_condition = and_(*(current.c[name] == rebuilt.c[name] for name in keys))
         changed_condition = or_(

@@ -48,6 +48,7 @@ class Rebuilds:
         The call is idempotent for the same id. Raises Conflict if another rebuild is running in any
         process.
         """
+        # `release` frees the rebuild lock. It is None if another rebuild holds that lock.
         release = lock.acquire(self._database)
         is_started = False
         try:
@@ -74,7 +75,7 @@ class Rebuilds:
             latest = models.latest(session)
         failed_at = latest.finished_at if latest and latest.state == "failed" else None
         if failed_at is None or clock.now() >= failed_at + RETRY_DELAY:
-            # If a rebuild is running, a later call sees whether that was enough.
+            # A running rebuild may not cover this loss. If not, a later call starts another.
             with suppress(Conflict):
                 self.begin(new_id())
 
@@ -101,7 +102,7 @@ class Rebuilds:
         """Run the rebuild and record its outcome. Never raises."""
         log.info("rebuild_started", rebuild=str(rebuild_id))
         try:
-            RebuildJob(rebuild_id, self._plan(), self._check).run()
+            RebuildJob(rebuild_id, self._plan(), self._raise_if_stopping).run()
             log.info("rebuild_completed", rebuild=str(rebuild_id))
         except Exception as error:
             log.exception("rebuild_failed", rebuild=str(rebuild_id))
@@ -113,7 +114,7 @@ class Rebuilds:
         with self._database.read_only() as session:
             return models.latest(session)
 
-    def _check(self) -> None:
+    def _raise_if_stopping(self) -> None:
         if self._stopping:
             raise RebuildFailed("The service was stopped. Rebuild again.")
 

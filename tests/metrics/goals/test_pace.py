@@ -15,6 +15,7 @@ LEFT = GOALS["members_left"]
 OFFERED = GOALS["digital_introduction_offered"]
 NEXT_YEAR = date(2026, 1, 1)
 MIDDLE = date(2025, 7, 2)
+"""Day 183 of 365, on which 5,013.7 of a target of 10,000 are expected, and 182 days remain."""
 
 
 @pytest.mark.parametrize(
@@ -24,14 +25,19 @@ MIDDLE = date(2025, 7, 2)
         (10_000, NEXT_YEAR, "met"),
         (9_999, date(2025, 12, 31), "behind"),
         (10_000, date(2025, 1, 1), "met"),
-        (5_014, MIDDLE, "on_pace"),
-        (5_013, MIDDLE, "behind"),
     ],
 )
 def test_recruitment_goal_is_met_when_value_equals_target(
     value: int, today: date, status: str
 ) -> None:
     assert pace_of_goal(RECRUITED, value, 10_000, 2025, today).status == status
+
+
+@pytest.mark.parametrize(("value", "status"), [(5_014, "on_pace"), (5_013, "behind")])
+def test_recruitment_goal_is_on_pace_from_the_rounded_expected_value(
+    value: int, status: str
+) -> None:
+    assert pace_of_goal(RECRUITED, value, 10_000, 2025, MIDDLE).status == status
 
 
 @pytest.mark.parametrize(
@@ -51,7 +57,7 @@ def test_membership_goal_is_met_at_its_target(value: int, today: date, status: s
     ("value", "today", "status"),
     [
         (0, MIDDLE, "on_pace"),
-        (402, MIDDLE, "behind"),
+        (402, MIDDLE, "behind"),  # 401.1 of the 800 departures are expected by then.
         (801, MIDDLE, "missed"),
         (800, MIDDLE, "behind"),
         (800, NEXT_YEAR, "met"),
@@ -66,7 +72,13 @@ def test_goal_with_upper_limit_cannot_be_met_before_year_ends(
 
 def test_count_of_zero_is_not_judged_until_something_is_due() -> None:
     assert pace_of_goal(RECRUITED, 0, 150, 2025, date(2025, 1, 2)).status == "too_early"
+
+
+def test_first_recruit_puts_a_unit_on_pace_before_anything_is_due() -> None:
     assert pace_of_goal(RECRUITED, 1, 150, 2025, date(2025, 1, 2)).status == "on_pace"
+
+
+def test_target_of_one_becomes_due_during_the_year() -> None:
     assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 4, 1)).status == "too_early"
     assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 12, 1)).status == "behind"
 
@@ -85,19 +97,26 @@ def test_count_of_zero_is_not_judged_until_something_is_due() -> None:
 def test_nobody_is_behind_merely_because_the_year_has_just_begun(
     key: str, value: float, target: float, early: str
 ) -> None:
+    # The first 28 days are too early for a count, but not for a share or a filled role.
     days = [date(2027, 1, day) for day in (2, 28, 29)]
     statuses = [pace_of_goal(GOALS[key], value, target, 2027, day).status for day in days]
     assert statuses == [early, early, "behind"]
 
 
-def test_goal_without_target_is_not_rated() -> None:
+def test_limit_on_departures_is_not_rated_without_a_baseline() -> None:
     assert pace_of_goal(LEFT, 5, None, 2025, MIDDLE).status == "no_baseline"
+
+
+def test_goal_without_target_is_not_rated() -> None:
     assert pace_of_goal(GOALS["conversations"], 5, None, 2026, MIDDLE).status == "no_target"
 
 
-def test_percentage_goal_below_target_is_missed_once_year_ends() -> None:
+def test_percentage_goal_is_behind_until_it_is_met() -> None:
     assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, MIDDLE).status == "behind"
     assert pace_of_goal(OFFERED, 1.0, 1.0, 2025, MIDDLE).status == "met"
+
+
+def test_percentage_goal_below_target_is_missed_once_year_ends() -> None:
     assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, NEXT_YEAR).status == "missed"
 
 
@@ -135,20 +154,32 @@ def test_elapsed_days_includes_today(year: int, today: date, days: tuple[int, in
     assert elapsed_days(year, today) == days
 
 
+def default_targets(year: int) -> EffectiveTargets:
+    """Return the targets and baselines of the Swedish programme, when nobody has set any."""
+    return EffectiveTargets(tree=Tree(()), year=year)
+
+
 def test_election_year_has_no_conversation_target() -> None:
-    for year, target in {2025: 200_000, 2026: None}.items():
-        targets = EffectiveTargets(tree=Tree(()), year=year)
-        assert targets.target(GOALS["conversations"], "SE") == target
+    assert default_targets(2025).target(GOALS["conversations"], "SE") == 200_000
+    assert default_targets(2026).target(GOALS["conversations"], "SE") is None
 
 
-def test_district_has_no_default_recruitment_target() -> None:
-    targets = EffectiveTargets(tree=Tree(()), year=2025)
-    assert targets.target(RECRUITED, "SE") == 10_000
-    assert targets.target(RECRUITED, "skane") is None
-    assert targets.target(OFFERED, "1280") == 1.0
-    assert targets.baseline(RECRUITED, "SE") == 9_237
-    assert targets.baseline(TOTAL, "SE") == 95_000
-    assert targets.target(LEFT, "SE") is None
+def test_programmes_recruitment_target_applies_only_to_the_party() -> None:
+    assert default_targets(2025).target(RECRUITED, "SE") == 10_000
+    assert default_targets(2025).target(RECRUITED, "skane") is None
+
+
+def test_programmes_percentage_target_applies_to_a_branch_too() -> None:
+    assert default_targets(2025).target(OFFERED, "1280") == 1.0
+
+
+def test_party_gets_its_baselines_from_the_programme() -> None:
+    assert default_targets(2025).baseline(RECRUITED, "SE") == 9_237
+    assert default_targets(2025).baseline(TOTAL, "SE") == 95_000
+
+
+def test_departures_have_no_limit_without_a_baseline() -> None:
+    assert default_targets(2025).target(LEFT, "SE") is None
 
 
 def test_limit_on_departures_is_20_percent_below_baseline() -> None:

@@ -40,12 +40,14 @@ UNITS = {
     "1001-c": ("club", "1001"),
 }
 DAYS = [date(2025, 11, 1) + timedelta(days=n) for n in range(0, 150, 10)]
+"""Every tenth day from 1 November 2025. DAYS[7] is the first in 2026, and all precede TODAY."""
 TODAY = date(2026, 6, 30)
 ROLE_IDS = [UUID(int=number) for number in range(1, 6)]
 ANNA, BO, CLAES = (UUID(int=number) for number in range(101, 104))
 YEARLY = "planning.open_activity"
 ONCE = "organise.delegate_roles"
 OF_TWO = "organise.values"
+"""Commitments: a branch's yearly one, a branch's one-off one, and one of party and districts."""
 SOURCE_BY_PREFIX = {
     "obligation": "training",
     "course": "training",

@@ -140,6 +140,7 @@ def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> No
     assert result.value == 2
     assert result.status == "met"
     assert result.split == {"theme_meeting": 2}
+    # Each of this year's two theme meetings had 4 members and 2 guests.
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
     assert full_board(metrics, "north").counters.items() >= shown.items()
 
@@ -162,6 +163,7 @@ def test_changed_decides_flag_applies_to_history_without_rebuild(
 
 def test_decision_meetings_do_not_raise_next_years_target(metrics: Metrics) -> None:
     hold_activities(metrics, *(activity(uuid4(), 1, kind=k, held_on="2025-03-01") for k in KINDS))
+    # Two of last year's three activities count, and the target is one more.
     assert goal(metrics, "north").target == 3
 
 

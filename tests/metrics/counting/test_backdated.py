@@ -81,7 +81,7 @@ class Story:
             merge_on_request(session, lock_tree(session), code, into)
         self._publish()
 
-    def happen(self, code: str, day: date) -> None:
+    def record_member_and_conversation(self, code: str, day: date) -> None:
         """Record one new member, their welcome call and one conversation in the unit."""
         measures = ("members", "welcome_call.due", "welcome_call.on_time", "conversations.door")
         self.increments += [(code, measure, day) for measure in measures]
@@ -162,7 +162,7 @@ def test_counters_are_correct_after_random_backdated_moves(
 
     for step in range(14):
         code = rng.choice(BRANCHES)
-        story.happen(rng.choice(("0001-by", code)), day())
+        story.record_member_and_conversation(rng.choice(("0001-by", code)), day())
         if rng.random() < 0.3:
             story.change(code, day(), name=f"Namn {step}")
         story.move(code, day(), rng.choice(DISTRICTS))
@@ -178,8 +178,8 @@ def test_counters_are_correct_after_random_backdated_moves(
 
 
 def test_backdated_move_is_applied_despite_later_rename(story: Story) -> None:
-    story.happen("0003", date(2023, 5, 1))
-    story.happen("0003", date(2024, 5, 1))
+    story.record_member_and_conversation("0003", date(2023, 5, 1))
+    story.record_member_and_conversation("0003", date(2024, 5, 1))
     story.change("0003", date(2025, 3, 1), name="Nytt namn")
 
     story.change("0003", date(2024, 1, 1), parent="norr")
@@ -210,11 +210,17 @@ def test_unit_closure_cannot_be_dated_before_latest_move(story: Story) -> None:
         tree.check_active_on("0003", date(2024, 6, 1))
 
 
-@pytest.mark.parametrize(("code", "into"), [("0001", "0003"), ("norr", "syd")])
-def test_merge_changes_no_counter_of_past_years(story: Story, code: str, into: str) -> None:
+@pytest.mark.parametrize(
+    ("code", "into", "moved_members"), [("0001", "0003", 3), ("norr", "syd", 6)]
+)
+def test_merge_changes_no_counter_of_past_years(
+    story: Story, code: str, into: str, moved_members: int
+) -> None:
+    # Each unit gets two members: an officer in the register, and one that only metrics knows.
+    # Branch 0001 hands over its officer and its association's two, and norr all three units' six.
     vault = Vault(Cipher([DATA_KEY]), BlindIndex(b"a key for tests"))
     for unit in (*BRANCHES, "0001-by"):
-        story.happen(unit, date(2024, 5, 1))
+        story.record_member_and_conversation(unit, date(2024, 5, 1))
         officer(story.membership, vault, "welcome_officer", unit, unit, joined_on=date(2023, 5, 1))
     story.change("SE", clock.today(), name="Deliver the members")
 
@@ -229,4 +235,4 @@ def test_merge_changes_no_counter_of_past_years(story: Story, code: str, into: s
 
     assert story.counted() == before
     assert before[code, "conversations.door", 2024] > 0
-    assert members_now()[1:] == [successor + (3 if code == "0001" else 6), party]
+    assert members_now()[1:] == [successor + moved_members, party]

@@ -60,6 +60,7 @@ def test_only_yearly_commitments_expire_at_end_of_year(metrics: Metrics) -> None
     deliver(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
     deliver(metrics, fulfilled("1001", YEARLY, date(2025, 4, 1)))
     deliver(metrics, fulfilled("1001", YEARLY, date(2027, 2, 1)))
+    # The one-off commitment counts from 2025 on, and the yearly one only in 2025 and 2027.
     for unit in ("1001", "north", "SE"):
         assert values(metrics, unit, 2024, 2025, 2026, 2027) == [0, 2, 1, 2]
 
@@ -74,9 +75,14 @@ def test_commitment_is_no_longer_counted_once_reopened(metrics: Metrics) -> None
 
 def test_commitment_is_not_counted_if_reopened_on_same_day(metrics: Metrics) -> None:
     day = date(2025, 3, 1)
-    later = date(2025, 6, 1)
     deliver(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025) == [0]
+
+
+def test_reopening_cancels_only_the_fulfilment_of_its_own_day(metrics: Metrics) -> None:
+    day = date(2025, 3, 1)
+    later = date(2025, 6, 1)
+    deliver(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     deliver(metrics, fulfilled("1001", YEARLY, day), fulfilled("1001", YEARLY, later))
     deliver(metrics, reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025, 2026) == [1, 0]
@@ -131,6 +137,8 @@ def test_start_recounts_after_commitments_changed(
     monkeypatch.setitem(CATALOGUE, "tomorrow.something", CATALOGUE[YEARLY])
     monkeypatch.setitem(CATALOGUE, ONCE, replace(CATALOGUE[ONCE], levels=("party",)))
 
+    # Two yearly commitments now count in 2025, and ONCE no longer applies to a branch.
+    # The second start must change nothing.
     for _ in range(2):
         MetricsService.prepare(Mock(), metrics.database)
         assert values(metrics, "SE", 2025, 2026) == [2, 0]

@@ -34,6 +34,11 @@ YEARS = (2024, 2025, 2026)
 def recount(
     increments: list[Increment], history: list[Event[UnitData]]
 ) -> dict[tuple[str, str, int], int]:
+    """Return the expected values by unit, measure and year.
+
+    Members count for the unit's ancestors at the end of each year, and conversations for its
+    ancestors on the day when they were held.
+    """
     totals: dict[tuple[str, str, int], int] = defaultdict(int)
     for unit, measure, day, amount in increments:
         if measure == "members":
@@ -67,31 +72,33 @@ def test_counters_are_independent_of_event_order_and_batch_size(
     increments, arrivals = history
     with TemporaryDirectory() as folder:
         database = new_database(f"sqlite:///{Path(folder)}/metrics.db", "metrics")
-        known = VersionCache(load_history)
+        history_cache = VersionCache(load_history)
         for start in range(0, len(arrivals), batch):
             part = arrivals[start : start + batch]
             with database.transaction() as session:
                 add_increments(
                     session,
-                    known.get(session, lock=True),
-                    [x for x in part if isinstance(x, Increment)],
+                    history_cache.get(session, lock=True),
+                    [arrival for arrival in part if isinstance(arrival, Increment)],
                 )
-                events = [x for x in part if isinstance(x, Event)]
+                events = [arrival for arrival in part if isinstance(arrival, Event)]
                 if events:
                     apply_unit_events(session, events)
         with database.read_only() as session:
             totals = stored_counters(session)
         database.close()
-    assert totals == recount(increments, [x for x in arrivals if isinstance(x, Event)])
+    assert totals == recount(
+        increments, [arrival for arrival in arrivals if isinstance(arrival, Event)]
+    )
 
 
 def test_earlier_counts_are_added_to_ancestors_when_unit_registers(
     database: Database,
 ) -> None:
-    known = VersionCache(load_history)
+    history_cache = VersionCache(load_history)
     increment = Increment("1001", "conversations.door", date(2026, 5, 1), 7)
     with database.transaction() as session:
-        add_increments(session, known.get(session, lock=True), [increment])
+        add_increments(session, history_cache.get(session, lock=True), [increment])
     with database.transaction() as session:
         apply_unit_events(session, [unit_event("1001", 1, "north", DAYS[0])])
     with database.transaction() as session:
@@ -99,13 +106,13 @@ def test_earlier_counts_are_added_to_ancestors_when_unit_registers(
             session, [unit_event("north", 1, "SE", DAYS[0]), unit_event("SE", 1, None, DAYS[0])]
         )
         totals = values_in_year(session, UNITS, 2026)
-    assert {unit: dict(m) for unit, m in totals.items() if m} == {
+    assert {unit: dict(measures) for unit, measures in totals.items() if measures} == {
         unit: {"conversations.door": 7} for unit in ("1001", "north", "SE")
     }
 
 
 def test_moved_branch_takes_its_members_but_not_past_conversations(database: Database) -> None:
-    known = VersionCache(load_history)
+    history_cache = VersionCache(load_history)
     with database.transaction() as session:
         apply_unit_events(
             session,
@@ -122,8 +129,9 @@ def test_moved_branch_takes_its_members_but_not_past_conversations(database: Dat
         Increment("1001", "conversations.door", date(2026, 6, 5), 3),
     ]
     with database.transaction() as session:
-        add_increments(session, known.get(session, lock=True), increments)
+        add_increments(session, history_cache.get(session, lock=True), increments)
     with database.transaction() as session:
+        # The move falls between the 4 conversations in January and the 3 in June.
         apply_unit_events(session, [unit_event("1001", 2, "south", date(2026, 3, 1))])
         totals = values_in_year(session, UNITS, 2026)
     assert totals["north"]["members"] == 0

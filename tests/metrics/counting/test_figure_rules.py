@@ -91,6 +91,7 @@ def test_withdrawn_prospect_is_no_longer_counted(metrics: Metrics) -> None:
         *[("prospect_registered", prospect_body)] * 3,
         asked(IDS[0], "1001", date(2026, 2, 2)),
     )
+    # Three registered and two withdrew. The only prospect who was asked is one of those two.
     figures = numbers(metrics, "SE")
     assert figures["prospects"] == 1
     assert figures["prospects_asked"] == 0
@@ -130,23 +131,41 @@ def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> No
     [(date(2026, 2, 5), date(2026, 2, 2)), (date(2026, 1, 2), date(2026, 1, 1))],
 )
 def test_proposal_counts_on_first_day_of_its_week_in_that_year(day: date, counted_on: date) -> None:
+    # 2 February is a Monday. The week of 2 January began in December, so 1 January is used.
     event = Mock(day=day, data=Mock(unit="1001", source="doors"))
     assert [increment[2] for increment in proposal_received(event)] == [counted_on]
 
 
-def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
+def test_days_to_first_task_is_unknown_without_tasks(metrics: Metrics) -> None:
     assert numbers(metrics, "SE")["days_to_first_task"] is None
-    # The last member joined 20 years ago and is excluded from the median.
-    days = enumerate((3, 90, 300, 7300), start=1)
-    event_data = [first_task("1001", date(2026, 2, day), number) for day, number in days]
-    deliver(metrics, *event_data, first_task("1002", date(2026, 3, 1), 10))
-    deliver(metrics, first_task("1001", date(2026, 3, 1), 1, first=False))
-    assert {unit: numbers(metrics, unit)["days_to_first_task"] for unit in ("SE", "1001")} == {
-        "SE": 50,
-        "1001": 90,
-    }
-    assert numbers(metrics, "SE", day=date(2026, 2, 2))["days_to_first_task"] == 46.5
-    assert numbers(metrics, "SE", 2025)["days_to_first_task"] is None
+
+
+@pytest.fixture
+def with_tasks(metrics: Metrics) -> Metrics:
+    """First tasks after 3, 90 and 300 days in 1001, and after 10 days in 1002.
+
+    Two more tasks must be left out: a veteran's after 20 years, and one that is not a first task.
+    """
+    deliver(
+        metrics,
+        first_task("1001", date(2026, 2, 1), 3),
+        first_task("1001", date(2026, 2, 2), 90),
+        first_task("1001", date(2026, 2, 3), 300),
+        first_task("1001", date(2026, 2, 4), 7300),
+        first_task("1002", date(2026, 3, 1), 10),
+        first_task("1001", date(2026, 3, 1), 1, first=False),
+    )
+    return metrics
+
+
+def test_days_to_first_task_is_exact_median(with_tasks: Metrics) -> None:
+    assert numbers(with_tasks, "SE")["days_to_first_task"] == (10 + 90) / 2
+    assert numbers(with_tasks, "1001")["days_to_first_task"] == 90
+
+
+def test_days_to_first_task_includes_only_the_periods_tasks(with_tasks: Metrics) -> None:
+    assert numbers(with_tasks, "SE", day=date(2026, 2, 2))["days_to_first_task"] == (3 + 90) / 2
+    assert numbers(with_tasks, "SE", 2025)["days_to_first_task"] is None
 
 
 def test_district_median_is_recalculated_when_branch_moves_away(metrics: Metrics) -> None:
@@ -157,7 +176,7 @@ def test_district_median_is_recalculated_when_branch_moves_away(metrics: Metrics
     assert numbers(metrics, "north")["days_to_first_task"] == 5
     moved = {"code": "1001", "name": "1001", "kind": "branch", "parent": "south", "open": True}
     deliver(metrics, ("unit_changed", {**moved, "version": 2, "valid_from": "2026-01-20"}))
-    assert numbers(metrics, "north")["days_to_first_task"] == 6
+    assert numbers(metrics, "north")["days_to_first_task"] == (3 + 9) / 2
 
 
 def test_segment_missing_from_latest_report_is_suppressed(
@@ -261,7 +280,8 @@ def recount(
     result: dict[tuple[str, str], int] = defaultdict(int)
     for unit, measure, on, amount in added:
         stock = measure == "mentorships"
-        if on <= day if stock else on.year == day.year:
+        is_counted = on <= day if stock else on.year == day.year
+        if is_counted:
             for key, value in expected_totals(
                 organisation, {(unit, measure): amount}, day if stock else on
             ).items():

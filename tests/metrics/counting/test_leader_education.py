@@ -68,10 +68,13 @@ def leader_obligation(
     return f"obligation_{name}", data
 
 
-def test_education_percentage_includes_only_current_elected_officers(metrics: Metrics) -> None:
+def test_education_percentage_has_no_value_without_elected_officers(metrics: Metrics) -> None:
     assert board(metrics, "SE")[GOAL].value is None
     assert board(metrics, "SE")[GOAL].status == "no_target"
 
+
+def test_education_percentage_includes_only_current_elected_officers(metrics: Metrics) -> None:
+    # Both are elected more than six months before TODAY, so they count even without an offer.
     deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), leader_obligation(ANNA, 1, None))
     deliver(metrics, elected(ROLE_IDS[1], BO, "1002", DAYS[0]), leader_obligation(BO, 1, None))
     assert board(metrics, "SE")[GOAL].value == 0
@@ -97,6 +100,7 @@ def officers_counted_on(metrics: Metrics, day: date) -> int:
 
 def test_new_officer_counts_from_the_day_after_six_months(metrics: Metrics) -> None:
     deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", date(2025, 8, 31)))
+    # February has no 31st, so the six months end on its last day.
     assert officers_counted_on(metrics, date(2026, 2, 28)) == 0
     assert officers_counted_on(metrics, date(2026, 3, 1)) == 1
 
@@ -108,6 +112,7 @@ def test_new_officer_counts_from_the_day_after_six_months(metrics: Metrics) -> N
 def test_only_a_gap_between_terms_restarts_the_six_months(
     metrics: Metrics, renewed_on: str, deadline: date
 ) -> None:
+    # Anna's term expires on 1 March. If it is renewed that day, the months run from 10 January.
     name, start = elected(ROLE_IDS[0], ANNA, "1001", date(2026, 1, 10))
     deliver(metrics, ("role_term_changed", {**start, "term_changes": ["2026-03-01", renewed_on]}))
     deliver(metrics, (name, start))
@@ -208,11 +213,11 @@ def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
         span = date(2025, 11, 1), date(2026, 7, 31), "month"
         result = goal_series(session, tree, GOALS[GOAL], "SE", span, TODAY).points
     assert [(point.due, point.on_time_count, point.value) for point in result] == [
-        (0, 0, None),
-        (1, 0, 0),
-        (1, 1, 1),
-        *[(2, 1, 0.5)] * 5,
-        (None, None, None),
+        (0, 0, None),  # November: both are still within their six months.
+        (1, 0, 0),  # December: Anna's deadline has passed.
+        (1, 1, 1),  # January: Anna gets an offer.
+        *[(2, 1, 0.5)] * 5,  # February to June: Bo's deadline has passed too.
+        (None, None, None),  # July is after TODAY.
     ]
 
 
@@ -303,11 +308,13 @@ def test_officer_counts_as_elected_only_during_a_term(
     name, start = role_started(ROLE_IDS[0], "1001", "union_leader", DAYS[0])
     start |= {"elected": True, "member_id": str(ANNA)}
     role = {key: value for key, value in start.items() if key != "started_on"}
+    # The term expires on DAYS[3] and is renewed on DAYS[8]. Anna keeps the role meanwhile.
     days = [str(DAYS[3]), str(DAYS[8])]
     events = [(name, start)]
     events += [("role_term_changed", {**role, "term_changes": days[:n]}) for n in (1, 2)]
 
     def history() -> list[tuple[int, int]]:
+        """Return (elected members, filled roles) on either side of the expiry and the renewal."""
         edges = (DAYS[3] - timedelta(days=1), DAYS[3], DAYS[8] - timedelta(days=1), DAYS[8])
         boards = [board(metrics, "SE", day.year, day) for day in edges]
         return [
@@ -347,6 +354,7 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
 
 def test_members_merged_into_each_other_count_as_one(metrics: Metrics) -> None:
     deliver(metrics, merged(ANNA, BO), merged(BO, ANNA), merged(CLAES, CLAES))
+    # Anna and Bo count as one member, and Claes as the other.
     for key, member in zip(ROLE_IDS, (ANNA, BO, CLAES), strict=False):
         deliver(metrics, elected(key, member, "1001", DAYS[0]))
     assert leader_split(metrics, "SE") == {"due": 2}

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import uuid4
 
 import pytest
@@ -104,9 +104,9 @@ def test_merged_members_are_not_counted_regardless_of_event_order(
     people: list[tuple[list[SampleEvent], list[SampleEvent]]], data: st.DataObject
 ) -> None:
     merged = data.draw(st.integers(0, len(people)))
-    everything = [event for life in people for event in life[0]]
-    everything += [event for life in people[:merged] for event in life[1]]
-    real = [event for life in people[merged:] for event in life[0]]
+    everything = [event for history, _ in people for event in history]
+    everything += [event for _, merges in people[:merged] for event in merges]
+    real = [event for history, _ in people[merged:] for event in history]
     order = data.draw(st.permutations([*unit_events(), *everything]))
     duplicates = data.draw(st.lists(st.integers(0, len(order) - 1), max_size=5))
     with TemporaryDirectory() as folder:
@@ -142,41 +142,55 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
     assert actual.counters() == model.counters()
 
 
-@pytest.mark.parametrize(("same_year", "recruited"), [("2025-03-01", 0), ("2024-12-31", 1)])
+@pytest.mark.parametrize(("previous_left_on", "recruited"), [("2025-03-01", 0), ("2024-12-31", 1)])
 def test_rejoined_member_is_removed_from_counters_when_merged(
-    tmp_path: Path, same_year: str, recruited: int
+    tmp_path: Path, previous_left_on: str, recruited: int
 ) -> None:
-    duplicates = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}
-    duplicates["previous_left_on"] = same_year
+    # A member who rejoins counts as recruited only if they left in an earlier year.
+    joined = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}
+    joined["previous_left_on"] = previous_left_on
     actual = CountedFeed(str(tmp_path), "actual").handle(
-        [*unit_events(), ("member_joined", duplicates)]
+        [*unit_events(), ("member_joined", joined)]
     )
     rows = actual.counters()["day_counter"]
     assert len([row for row in rows if row[0] == "SE" and row[1] == "recruited.digital"]) == (
         recruited
     )
 
-    actual.handle([("member_merged", {**duplicates, "transfers": []})])
+    actual.handle([("member_merged", {**joined, "transfers": []})])
 
     assert actual.counters() == {"day_counter": [], "year_counter": []}
 
 
-def member_goals(system: System, unit: str) -> list[Any]:
-    """Return the unit's membership figures from the goal board, as a flat list.
+class MemberGoals(NamedTuple):
+    """A unit's numbers of members at the end of two years, and its recruits and leavers in 2025."""
 
-    The list starts with the member totals for 2025 and 2026. Then come the members recruited and
-    the members who left in 2025, each followed by its breakdown.
-    """
+    members_2025: int
+    members_2026: int
+    recruited: int
+    recruited_by_source: dict[str, int]
+    left: int
+    left_by_reason: dict[str, int]
+
+
+def member_goals(system: System, unit: str) -> MemberGoals:
     system.settle()
-    shown = [fetch_goal(system, "members_total", unit, year)["value"] for year in (2025, 2026)]
-    for key in ("members_recruited", "members_left"):
-        goal = fetch_goal(system, key, unit, 2025)
-        shown += [goal["value"], goal["split"]]
-    return shown
+    recruited = fetch_goal(system, "members_recruited", unit, 2025)
+    left = fetch_goal(system, "members_left", unit, 2025)
+    return MemberGoals(
+        members_2025=fetch_goal(system, "members_total", unit, 2025)["value"],
+        members_2026=fetch_goal(system, "members_total", unit, 2026)["value"],
+        recruited=recruited["value"],
+        recruited_by_source=recruited["split"],
+        left=left["value"],
+        left_by_reason=left["split"],
+    )
 
 
 def test_merge_removes_duplicate_member_from_goal_board(system: System) -> None:
-    before = [member_goals(system, unit) for unit in ("1762", "1763")]
+    # One person is entered twice in 1762. Both records move to 1763, where the duplicate leaves.
+    old_unit_before = member_goals(system, "1762")
+    new_unit_before = member_goals(system, "1763")
     ids = []
     for source in ("union", "digital"):
         person = people.fake_person() | {"unit": "1762", "joined_on": "2025-02-03"}
@@ -189,14 +203,20 @@ def test_merge_removes_duplicate_member_from_goal_board(system: System) -> None:
         (f"{into}/transfer", {"unit": "1763", "on": "2025-05-05"}),
     ):
         assert system.call("POST", "membership", path, body).ok
-    assert member_goals(system, "1763")[4] == before[1][4] + 1
+    assert member_goals(system, "1763").left == new_unit_before.left + 1
 
     assert system.call("POST", "membership", f"{mistake}/merge", {"into": ids[1]}).ok
 
-    here, there = (member_goals(system, unit) for unit in ("1762", "1763"))
-    assert here[:3] == [before[0][0], before[0][1], before[0][2] + 1]
-    assert here[3].get("union") == before[0][3].get("union")
-    assert there == [before[1][0] + 1, before[1][1] + 1, *before[1][2:]]
+    old_unit = member_goals(system, "1762")
+    assert old_unit.members_2025 == old_unit_before.members_2025
+    assert old_unit.members_2026 == old_unit_before.members_2026
+    assert old_unit.recruited == old_unit_before.recruited + 1
+    union_recruits = old_unit.recruited_by_source.get("union")
+    assert union_recruits == old_unit_before.recruited_by_source.get("union")
+    assert member_goals(system, "1763") == new_unit_before._replace(
+        members_2025=new_unit_before.members_2025 + 1,
+        members_2026=new_unit_before.members_2026 + 1,
+    )
     owed = system.call("GET", "training", "/obligations?unit=1763&limit=500").json()["items"]
     assert {obligation["status"] for obligation in owed if obligation["member_id"] == ids[0]} == {
         "cancelled"

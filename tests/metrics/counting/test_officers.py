@@ -47,23 +47,24 @@ ROLES = {
     "programme_officer": ("programme_officers", ("branch",)),
     "union_leader": ("union_leaders", ("branch",)),
 }
+"""Each role's goal, and the levels that must fill the role."""
 IDS = [UUID(int=number) for number in range(1, 5)]
 
 
 def test_unit_with_several_officers_is_counted_once(metrics: Metrics) -> None:
     role = "welcome_officer"
-    one_, other = IDS[:2]
+    first, second = IDS[:2]
     deliver(
         metrics,
-        role_started(one_, "1001", role, DAYS[0]),
-        role_started(other, "1001", role, DAYS[2]),
+        role_started(first, "1001", role, DAYS[0]),
+        role_started(second, "1001", role, DAYS[2]),
     )
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
-    deliver(metrics, role_ended(one_, "1001", role, DAYS[3]))
+    deliver(metrics, role_ended(first, "1001", role, DAYS[3]))
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
-    deliver(metrics, role_ended(other, "1001", role, DAYS[4]))
+    deliver(metrics, role_ended(second, "1001", role, DAYS[4]))
     result = {unit: board(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
     assert result == {"1001": 0, "SE": 0}
 
@@ -71,6 +72,10 @@ def test_unit_with_several_officers_is_counted_once(metrics: Metrics) -> None:
 def test_same_day_handover_leaves_no_gap() -> None:
     first, middle, last = DAYS[:3]
     assert list(interval_steps([(first, middle), (middle, last)])) == [(first, 1), (last, -1)]
+
+
+def test_empty_and_inverted_intervals_are_ignored() -> None:
+    first, middle, last = DAYS[:3]
     assert list(interval_steps([(first, first), (last, middle), (last, None)])) == [(last, 1)]
 
 
@@ -78,6 +83,7 @@ def test_target_equals_number_of_units_requiring_officer(metrics: Metrics) -> No
     start_units(metrics)
     keys = [key for key, _ in ROLES.values()]
     result = {unit: [board(metrics, unit)[key].target for key in keys] for unit in UNITS}
+    # Two districts and two branches need a welcome officer. Only the branches need the other roles.
     assert result == {
         "SE": [4, 2, 2],
         "north": [3, 2, 2],

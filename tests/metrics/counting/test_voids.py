@@ -31,6 +31,7 @@ def revised(event: SampleEvent, revision: int, name: str | None = None) -> Sampl
     return name or event[0], {**event[1], "revision": revision}
 
 
+# Five events have 120 orders. Every 17th is tried, to keep the test fast.
 @pytest.mark.parametrize("order", range(0, 120, 17))
 def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) -> None:
     start = role_started(ROLE_IDS[0], *PLACE, DAYS[0])
@@ -44,10 +45,9 @@ def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) ->
     ]
     deliver(metrics, *list(permutations(events))[order])
 
-    days = [
-        nonzero_counters(metrics, ("roles.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])
-    ]
-    assert [bool(counters) for counters in days] == [True, False]
+    prefixes = ("roles.welcome_officer.",)
+    assert nonzero_counters(metrics, prefixes, DAYS[2]), "the voided end no longer applies"
+    assert not nonzero_counters(metrics, prefixes, DAYS[3]), "the corrected end applies"
 
 
 def test_voided_role_does_not_count_as_first_task(metrics: Metrics) -> None:

@@ -24,6 +24,7 @@ from tests.support.bulk_data import ReportHistory
 from tests.support.databases import new_database
 
 COUNT = 80_000
+"""The number of conversation reports, spread over the 20 days up to 5 January 2026."""
 PARENTS = {"1001": "north", "1002": "north", "1003": "north", "2001": "south", "2002": "south"}
 YEARS = ReportHistory([COUNT // 20] * 20, list(PARENTS), date(2026, 1, 5))
 COUNTERS = (DayCounter, YearCounter)
@@ -87,20 +88,21 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     marking = bulk_data.mark_processed("metrics", "campaign", epoch, COUNT)
     databases.execute(marking, database=copy_name)
     metrics = Metrics(create_database(databases, "metrics", stack)[1])
-    pump = feed_reader(metrics, campaign)
+    reader = feed_reader(metrics, campaign)
 
-    pump.run("campaign", lambda: True)
+    reader.run("campaign", lambda: True)
     counted = rows(metrics.database, *COUNTERS)
     assert counted == rows(copy, *COUNTERS), "SQL and the handlers count alike"
     markers = rows(metrics.database, ProcessedEvents)["processed_events"]
     assert [row for row in markers if row[1] == "campaign"] == rows(copy, ProcessedEvents)[
         "processed_events"
     ]
-    assert max(v for u, *_, v in counted["year_counter"] if u == "SE") > 0
+    assert max(value for unit, *_, value in counted["year_counter"] if unit == "SE") > 0
 
+    # Three reports in each of the five branches make 15 new events.
     for number in range(3):
         report(campaign, 1 + number)
-    pump.run("campaign", lambda: True)
+    reader.run("campaign", lambda: True)
     assert LocalFeed(campaign).read(COUNT, 100).head == COUNT + 15
     report_of_lag = LagReport(metrics.subscription, metrics.feeds).report()
     [source] = [lag for lag in report_of_lag.sources if lag.source == "campaign"]

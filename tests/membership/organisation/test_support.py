@@ -91,6 +91,17 @@ def test_past_memberships_are_included_in_count_for_last_year(
     assert member_counts(small_database, "norr") == {"0001": (1, 0), "0002": (0, 1)}
 
 
+def test_transfer_after_an_old_departure_is_not_counted(
+    small_database: Database, vault: Vault
+) -> None:
+    former = create_member(small_database, vault, unit="0001", joined_on=LONG_AGO).id
+    transfer(small_database, former, "0002", LATELY)
+
+    leave(small_database, former, LONG_AGO + timedelta(days=1), "death")
+
+    assert member_counts(small_database, "norr") == {"0001": (0, 0), "0002": (0, 0)}
+
+
 def test_merged_member_is_not_counted(small_database: Database, vault: Vault) -> None:
     twin = create_member(small_database, vault, unit="0001", joined_on=DURING).id
     transfer(small_database, twin, "0002", LATELY)

@@ -82,6 +82,15 @@ def test_only_undoing_a_death_is_told(do: Changes, undo: str) -> None:
     assert told(do) == ["ended" if undo == "correct" else "restored"]
 
 
+def test_rejoining_is_not_told_as_a_restored_membership(do: Changes) -> None:
+    member = do.join(email=OWN)
+    leave(do.database, member, LEFT, "own_request")
+
+    do.rejoin(member)
+
+    assert told(do) == ["ended"]
+
+
 def test_own_departure_merge_and_pseudonymising_are_not_told(do: Changes) -> None:
     leaver, duplicate, target = (do.join(email=OWN, name=f"{n} Ek") for n in ("Al", "Bo", "Cy"))
     with acting_as(leaver, ""):

@@ -23,7 +23,7 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse
-from services.membership.register.segments import published_numbers
+from services.membership.register.segments import elected_members
 from services.membership.roles import (
     boards,
     held_roles,
@@ -295,7 +295,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
             ],
             next=page.next,
             candidates=nominations.candidates_by_competence(session, tree, query.unit),
-            holders=published_numbers.office_holders(session, tree, query.unit),
+            holders=elected_members.office_holders(session, tree, query.unit),
         )
 
     @http("GET", "/me/units", "me")

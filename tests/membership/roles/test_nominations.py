@@ -14,14 +14,9 @@ from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
-from services.membership.register.segments.counting import (
-    Tally,
-    begin_run,
-    finish_run,
-    holders_of_offices,
-    next_members,
-)
-from services.membership.register.segments.published_numbers import office_holders
+from services.membership.register.segments.counting import Tally, holders_of_offices, next_members
+from services.membership.register.segments.elected_members import office_holders
+from services.membership.register.segments.runs import begin_run, finish_run
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import end_role
 from services.membership.roles.models import HeldRole

@@ -9,14 +9,12 @@ from nameko.extensions import DependencyProvider
 from infra.localisation import clock
 from infra.service import timer
 from services.membership.dependencies import EntrypointsBase
-from services.membership.register.segments.counting import (
-    Tally,
+from services.membership.register.segments.counting import Tally, holders_of_offices, next_members
+from services.membership.register.segments.runs import (
     abandon_run,
     begin_run,
     finish_run,
-    holders_of_offices,
     members_to_count,
-    next_members,
 )
 
 log = structlog.get_logger("membership")
@@ -33,7 +31,8 @@ class StoppingProvider(DependencyProvider):
     """Provides `self.stopping()`, which is true while the service is shutting down."""
 
     def get_dependency(self, worker_ctx: Any) -> Callable[[], bool]:
-        job = worker_ctx.entrypoint  # The function must not keep the worker in memory.
+        # The lambda must not refer to `worker_ctx`, which would keep the worker in memory.
+        job = worker_ctx.entrypoint
         return lambda: bool(job.should_stop.ready())
 
 
@@ -74,7 +73,8 @@ class SegmentEntrypoints(EntrypointsBase):
                 if self.stopping():
                     break
         finally:
-            # No member is skipped, because the count would be wrong. A failed count starts again.
+            # After a failure or a shutdown, the next call counts again from the first member.
+            # After a finished run, this changes nothing.
             with self.database.transaction() as session:
                 abandon_run(session, run)
         return False

@@ -1,6 +1,21 @@
-"""Published counts of young members and union members, for the party and districts.
+"""Decides which counts of young members and union members are published, and when they change.
 
-Small changes are held back, so that comparing two days' counts reveals nothing about an individual.
+A segment is a kind of member, such as "young". `counting.py` counts the segments every day, but
+publishing those counts would reveal individuals: if Anna is the only new member on Monday, and
+there is one more union member on Tuesday, then Anna is in a union. So `Publication` keeps the
+numbers that were last published, and replaces them with the current ones under three rules:
+
+1. Only large districts are published separately. The others are pooled, which means that they
+   are updated together and appear only in the party's total (`_separate_districts`).
+2. Nothing is updated until the number of members has changed by MIN_MOVES (`_update_group`).
+3. Even then, a segment is updated only if the change hides who is in it (`can_replace`).
+
+For example, Skåne's published numbers for "young" are (120, 480): 120 young and 480 older members.
+
+    counted today   result
+    (126, 483)      held back by rule 2, because only 9 members have joined
+    (131, 481)      held back by rule 3, because all but one of the 12 new members are young
+    (127, 485)      published
 """
 
 from collections import Counter, defaultdict
@@ -9,30 +24,28 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated, NamedTuple
 
-from sqlalchemy import JSON, String, distinct, func, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import JSON, String
+from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Row
 from infra.domain.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
-from infra.programme.tree import ROOT, Tree
+from infra.programme.tree import ROOT
 from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from services.membership.events import MembershipEvent
-from services.membership.roles.models import HeldRole
-from services.membership.roles.nominations import Holders, select_elected
 
-SOURCES = {
-    "young": ("young", 0),
-    "union_active": ("union_active", 0),
-    "union_official": ("union_official", 0),
-    "age_unknown": ("age_unknown", 0),
-    "union_unknown": ("union_active", 1),
-}
-"""Maps each published statistic to its source: (member segment, index in its tuple of counts)."""
+MIN_MEMBERS = 500
+"""The fewest members that a district needs to be published separately."""
 
-SEGMENTS = (*SOURCES, *(f"{name}_recruited" for name in SOURCES))
+MIN_MOVES = 10
+"""The net number of members who must join or leave before the published numbers are updated."""
+
+# The populations. Each is counted and updated separately.
+RECRUITED = "recruited"  # Members who joined this year.
+EARLIER = "earlier"  # All other members.
+HOLDERS = "holders"  # Members with an elected office, who are also in one of the two above.
 
 EVERYBODY = ""
-"""The segment that every member is in."""
+"""The stored name of the segment that every member is in."""
 
 BASES = {
     "young": "age_known",
@@ -40,22 +53,29 @@ BASES = {
     "union_active": EVERYBODY,
     "union_official": EVERYBODY,
 }
-"""Maps each segment, such as young members, to its percentage's denominator."""
-
-POOL = "*"
-"""In place of a district's code: all the districts that are not published separately."""
+"""Maps each sensitive segment to its base: the members who are known to be inside or outside it."""
 
 UNKNOWNS = ("age_unknown", "gender_unknown")
-"""The counts of members of unknown age or gender. They reveal nothing, so are updated at once."""
-
-Segment = Annotated[str, ChoiceField(*SEGMENTS)]
-
-MIN_MEMBERS = 500
-"""The fewest members that a district needs to get its own statistics, such as on young members."""
+"""The segments of members of unknown age or gender. They reveal nothing, so are updated at once."""
 
 
-MIN_MOVES = 10
-"""The net number of members who must join or leave before the published statistics are updated."""
+class Source(NamedTuple):
+    """Where a published statistic is stored: a segment, and a position in its tuple of numbers."""
+
+    segment: str
+    position: int
+
+
+STATISTICS = {
+    "young": Source("young", 0),
+    "union_active": Source("union_active", 0),
+    "union_official": Source("union_official", 0),
+    "age_unknown": Source("age_unknown", 0),
+    "union_unknown": Source("union_active", 1),  # The members who are outside "union_active".
+}
+"""The statistics that are published as events, once for all members and once for the recruits."""
+
+Segment = Annotated[str, ChoiceField(*STATISTICS, *(f"{name}_recruited" for name in STATISTICS))]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,25 +94,21 @@ class SegmentCounted(MembershipEvent, subject="unit/{unit}"):
 
 
 class Cell(NamedTuple):
-    """The key of a count: a group of members and a segment, such as "young".
-
-    The `population` field names the group: "recruited" (joined this year), "earlier" (joined in an
-    earlier year) or "holders" (elected officials).
-    """
+    """What is counted: a segment of a population, such as Cell(RECRUITED, "young")."""
 
     population: str
     segment: str
 
     @property
     def base(self) -> "Cell | None":
-        """The denominator for this count, such as `age_known` for `young`, or None."""
+        """The cell of the segment's base in the same population, or None if it is not sensitive."""
         return Cell(self.population, BASES[self.segment]) if self.segment in BASES else None
 
 
 NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
-"""Tuples of member counts, keyed by Cell (such as young members recruited this year) and district.
+"""Each cell's numbers by district, such as {Cell(EARLIER, "young"): {"skane": (120, 480)}}.
 
-The first count is the members in the segment. The others count the members who are outside it.
+The first number counts the members in the segment. Any others count the rest of its base.
 """
 
 
@@ -113,18 +129,15 @@ class PublishedNumbers(Base):
 
 
 class Publication:
-    """The published statistics on segments of the membership, such as young members.
-
-    Large districts are published separately. The others are included only in the party total.
-    """
+    """The numbers that were last published for each cell and district."""
 
     def __init__(self, rows: Iterable[PublishedNumbers] = ()) -> None:
         self._numbers: dict[Cell, dict[str, Numbers]] = defaultdict(dict)
-        self._alone: set[str] = set()
+        self._separate: set[str] = set()
         for row in rows:
             self._numbers[Cell(row.population, row.segment)][row.district] = tuple(row.numbers)
             if row.alone:
-                self._alone.add(row.district)
+                self._separate.add(row.district)
 
     def rows(self) -> list[Row]:
         """Return all counts as PublishedNumbers rows."""
@@ -132,7 +145,7 @@ class Publication:
             {
                 **cell._asdict(),
                 "district": district,
-                "alone": district in self._alone,
+                "alone": district in self._separate,
                 "numbers": list(numbers),
             }
             for cell, by_district in self._numbers.items()
@@ -140,11 +153,11 @@ class Publication:
         ]
 
     def sums(self, unit: str, *cells: Cell) -> Numbers:
-        """Add up the member counts that are stored under the keys `cells`, for one unit.
+        """Add up the published numbers of `cells`, for the party or for one district.
 
-        Returns an empty tuple unless the unit is the party or a separately published district.
+        Returns an empty tuple if nothing is published for the unit, such as for a pooled district.
         """
-        if unit not in {ROOT, *self._alone}:
+        if unit != ROOT and unit not in self._separate:
             return ()
         return total(
             numbers
@@ -154,149 +167,133 @@ class Publication:
         )
 
     def counts(self) -> list[tuple[str, str, int]]:
-        """Return the statistics to publish, such as ("skane", "young", 120)."""
+        """Return each (unit, statistic, count) to publish, such as ("skane", "young", 120)."""
         counts = []
-        for unit in (ROOT, *sorted(self._alone)):
-            for segment in SEGMENTS:
-                name, index = SOURCES[segment.removesuffix("_recruited")]
-                recruited = Cell("recruited", name)
-                earlier = recruited._replace(population="earlier")
-                cells = [recruited] if segment.endswith("_recruited") else [recruited, earlier]
-                numbers = self.sums(unit, *cells)
-                if numbers and numbers[index] >= MIN_PEOPLE:
-                    counts.append((unit, segment, numbers[index]))
+        for unit in (ROOT, *sorted(self._separate)):
+            for suffix, populations in (("", [RECRUITED, EARLIER]), ("_recruited", [RECRUITED])):
+                for name, source in STATISTICS.items():
+                    cells = [Cell(population, source.segment) for population in populations]
+                    numbers = self.sums(unit, *cells)
+                    if numbers and numbers[source.position] >= MIN_PEOPLE:
+                        counts.append((unit, name + suffix, numbers[source.position]))
         return counts
 
     def begin_year(self) -> None:
         """At the new year, add the counts of last year's recruits to those of earlier members."""
-        for cell in [cell for cell in self._numbers if cell.population == "recruited"]:
-            earlier = self._numbers[Cell("earlier", cell.segment)]
-            for district, numbers in self._numbers.pop(cell).items():
-                earlier[district] = total([numbers, earlier.get(district, (0,) * len(numbers))])
+        recruited_cells = [cell for cell in self._numbers if cell.population == RECRUITED]
+        for cell in recruited_cells:
+            earlier = self._numbers[Cell(EARLIER, cell.segment)]
+            for district, recruits in self._numbers.pop(cell).items():
+                zeros = (0,) * len(recruits)
+                earlier[district] = total([recruits, earlier.get(district, zeros)])
 
     def update(self, current: NumbersByCell) -> None:
-        """Update the published statistics on member segments to the counts in `current`.
-
-        A count keeps its old value if the change could reveal, for example, one new member's age.
-        """
+        """Replace the published numbers with today's, except those that the rules hold back."""
         self._separate_districts(current)
-        for cell, numbers in current.items():
+        for cell, by_district in current.items():
             if cell.segment in UNKNOWNS:
-                self._numbers[cell] = dict(numbers)
-            elif cell.segment in BASES.values():
-                for group in (POOL, *self._alone):
-                    self._update_group(group, cell, current)
+                self._numbers[cell] = dict(by_district)
 
-    def _update_group(self, group: str, base: Cell, current: NumbersByCell) -> None:
-        """Update the total `base` and its segments, for one district or for the POOL."""
-        before = sum(total(self._of_group(group, self._numbers[base]).values()))
-        now = sum(total(self._of_group(group, current[base]).values()))
-        # Callers can already see how many members joined, left or lack a value, so the timing of
-        # an update reveals nothing new.
-        moves = abs(now - before)
+        # A group is a set of districts that are updated together: the pool, or one large district.
+        groups = [self._pooled_districts(current), *({district} for district in self._separate)]
+        bases = [cell for cell in current if cell.segment in BASES.values()]
+        for base in bases:
+            for group in groups:
+                self._update_group(group, base, current)
+
+    def _update_group(self, group: set[str], base: Cell, current: NumbersByCell) -> None:
+        """Update a base, such as "age_known", and its sensitive segments, in a group of districts.
+
+        Rule 2 looks only at the size of the base, which officers can already see in the register.
+        The day on which the base is updated therefore tells them nothing new.
+        """
+        published_size = _count_people(self._numbers[base], group)
+        current_size = _count_people(current[base], group)
+        moves = abs(current_size - published_size)
         if moves < MIN_MOVES:
             return
-        splits = [cell for cell in current if cell.base == base]
-        for cell in (base, *splits):
-            published = self._numbers[cell]
-            old = self._of_group(group, published)
-            new = self._of_group(group, current[cell])
-            if cell == base or can_replace(old.values(), total(new.values()), moves):
-                self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
+        self._replace(base, group, current)
+        sensitive_cells = [cell for cell in current if cell.base == base]
+        for cell in sensitive_cells:
+            published = _numbers_in(self._numbers[cell], group)
+            current_total = total(_numbers_in(current[cell], group))
+            if can_replace(published, current_total, moves):
+                self._replace(cell, group, current)
 
-    def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
-        """Select from `numbers` one separately published district, or those in the POOL."""
-        return {
-            district: district_numbers
-            for district, district_numbers in numbers.items()
-            if group == (district if district in self._alone else POOL)
-        }
+    def _replace(self, cell: Cell, group: set[str], current: NumbersByCell) -> None:
+        for district in sorted(group):
+            if district in current[cell]:
+                self._numbers[cell][district] = current[cell][district]
+            else:
+                self._numbers[cell].pop(district, None)
+
+    def _pooled_districts(self, current: NumbersByCell) -> set[str]:
+        """Return the districts, in the published or the current numbers, that are not separate."""
+        districts: set[str] = set()
+        for by_district in (*self._numbers.values(), *current.values()):
+            districts.update(by_district)
+        return districts - self._separate
 
     def _separate_districts(self, current: NumbersByCell) -> None:
-        """Choose the districts that get statistics of their own, largest first.
+        """Take the districts that have become large enough out of the pool, largest first.
 
-        A district must be large enough to protect its members' privacy. So must the remaining
-        districts taken together, because their total can be found by subtraction.
+        The rest of the pool must be large enough too, because a reader can find its numbers by
+        subtracting the separate districts from the party's total.
         """
-        sizes: Counter[str] = Counter()
-        for population in ("earlier", "recruited"):
-            pooled = self._of_group(POOL, current[Cell(population, EVERYBODY)])
-            for district, (count,) in pooled.items():
-                sizes[district] += count
-        pool = set(sizes)
-        for district, _ in sizes.most_common():
-            if all(
-                self._hides_individuals(part, sizes) for part in ({district}, pool - {district})
-            ):
-                self._alone.add(district)
+        members: Counter[str] = Counter()
+        for population in (EARLIER, RECRUITED):
+            for district, (count,) in current[Cell(population, EVERYBODY)].items():
+                if district not in self._separate:
+                    members[district] += count
+        pool = set(members)
+        for district, _ in members.most_common():
+            rest = pool - {district}
+            if self._is_large_enough({district}, members) and self._is_large_enough(rest, members):
+                self._separate.add(district)
                 pool.remove(district)
 
-    def _hides_individuals(self, districts: set[str], sizes: Counter[str]) -> bool:
-        """Return whether statistics for just these districts would hide every individual."""
-        published = [
-            total(
-                district_numbers
-                for district, district_numbers in numbers.items()
-                if district in districts
-            )
-            for cell, numbers in self._numbers.items()
-            if cell.segment in BASES
-        ]
-        is_large = sum(sizes[district] for district in districts) >= MIN_MEMBERS
-        return is_large and all(count >= MIN_PEOPLE for totals in published for count in totals)
+    def _is_large_enough(self, group: set[str], members: Counter[str]) -> bool:
+        """Return whether a group of districts has MIN_MEMBERS, and no number below MIN_PEOPLE.
+
+        The published numbers are checked, and not today's, because those are the ones that become
+        visible when the group is separated.
+        """
+        if sum(members[district] for district in group) < MIN_MEMBERS:
+            return False
+        for cell, by_district in self._numbers.items():
+            if cell.segment in BASES:
+                numbers = total(_numbers_in(by_district, group))
+                if any(number < MIN_PEOPLE for number in numbers):
+                    return False
+        return True
+
+
+def _numbers_in(by_district: Mapping[str, Numbers], group: set[str]) -> list[Numbers]:
+    return [numbers for district, numbers in by_district.items() if district in group]
+
+
+def _count_people(by_district: Mapping[str, Numbers], group: set[str]) -> int:
+    return sum(sum(numbers) for numbers in _numbers_in(by_district, group))
 
 
 def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
-    """Return whether published member statistics can be updated without exposing an individual.
+    """Return whether a segment's numbers can be updated without exposing an individual (rule 3).
 
-    The counts must all rise, or all fall, by at least MIN_PEOPLE. A smaller difference could
-    reveal, for example, that a known new member is in a trade union. `moves` is the net change in
-    the number of members since their total was last published.
+    `published` has each district's numbers, and `current` is today's total for the same districts.
+    Every number must rise, or every number must fall, by at least MIN_PEOPLE. `moves` is the net
+    change in the size of the base since the base was last updated.
     """
     if not current or min(current) < MIN_PEOPLE:
         return False
-    change = subtract(current, published)
-    # A count that blocked the last update had changed by at most MIN_PEOPLE - 1. If the change is
-    # now exactly that plus `moves`, a reader could infer that everyone who joined or left since
-    # then belongs to that count.
-    if moves + MIN_PEOPLE - 1 in map(abs, change):
+    changes = subtract(current, published)  # For example, (127, 485) - (120, 480) = (7, 5).
+
+    # Holding back tells the reader something too. With MIN_PEOPLE = 5, a count of union members
+    # that was held back had changed by at most 4. If 10 members then join and the count rises by
+    # 14, all 10 must be in a union.
+    revealing_change = (MIN_PEOPLE - 1) + moves
+    if any(abs(change) == revealing_change for change in changes):
         return False
-    return min(change) >= MIN_PEOPLE or max(change) <= -MIN_PEOPLE
 
-
-def share_of_holders(session: Session, unit: str, segment: str) -> float | None:
-    """Return the fraction of elected officials who are in a segment, such as `young`.
-
-    It is rounded to one decimal, and is None if the figure is not published for the unit.
-    """
-    numbers = _numbers_of_holders(session, unit, segment)
-    return round(numbers[0] / sum(numbers), 1) if numbers else None
-
-
-def _unknown_holders(session: Session, unit: str, segment: str) -> int | None:
-    return next(iter(_numbers_of_holders(session, unit, segment)), None)
-
-
-def _numbers_of_holders(session: Session, unit: str, segment: str) -> Numbers:
-    of_holders = select(PublishedNumbers).where(
-        PublishedNumbers.population == "holders", PublishedNumbers.segment == segment
-    )
-    return Publication(session.scalars(of_holders)).sums(unit, Cell("holders", segment))
-
-
-def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
-    """Count the members who hold elected offices in a unit and its sub-units.
-
-    The result also gives the fractions of them who are young, union members and women. These come
-    from the published statistics, which count an official in the unit where they are a member, even
-    if their office is in another unit.
-    """
-    query = select_elected(tree, unit).with_only_columns(func.count(distinct(HeldRole.member_id)))
-    return Holders(
-        members=session.scalar(query) or 0,
-        young=share_of_holders(session, unit, "young"),
-        union=share_of_holders(session, unit, "union_active"),
-        women=share_of_holders(session, unit, "women"),
-        age_unknown=_unknown_holders(session, unit, "age_unknown"),
-        gender_unknown=_unknown_holders(session, unit, "gender_unknown"),
-    )
+    have_all_risen = min(changes) >= MIN_PEOPLE
+    have_all_fallen = max(changes) <= -MIN_PEOPLE
+    return have_all_risen or have_all_fallen

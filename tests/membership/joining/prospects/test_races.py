@@ -18,12 +18,8 @@ from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.register import new_memberships
 from services.membership.register.new_memberships import join_all
-from services.membership.register.segments.counting import (
-    Tally,
-    begin_run,
-    finish_run,
-    next_members,
-)
+from services.membership.register.segments.counting import Tally, next_members
+from services.membership.register.segments.runs import begin_run, finish_run
 from tests.membership.concurrency import locked_tree
 from tests.membership.factories.members import join_request
 from tests.membership.factories.prospects import (

@@ -13,11 +13,8 @@ from infra.localisation import clock
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.new_memberships import join, join_all
-from services.membership.register.segments.counting import (
-    SegmentRun,
-    members_to_count,
-)
 from services.membership.register.segments.entrypoints import StableCountProvider
+from services.membership.register.segments.runs import SegmentRun, members_to_count
 from services.membership.service import MembershipService
 from tests.membership.factories.members import join_request, published_events
 

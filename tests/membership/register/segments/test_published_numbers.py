@@ -9,12 +9,12 @@ from infra.domain.cell_suppression import Numbers
 from infra.domain.organisation.units import load_tree
 from infra.events import outbox
 from infra.localisation import clock
+from services.membership.register.segments.elected_members import office_holders
 from services.membership.register.segments.published_numbers import (
     Cell,
     Publication,
     PublishedNumbers,
     SegmentCounted,
-    office_holders,
 )
 from services.membership.roles.nominations import Holders
 

@@ -25,14 +25,9 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.new_memberships import join_all
 from services.membership.register.segments import published_numbers
-from services.membership.register.segments.counting import (
-    Tally,
-    begin_run,
-    finish_run,
-    holders_of_offices,
-    next_members,
-)
+from services.membership.register.segments.counting import Tally, holders_of_offices, next_members
 from services.membership.register.segments.published_numbers import Cell
+from services.membership.register.segments.runs import begin_run, finish_run
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import clear_published, join_request, published_events
 

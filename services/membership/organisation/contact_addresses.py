@@ -36,7 +36,8 @@ class ContactAddressRequest:
     email: Email | None
 
     def __post_init__(self) -> None:
-        # Such an address in a header would make all the unit's mail depend on SMTPUTF8.
+        # Refuse non-ASCII letters before the @, and "=?", which starts an encoded word in a mail
+        # header. Such an address would make all the unit's mail depend on SMTPUTF8.
         if self.email and ("=?" in self.email or not self.email.rpartition("@")[0].isascii()):
             message = "Not all mail servers accept this address. Use plain letters before the @."
             raise ValidationError(message, "email")
@@ -68,10 +69,12 @@ def find_contact_address(
 def describe_contacts(session: Session, tree: Tree, vault: Vault, unit: str) -> str:
     """Name the unit's branch and the unit above it, each on a line with any contact address."""
     path = [tree.check_known(unit_code) for unit_code in tree.path(unit)]
+    from_branch_up = [node for node in path if node.kind not in ("association", "club")]
     lines = []
-    for path_unit in [node for node in path if node.kind not in ("association", "club")][:2]:
+    for path_unit in from_branch_up[:2]:
         contact = find_contact_address(session, tree, vault, path_unit.code)
         lines.append(f"{contact.unit_name}: {contact.email}" if contact.email else path_unit.name)
+    # If both units use the same contact address, show its line once.
     return "\n".join(dict.fromkeys(lines))
 
 

@@ -1,11 +1,10 @@
 """Merges a unit into another. A merge is never backdated, so past statistics do not change."""
 
 from collections.abc import Sequence
-from contextlib import nullcontext
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import exists, func, select, update
+from sqlalchemy import ColumnElement, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -40,6 +39,11 @@ from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
 MEMBERS_PER_PART = 500
 
+_HOLDER_CONDITION = OFFICER_CONDITION | exists().where(
+    HeldRole.member_id == Member.id, HeldRole.ended_on.is_(None)
+)
+"""SQL condition: the member is an officer, or holds any other role, such as a task."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class UnitMergeRequest:
@@ -64,7 +68,8 @@ def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit
     unit = get_unit(session, code)
     if unit.kind in ("party", "side_organisation"):
         raise Conflict("unit_not_mergeable", "A unit of this kind cannot be merged.")
-    if session.get_one(UnitVersion, (code, unit.version)).merged_into == into:
+    is_replay = session.get_one(UnitVersion, (code, unit.version)).merged_into == into
+    if is_replay:
         return unit
     if not unit.open:
         raise Conflict("unit_closed", "The unit is closed.")
@@ -82,13 +87,16 @@ def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit
 def merge_unit(session: Session, unit: Unit, into: str) -> None:
     """Move the unit's open child units, members and prospects to `into`, and close it.
 
-    Roles, tasks and mentorships end, so nobody gains permissions in `into`. Lock the tree first.
+    The unit's roles, tasks and mentorships end, so nobody gains permissions in `into`. As in any
+    transfer, a member keeps the roles in `into` and above it, such as in the district. Lock the
+    tree first.
     """
     today = clock.today()
     tree = load_tree(session)
     members = _lock_members(session, unit.code)
-    # Check permissions before any role ends, since its holder would then need no such check.
-    holders = _lock_members(session, unit.code, only_holders=True)
+    holders = _lock_members(session, unit.code, _HOLDER_CONDITION)
+    # Only a caller who could appoint an officer may move them. Check that first, because the check
+    # looks at the officer's roles, which are about to end.
     for holder in holders:
         check_may_change(session, holder)
     for child in tree.children(unit.code):
@@ -98,15 +106,8 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
         _transfer(session, part, into, today)
     _move_former_records(session, unit.code, into, today)
     for holder in holders:
-        held = lock_open_roles(session, holder.id)
-        end_roles(
-            session,
-            [held_role for held_role in held if not tree.within(into, held_role.unit)],
-            today,
-        )
-    mentorships = select(Mentorship).filter_by(unit=unit.code, ended_on=None)
-    locked = mentorships.order_by(Mentorship.id).with_for_update()
-    end_mentorships(session, session.scalars(locked).all(), today)
+        _end_roles_left_behind(session, tree, holder, into, today)
+    _end_mentorships_in(session, unit.code, today)
     _move_prospects(session, unit.code, into)
     session.execute(update(Petition).filter_by(unit=unit.code).values(unit=into))
     close_unit(session, unit, today)
@@ -114,45 +115,64 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     outbox.append(session, UnitMerged(code=unit.code, into=into, merged_on=today))
 
 
-def _lock_members(session: Session, unit: str, *, only_holders: bool = False) -> Sequence[Member]:
-    query = select(Member).where(Member.unit == unit, Member.current_condition())
-    if only_holders:
-        open_condition = HeldRole.ended_on.is_(None)
-        query = query.where(
-            OFFICER_CONDITION | exists().where(HeldRole.member_id == Member.id, open_condition)
-        )
+def _lock_members(
+    session: Session, unit: str, *conditions: ColumnElement[bool]
+) -> Sequence[Member]:
+    query = select(Member).where(Member.unit == unit, Member.current_condition(), *conditions)
     return session.scalars(query.order_by(Member.id).with_for_update()).all()
+
+
+def _end_roles_left_behind(
+    session: Session, tree: Tree, member: Member, into: str, on: date
+) -> None:
+    """End the member's roles, except those in the new unit and in the units above it."""
+    into_and_above = tree.path(into)
+    held_roles = lock_open_roles(session, member.id)
+    end_roles(session, [role for role in held_roles if role.unit not in into_and_above], on)
+
+
+def _end_mentorships_in(session: Session, unit: str, on: date) -> None:
+    query = select(Mentorship).filter_by(unit=unit, ended_on=None).order_by(Mentorship.id)
+    end_mentorships(session, session.scalars(query.with_for_update()).all(), on)
 
 
 def _transfer(session: Session, members: Sequence[Member], into: str, on: date) -> None:
     events = []
     for member in members:
         republish_if_outdated(session, member)
-        move = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
-        member.unit = into
-        session.add(move)
-        events.append(from_attributes(MemberTransferred, move, revision=member.revision))
+        transfer = _move_record(session, member, into, on)
+        events.append(from_attributes(MemberTransferred, transfer, revision=member.revision))
     outbox.append(session, *events)
 
 
 def _move_former_records(session: Session, code: str, into: str, on: date) -> None:
-    """Give the successor the records of former members and of merged duplicates.
+    """Give `into` the records of the unit's former members and of its merged duplicates.
 
-    Its officers can then reinstate a late payer, and its imports don't register anybody again. The
-    transfers have no events, because they count only if the departure or the merge is voided.
-    The exception is a departure on the day of the merge. It is published again for the successor,
-    so that it counts there whether it was recorded before or after the merge.
+    The officers of `into` can then reinstate a late payer, and their imports recognise the person.
+    These transfers have no events, because a transfer after a departure does not count.
     """
     former_condition = (Member.unit == code) & Member.status.in_(("left", "merged"))
     query = select(Member).where(former_condition).order_by(Member.id).with_for_update()
     for member in session.scalars(query).all():
-        has_left_today = member.status == "left" and member.left_on == on
-        with republishing_history(session, member) if has_left_today else nullcontext():
-            session.add(Transfer(member_id=member.id, from_unit=code, to_unit=into, on=on))
-            member.unit = into
+        if member.status == "left" and member.left_on == on:
+            # Had today's departure been recorded after the units merged, it would count for `into`.
+            # Publish it again for `into`, so that the order of recording does not matter.
+            with republishing_history(session, member):
+                _move_record(session, member, into, on)
+        else:
+            _move_record(session, member, into, on)
+
+
+def _move_record(session: Session, member: Member, into: str, on: date) -> Transfer:
+    transfer = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
+    session.add(transfer)
+    member.unit = into
+    return transfer
 
 
 def _move_prospects(session: Session, code: str, into: str) -> None:
     waiting = update(Prospect).where(Prospect.unit == code, Prospect.status.in_(OPEN_STATUSES))
-    session.execute(waiting.values(unit=into, counted_in=func.coalesce(Prospect.counted_in, code)))
+    # In the statistics, a prospect stays with their original unit, also through several merges.
+    original_unit = func.coalesce(Prospect.counted_in, code)
+    session.execute(waiting.values(unit=into, counted_in=original_unit))
     session.execute(update(Application).where(Application.unit == code).values(unit=into))

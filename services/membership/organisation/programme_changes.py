@@ -1,7 +1,9 @@
 """Updates the stored units to match the programme (the party's configuration files).
 
 Only rows of `units.csv` that changed since the last run are applied, so that a restart does not
-undo changes made in the browser.
+undo changes made in the browser. For example, an officer renames "Malmö" to "Malmö stad", and the
+file later gets a new population for Malmö. Only the population is then updated, because the name
+in the file is the same as last time.
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,7 +22,7 @@ from infra.programme.model import Unit as ListedUnit
 from infra.programme.tree import KINDS, Node, Tree
 from infra.programme.vocabulary import LEADERSHIP
 from services.membership.member_details.member import Member
-from services.membership.organisation.commitments import (
+from services.membership.organisation.commitment_publication import (
     StoredCommitment,
     recheck_commitments,
     stored_commitments,
@@ -70,15 +72,18 @@ class UnitChanges:
 def apply_programme(session: Session, programme: Programme, *, adds_branches: bool = True) -> None:
     """Update the stored units to match the list of units in the party's programme folder.
 
-    Raises ProgrammeError, before any unit is changed, if `find_faults` reports a problem.
+    Raises ProgrammeError, before any unit is changed, if `find_faults` reports a problem. A demo
+    passes `adds_branches=False`, which leaves out the programme's branches.
     """
     tree = lock_tree(session)
     if faults := find_faults(session, programme):
         raise ProgrammeError(programme.folder, faults)
     applied = _read_applied(session)
     changes = _compare(tree, applied, programme.units)
-    day = clock.today() if len(tree) else FIRST_DAY
-    insert_units(session, [u for u in changes.new if adds_branches or u.kind != "branch"], day)
+    is_first_run = len(tree) == 0
+    day = FIRST_DAY if is_first_run else clock.today()
+    new_units = [unit for unit in changes.new if adds_branches or unit.kind != "branch"]
+    insert_units(session, new_units, day)
     for code, values in changes.updates.items():
         update_unit(session, get_unit(session, code), day, **values)
     for code, into in changes.merges.items():
@@ -88,7 +93,11 @@ def apply_programme(session: Session, programme: Programme, *, adds_branches: bo
     applied.units = {unit.code: asdict(unit) for unit in programme.units}
     applied.roles = {key: sorted(programme.responsibilities_of(key)) for key in programme.roles}
     applied.country = asdict(programme.country)
-    rules = {k: [c.fact, c.yearly, c.levels] for k, c in programme.commitments.items() if c.fact}
+    rules = {
+        key: [commitment.fact, commitment.yearly, commitment.levels]
+        for key, commitment in programme.commitments.items()
+        if commitment.fact
+    }
     if rules != applied.commitments:
         recheck_commitments(session)
     applied.commitments = rules
@@ -119,62 +128,77 @@ def _read_applied(session: Session) -> AppliedProgramme:
     return session.get(AppliedProgramme, 1) or empty
 
 
-def _compare(tree: Tree, applied: AppliedProgramme, units: Sequence[ListedUnit]) -> UnitChanges:
+def _compare(tree: Tree, applied: AppliedProgramme, rows: Sequence[ListedUnit]) -> UnitChanges:
+    """Compare each row of `units.csv` with the row that was last applied, and the stored unit."""
     changes = UnitChanges()
-    for unit in sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code)):
-        node = tree.get(unit.code)
-        last_row = applied.units.get(unit.code)
-        if unit.merged_into is not None:
-            if node is not None and node.open:
-                changes.merges[unit.code] = unit.merged_into
-        elif node is None:
-            if last_row != asdict(unit):  # Otherwise it is a branch that a demo left out.
-                changes.new.append(unit)
-        elif values := _values_to_update(node, unit, last_row):
-            changes.updates[unit.code] = values
-    missing = applied.units.keys() - {unit.code for unit in units}
-    changes.removed = [code for code in sorted(missing) if (node := tree.get(code)) and node.open]
+    open_codes = {node.code for node in tree if node.open}
+    for row in sorted(rows, key=lambda row: (KINDS.index(row.kind), row.code)):
+        stored = tree.get(row.code)
+        last_row = applied.units.get(row.code)
+        if row.merged_into is not None:
+            if row.code in open_codes:
+                changes.merges[row.code] = row.merged_into
+        elif stored is None:
+            # An unchanged row without a stored unit was left out on purpose, by `adds_branches`.
+            if last_row != asdict(row):
+                changes.new.append(row)
+        elif values := _values_to_update(stored, row, last_row):
+            changes.updates[row.code] = values
+    deleted_rows = applied.units.keys() - {row.code for row in rows}
+    changes.removed = sorted(deleted_rows & open_codes)
     return changes
 
 
 def _values_to_update(
     stored: Node, row: ListedUnit, last_row: dict[str, Any] | None
 ) -> dict[str, Any]:
-    wanted: dict[str, Any] = {name: getattr(row, name) for name in UNIT_FIELDS}
+    """Return the values that have changed in the file, and that the stored unit lacks."""
+    in_file: dict[str, Any] = {name: getattr(row, name) for name in UNIT_FIELDS}
     if last_row is None or last_row["merged_into"] is not None:
         # A row that is new, or no longer merged, replaces the whole unit and reopens it.
-        wanted["open"] = True
+        changed_in_file = in_file | {"open": True}
     elif stored.open:
-        wanted = {name: value for name, value in wanted.items() if value != last_row[name]}
+        changed_in_file = {
+            name: value for name, value in in_file.items() if value != last_row[name]
+        }
     else:
-        return {}
-    return {name: value for name, value in wanted.items() if value != getattr(stored, name)}
+        return {}  # The unit was closed in the browser, and stays closed.
+    return {
+        name: value for name, value in changed_in_file.items() if value != getattr(stored, name)
+    }
 
 
-def _open_parents(tree: Tree, changes: UnitChanges) -> dict[str, str | None]:
-    """Map each unit that will be open (not closed or merged) after the changes to its parent."""
+def _parents_afterwards(tree: Tree, changes: UnitChanges) -> dict[str, str | None]:
+    """Map each unit that will be open after the changes to the parent that it will have."""
     parents = {node.code: node.parent for node in tree if node.open}
     parents |= {unit.code: unit.parent for unit in changes.new}
     for code, values in changes.updates.items():
         parents[code] = values.get("parent", tree.check_known(code).parent)
-    return {
-        code: changes.merges.get(parent or "", parent)
-        for code, parent in parents.items()
-        if code not in changes.merges and code not in changes.removed
-    }
+    for code in (*changes.merges, *changes.removed):
+        parents.pop(code, None)
+    for code, parent in parents.items():
+        if parent in changes.merges:
+            parents[code] = changes.merges[parent]  # The children follow a merged unit.
+    return parents
 
 
 def _unit_faults(
     session: Session, tree: Tree, programme: Programme, changes: UnitChanges
 ) -> Iterator[Fault]:
-    parents = _open_parents(tree, changes)
+    parents = _parents_afterwards(tree, changes)
+    # A removed unit that is still in use gets a fault of its own, below.
+    usable_codes = {*parents, *changes.removed}
     for unit in programme.units:
-        if (node := tree.get(unit.code)) and node.kind != unit.kind:
-            message = f"The unit exists as a {node.kind}. Keep that kind, or use a new code."
+        stored = tree.get(unit.code)
+        if stored is not None and stored.kind != unit.kind:
+            message = f"The unit exists as a {stored.kind}. Keep that kind, or use a new code."
             yield Fault(f"{unit.code}.kind", message, UNITS_FILE)
-        named = {"parent": parents.get(unit.code), "merged_into": changes.merges.get(unit.code)}
-        for column, code in named.items():
-            if code is not None and code not in parents and code not in changes.removed:
+        references = {
+            "parent": parents.get(unit.code),
+            "merged_into": changes.merges.get(unit.code),
+        }
+        for column, code in references.items():
+            if code is not None and code not in usable_codes:
                 message = f'"{code}" has been closed or merged in the browser. Name an open unit.'
                 yield Fault(f"{unit.code}.{column}", message, UNITS_FILE)
     for code in changes.removed:
@@ -188,8 +212,8 @@ def _unit_faults(
                 "the row back. To merge the unit, write its successor in the column merged_into."
             )
             yield Fault(code, message, UNITS_FILE)
-    kinds = {node.kind for node in tree if node.code in parents}
-    for kind in sorted(kinds - programme.levels.keys()):
+    open_kinds = {node.kind for node in tree if node.code in parents}
+    for kind in sorted(open_kinds - programme.levels.keys()):
         message = "Is removed, but has open units. Put it back, and close them first."
         yield Fault(f"levels.{kind}", message)
 
@@ -197,6 +221,7 @@ def _unit_faults(
 def _role_faults(
     session: Session, applied: AppliedProgramme, programme: Programme
 ) -> Iterator[Fault]:
+    """Refuse to remove a role that is held, or to leave head office unable to appoint anybody."""
     held = select(HeldRole.role, func.count()).filter_by(ended_on=None).group_by(HeldRole.role)
     removed = applied.roles.keys() - programme.roles.keys()
     for role, holders in session.execute(held.where(HeldRole.role.in_(removed))):
@@ -205,21 +230,26 @@ def _role_faults(
             "browser first. To rename a role, change its name and keep its key."
         )
         yield Fault(f"roles.{role}", message)
-    at_root = set(session.scalars(held.where(HeldRole.unit == programme.root.code)))
-    if at_root.isdisjoint(programme.roles_with(LEADERSHIP)):
-        for role in sorted(at_root - removed):
-            if LEADERSHIP in applied.roles.get(role, ()):
-                message = (
-                    f'Nobody could appoint any more. Keep "{LEADERSHIP}" here, until somebody '
-                    "holds another role with it for the whole organisation."
-                )
-                yield Fault(f"roles.{role}.responsibilities", message)
+    held_at_head_office = set(session.scalars(held.where(HeldRole.unit == programme.root.code)))
+    appointing_roles = held_at_head_office.intersection(programme.roles_with(LEADERSHIP))
+    if appointing_roles:
+        return
+    # Nobody at head office could appoint officers. Report the roles that allowed it until now.
+    for role in sorted(held_at_head_office - removed):
+        if LEADERSHIP in applied.roles.get(role, ()):
+            message = (
+                f'Nobody could appoint any more. Keep "{LEADERSHIP}" here, until somebody '
+                "holds another role with it for the whole organisation."
+            )
+            yield Fault(f"roles.{role}.responsibilities", message)
 
 
 def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault]:
+    """Refuse to switch a commitment between yearly and one-time, once a unit has fulfilled it."""
     stored = stored_commitments(session)
     for key, commitment in programme.commitments.items():
-        if StoredCommitment(key, is_yearly=not commitment.yearly) in stored:
+        of_other_kind = StoredCommitment(key, is_yearly=not commitment.yearly)
+        if of_other_kind in stored:
             message = "Is changed, but units have fulfilled it. Change it back, or use a new key."
             yield Fault(f"commitments.{key}.yearly", message)
 

@@ -1,4 +1,10 @@
-"""Stores the party's units and their history. The other services keep copies of this data."""
+"""Stores the party's units and their history. The other services keep copies of this data.
+
+Every change stores and publishes a new version of the unit, with the day from which it applies.
+The versions give the unit's history of parents, as a list of `Place(valid_from, parent)`. Reading
+them in order, every service ignores a version with an unchanged parent, and lets a version with a
+new parent replace all places from its day onwards.
+"""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -152,17 +158,26 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> Created
         raise invalid("kind", "The party exists already. Use another kind.")
     if request.kind not in PROGRAMME.levels:
         raise invalid("kind", "The programme has no such level. Use another kind.")
-    prefix = f"{request.parent}-"
-    is_unit_scoped = context.current().unit not in (None, ROOT)
-    if request.kind != "branch" and is_unit_scoped and not request.code.startswith(prefix):
-        # Require the parent's code as a prefix, so that a local officer cannot take a code that
-        # another unit needs.
-        raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
+    _check_code_prefix(request)
     day = request.on or clock.today()
     check_not_future("on", day)
     check_open_unit(tree, request.parent, [PARENT_LEVEL[request.kind]], "parent")
     insert_units(session, [request], day)
     return Created(get_unit(session, request.code), is_new=True)
+
+
+def _check_code_prefix(request: UnitRequest) -> None:
+    """Require a local officer to begin a new unit's code with its parent's, as in "1280-centrum".
+
+    Otherwise the officer could take a code that another unit needs. A branch is exempt, because it
+    has an official code, such as its municipality's.
+    """
+    is_party_wide_caller = context.current().unit in (None, ROOT)
+    if is_party_wide_caller or request.kind == "branch":
+        return
+    prefix = f"{request.parent}-"
+    if not request.code.startswith(prefix):
+        raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
 
 
 def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> Updated[Unit]:
@@ -171,8 +186,8 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     The `tree` argument must come from `lock_tree`.
 
     The change takes effect on the date in the request. A backdated move applies until the unit's
-    next recorded move. A backdated rename takes effect no earlier than the unit's latest recorded
-    change.
+    next recorded move. A backdated rename without a move takes effect no earlier than the unit's
+    latest recorded change.
 
     Raises Conflict if the unit is already closed. Also raises Conflict on closing a unit that has
     members or open sub-units.
@@ -194,8 +209,13 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     if closing:
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         _check_closable(session, tree, unit)
-    without_move = Place(on if closing else max(on, unit.valid_from), unit.parent)
-    for valid_from, parent in moves or [without_move]:
+    if moves:
+        new_versions = moves
+    elif closing:
+        new_versions = [Place(on, unit.parent)]
+    else:  # Only the name changes.
+        new_versions = [Place(max(on, unit.valid_from), unit.parent)]
+    for valid_from, parent in new_versions:
         update_unit(session, unit, valid_from, name=name, parent=parent, open=not closing)
     if closing:
         end_roles_of_unit(session, unit.code, on)
@@ -258,7 +278,7 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
     """Store and publish a new version. Closing deletes the contact address. Lock the tree first."""
     for name, value in values.items():
         setattr(unit, name, value)
-    unit.version = next_version(session, unit.version)
+    unit.version = next_version(session, unit.version)  # One higher, or more after a failover.
     unit.valid_from = day
     if not unit.open:
         delete_contact_address(session, unit.code)
@@ -284,32 +304,35 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
 
 
 def parent_history(session: Session, unit: str) -> list[Place]:
-    """Return the unit's parents over time, earliest first.
-
-    A backdated version overrides all previously recorded versions with the same or a later
-    effective date.
-    """
+    """Return the unit's parents over time, earliest first."""
     query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
     rows = session.execute(query.order_by(UnitVersion.version))
     return resolve_places(Place(*row) for row in rows)
 
 
 def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
-    """Return the unit versions needed to record a move to a new parent on a given date.
+    """Return the versions that record a move to `parent` on the day `on`, and keep later moves.
 
-    Moves with later dates are preserved. The list is empty if the unit already had that parent on
-    that date.
+    For example, a unit has been below A since January, and below B since June:
+
+        move in March   versions
+        to A            none, because the unit was already there
+        to C            C from March, and B from June again, since the first version replaces it
+        to B            A from March, and then B from March
+
+    In the last case, "B from March" alone would be ignored, because the latest parent is already B.
     """
-    earlier = [version for version in history if version.valid_from <= on] or [history[0]]
-    if earlier[-1].parent == parent:
+    parent_on_day = history[0].parent
+    for place in history:
+        if place.valid_from <= on:
+            parent_on_day = place.parent
+    if parent_on_day == parent:
         return []
-    later = [version for version in history if version.valid_from > on]
-    if later and later[0].parent == parent:
+    later_moves = [place for place in history if place.valid_from > on]
+    if later_moves and later_moves[0].parent == parent:
         # The next recorded move goes to the same parent, so this earlier move replaces it.
-        later = later[1:]
-    versions = [Place(on, parent), *later]
+        later_moves = later_moves[1:]
+    versions = [Place(on, parent), *later_moves]
     if history[-1].parent == parent:
-        # A version only counts as a move if its parent differs from the previous version's, so
-        # publish the old parent first.
-        versions.insert(0, Place(on, earlier[-1].parent))
+        return [Place(on, parent_on_day), *versions]
     return versions

@@ -14,11 +14,11 @@ from infra.events.event import Event
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import HeldActivityData, HeldData
+from services.membership.organisation.commitment_publication import publish_commitments
 from services.membership.organisation.commitments import (
     CommitmentsQuery,
     fulfil_commitment,
     list_commitments,
-    publish_commitments,
 )
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.organisation.support import (

@@ -10,7 +10,7 @@ from infra.database import Database
 from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, queue_commitment_checks
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
-from services.membership.organisation.commitments import publish_commitments
+from services.membership.organisation.commitment_publication import publish_commitments
 from services.membership.roles.held_roles import end_role, void_role
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked

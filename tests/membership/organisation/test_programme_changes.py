@@ -15,7 +15,8 @@ from infra.programme.model import Unit
 from infra.programme.tree import Node
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
-from services.membership.organisation.commitments import fulfil_commitment, publish_commitments
+from services.membership.organisation.commitment_publication import publish_commitments
+from services.membership.organisation.commitments import fulfil_commitment
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree

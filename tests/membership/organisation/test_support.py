@@ -25,14 +25,13 @@ from services.membership.organisation.activity_counts import (
 )
 from services.membership.organisation.commitments import fulfil_commitment
 from services.membership.organisation.support import (
-    INACTIVE_AFTER,
     SupportAgreement,
     SupportAgreementRequest,
     create_support_agreement,
     decrypt_support_agreement,
     list_support_agreements,
-    list_support_needs,
 )
+from services.membership.organisation.support_needs import INACTIVE_AFTER, list_support_needs
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.roles.held_roles import void_role
@@ -216,7 +215,7 @@ def test_neediest_units_are_listed_first(
                 leave(small_database, member_id, LATELY, "unpaid")
         create_member(small_database, vault, unit=unit, joined_on=LATELY - timedelta(days=1))
     monkeypatch.setattr(
-        "services.membership.organisation.support.vacancies_of_units",
+        "services.membership.organisation.support_needs.vacancies_of_units",
         lambda *_: {"0005": ["welcome_officer"] * 2},
     )
 

@@ -1,0 +1,295 @@
+"""Scores how much support each unit needs, so that the unit above knows where to help first.
+
+A unit gets one point for lacking a chair, one for each vacant role, one for 90 days without any
+activity, and one for having fewer members than a year ago. For example, a branch that has two
+vacancies and has shrunk from 40 members to 35 has a need of 3.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from functools import partial
+from typing import Annotated, Any, NamedTuple
+
+from sqlalchemy import (
+    CompoundSelect,
+    Date,
+    Select,
+    cast,
+    exists,
+    func,
+    literal,
+    null,
+    select,
+    union_all,
+)
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from infra.database.queries import subtree_condition
+from infra.domain.organisation.roles import LEADERS
+from infra.domain.organisation.units import Unit
+from infra.programme.tree import Node, Tree
+from infra.validation.fields import ChoiceField, UnitCode
+from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.started_units import with_members_condition
+from services.membership.organisation.activity_counts import (
+    ACTIVITY_INDICATORS,
+    last_day,
+)
+from services.membership.organisation.commitments import Commitment
+from services.membership.organisation.support import SupportAgreement
+from services.membership.roles.models import REQUIRED_ROLES, HeldRole
+from services.membership.roles.vacancies import vacancies_of_units
+
+LISTED_KINDS = ("district", "branch", "association")
+"""The kinds of child unit whose needs are listed."""
+
+REPORTING_KINDS = ("party", "district", "branch")
+"""The kinds of unit that get points for inactivity and for lacking a chair.
+
+Other units may not record their work in Samtal.
+"""
+
+YEAR = timedelta(days=365)
+INACTIVE_AFTER = timedelta(days=90)
+"""A unit counts as inactive after this long without any activity.
+
+The period is long because a small branch often has months without a new member.
+"""
+
+NO_DAY = cast(null(), Date)
+
+
+@dataclass(frozen=True, kw_only=True)
+class NeedResponse:
+    """A summary of how much support a unit needs.
+
+    `need` is 0 for a unit without members, because nobody is there to support. `lacks_chair` is
+    true if no officer of the unit can appoint others, and is always false for an association.
+
+    `heard_on` is the last day in the past year when the unit or a descendant was active. New
+    members, conversations, activities, courses, new roles and recorded commitments all count.
+    `silent` is true if the unit has been inactive for more than 90 days. Associations are never
+    silent, and neither are units that have had members in Samtal for less than 90 days.
+
+    `open_agreements` counts the open agreements with the unit and its descendants. `follow_up_on`
+    is the earliest of their planned end dates.
+    """
+
+    unit: UnitCode
+    name: str
+    need: int
+    vacancies: list[Annotated[str, ChoiceField(*REQUIRED_ROLES)]]
+    lacks_chair: bool
+    silent: bool
+    heard_on: date | None
+    members: int
+    members_a_year_ago: int
+    open_agreements: int
+    follow_up_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitNeedResponse(NeedResponse):
+    """How much support a unit needs. `children` gives the same summary for each child unit."""
+
+    children: list[NeedResponse]
+
+
+@dataclass
+class UnitActivity:
+    """The activity of a unit and its descendants in the past year.
+
+    `heard_on` is the last day with any activity, such as a new member or a conversation.
+    A unit `is_established` once it has had members in Samtal for longer than INACTIVE_AFTER.
+    """
+
+    members: int = 0
+    growth: int = 0
+    is_established: bool = False
+    has_chair: bool = False
+    heard_on: date | None = None
+    vacancies: list[str] = field(default_factory=list)
+    follow_up_days: list[date] = field(default_factory=list)
+
+    def add_active_days(self, days: Iterable[date | None]) -> None:
+        known_days = [day for day in (self.heard_on, *days) if day is not None]
+        self.heard_on = max(known_days, default=None)
+
+
+def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
+    """Return the child units of `unit`, greatest need for support first."""
+    return get_support_need(session, tree, unit, today).children
+
+
+def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> UnitNeedResponse:
+    own = tree.check_known(unit)
+    children = [tree.check_known(code) for code in tree.children(unit)]
+    listed = [child for child in children if child.open and child.kind in LISTED_KINDS]
+    activities = _read_activities(
+        session, tree, unit, [node.code for node in (own, *listed)], today
+    )
+    own_need = _need(own, activities[own.code], today)
+    child_needs = [_need(child, activities[child.code], today) for child in listed]
+    return UnitNeedResponse(**vars(own_need), children=sorted(child_needs, key=_neediest_first))
+
+
+def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
+    is_inactive = activity.heard_on is None or activity.heard_on < today - INACTIVE_AFTER
+    silent = is_inactive and activity.is_established and node.kind in REPORTING_KINDS
+    lacks_chair = not activity.has_chair and node.kind in REPORTING_KINDS
+    is_shrinking = activity.growth < 0
+    need = len(activity.vacancies) + [lacks_chair, silent, is_shrinking].count(True)
+    return NeedResponse(
+        unit=node.code,
+        name=node.name,
+        need=need if activity.members else 0,
+        vacancies=activity.vacancies,
+        lacks_chair=lacks_chair,
+        silent=silent,
+        heard_on=activity.heard_on,
+        members=activity.members,
+        members_a_year_ago=activity.members - activity.growth,
+        open_agreements=len(activity.follow_up_days),
+        follow_up_on=min(activity.follow_up_days, default=None),
+    )
+
+
+class _NeedOrder(NamedTuple):
+    """A sort key: the greatest need first, then the greatest loss. Empty units come last."""
+
+    is_empty: bool
+    negated_need: int
+    share_of_last_years_members: float
+    unit: str
+
+
+def _neediest_first(need: NeedResponse) -> _NeedOrder:
+    share = need.members / need.members_a_year_ago if need.members_a_year_ago else 1.0
+    return _NeedOrder(
+        is_empty=not need.members,
+        negated_need=-need.need,
+        share_of_last_years_members=share,
+        unit=need.unit,
+    )
+
+
+def _read_activities(
+    session: Session, tree: Tree, top: str, units: list[str], today: date
+) -> dict[str, UnitActivity]:
+    """Return the activity of each of `units`, including its descendants. All are within `top`."""
+    vacancies = vacancies_of_units(session, units)
+    activities = {unit: UnitActivity(vacancies=vacancies.get(unit, [])) for unit in units}
+
+    # Each row below is about one unit, and is added to those of `units` that contain it. For
+    # example, a row about Malmö is added to both Malmö's activity and Skåne's.
+    containing_activities = defaultdict(list)
+    for unit, activity in activities.items():
+        for code in tree.subtree(unit):
+            containing_activities[code].append(activity)
+    all_units = list(containing_activities)
+
+    member_counts = session.execute(_select_member_counts(tree, top, today - YEAR))
+    for unit, members, growth, last_joined_on in member_counts:
+        for activity in containing_activities[unit]:
+            activity.members += members
+            activity.growth += growth
+            activity.add_active_days([last_joined_on])
+    for unit, has_chair, is_established, *active_days in _unit_facts(session, all_units, today):
+        if unit in activities:
+            activities[unit].has_chair = has_chair
+        for activity in containing_activities[unit]:
+            activity.is_established |= is_established
+            activity.add_active_days(active_days)
+    for unit, planned_end in session.execute(_select_open_agreements(all_units)):
+        for activity in containing_activities[unit]:
+            activity.follow_up_days.append(planned_end)
+    return activities
+
+
+def _select_open_agreements(units: Collection[str]) -> Select[str, date]:
+    open_condition = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
+    return select(SupportAgreement.unit, SupportAgreement.until).where(
+        SupportAgreement.unit.in_(units), open_condition
+    )
+
+
+def _unit_facts(session: Session, units: Collection[str], today: date) -> Iterable[Any]:
+    """Return one row per unit: (code, has a chair, has had members for over 90 days, *dates).
+
+    Each date is the last day in the past year with one kind of activity, such as a conversation.
+    """
+    since = today - YEAR
+    fulfilled = select(func.max(Commitment.fulfilled_on)).where(
+        Commitment.unit == Unit.code, Commitment.fulfilled_on > since
+    )
+    # The upper bound is needed because a role can start in the future.
+    appointed = select(func.max(HeldRole.started_on)).where(
+        HeldRole.unit == Unit.code, ~HeldRole.voided, HeldRole.started_on.between(since, today)
+    )
+    days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
+    days += (last_day(fact, since) for fact in ACTIVITY_INDICATORS)
+    established_condition = with_members_condition(before=today - INACTIVE_AFTER)
+    chair_condition = exists().where(
+        HeldRole.unit == Unit.code, HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None)
+    )
+    query = select(Unit.code, chair_condition, established_condition, *days)
+    return session.execute(query.where(Unit.code.in_(units)))
+
+
+def _select_member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[Any]:
+    """Select rows of (unit, members, growth, last day of joining), to be added up for each unit.
+
+    Past member counts are not stored, so the growth after `since` is computed from who joined, left
+    or moved. A branch with 40 members, of whom 3 are new, and with 8 departures, gets the rows
+    (unit, 40, 0, NULL), (unit, 0, 3, the last day of joining) and (unit, 0, -8, NULL).
+    """
+    current = select(Member.unit, func.count(), literal(0), NO_DAY).group_by(Member.unit)
+    current = current.where(subtree_condition(Member.unit, tree, top), Member.status == "member")
+
+    gains = partial(_select_growth, tree, top, since, 1)
+    losses = partial(_select_growth, tree, top, since, -1)
+    joined = gains(Member.joined_unit, Member.joined_on, is_joining=True)
+    left = losses(Member.unit, Member.left_on)
+    # A member's earlier memberships, from before they rejoined, are in a table of their own.
+    joined_earlier = gains(PastMembership.unit, PastMembership.joined_on, is_joining=True)
+    left_earlier = losses(PastMembership.left_unit, PastMembership.left_on)
+    moved_in = gains(Transfer.to_unit, Transfer.on)
+    moved_out = losses(Transfer.from_unit, Transfer.on)
+
+    # A former member's record can be transferred too. Eva leaves branch A, which then merges into
+    # B, so `left` counts -1 for B. Her transfer (-1 for A, +1 for B) moves that loss back to A. If
+    # she left before `since`, there is no loss to move, and the transfer must not count.
+    member_since_condition = Member.left_on.is_(None) | (Member.left_on > since)
+    return union_all(
+        current,
+        # A record with a code name replaces a pseudonymised member, so it is not a new member.
+        joined.where(~Member.has_code_name),
+        left.where(Member.status.in_(("left", "erased"))),
+        joined_earlier,
+        left_earlier,
+        moved_in.where(member_since_condition),
+        moved_out.where(member_since_condition),
+    )
+
+
+def _select_growth(
+    tree: Tree,
+    top: str,
+    since: date,
+    sign: int,
+    unit_column: InstrumentedAttribute[str],
+    day_column: InstrumentedAttribute[Any],
+    *,
+    is_joining: bool = False,
+) -> Select[Any]:
+    """Count a table's rows that are dated after `since`, by unit, as gains (1) or losses (-1)."""
+    last_joined_on = func.max(day_column) if is_joining else NO_DAY
+    query = select(unit_column, literal(0), sign * func.count(), last_joined_on)
+    table = unit_column.class_
+    if table is not Member:
+        query = query.join_from(table, Member, Member.id == table.member_id)
+    query = query.where(subtree_condition(unit_column, tree, top), day_column > since)
+    # Skip merged members, because they are duplicates and would be counted twice.
+    return query.where(Member.status != "merged").group_by(unit_column)

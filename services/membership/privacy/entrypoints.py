@@ -92,7 +92,8 @@ from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonym
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.references import anonymise_expired_calls
 from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.merges import has_voidable_merge, planned_erasure_day
+from services.membership.register.erasure_wait import planned_erasure_day
+from services.membership.register.merges import has_voidable_merge
 
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that is logged when members export their own data."""

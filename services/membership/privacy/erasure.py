@@ -43,9 +43,10 @@ from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
 from services.membership.register.addresses import erase_address_changes
 from services.membership.register.duplicates import EXPELLED, erase_pairs, merged_ids_of
+from services.membership.register.erasure_wait import earliest_erasure_day
 from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.lapses.endings import erase_ended_lapse
-from services.membership.register.merges import earliest_erasure_day, erase_details
+from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import erase_roles
 from services.membership.roles.holders import check_may_change

@@ -26,7 +26,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_records
-from services.membership.register.merges import ERASURE_WAIT_START, MergeDetails
+from services.membership.register.erasure_wait import ERASURE_WAIT_START
+from services.membership.register.merges import MergeDetails
 
 MEMBERS_PER_BATCH = 10
 """Batches are small, because every registration waits for the lock that an erasure holds."""

@@ -1,6 +1,14 @@
-"""Leaving, transfers and rejoining, with their effects on roles, mentors and consents."""
+"""Leaving, transfers and rejoining, with their effects on roles, mentors and consents.
 
-from collections.abc import Sequence
+A change is normally published as one event. But news can come late, and contradict events that are
+already published, as when a death in December is reported after a transfer in January. The change
+is then made in `republishing_history`, which voids the member's events and publishes them again.
+
+In both cases, the old values are remembered for the fee system, and the member gets a mail.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
@@ -79,32 +87,27 @@ def end_membership(
 ) -> Updated[Member]:
     """End a membership, along with the member's roles and mentorships.
 
-    The departure counts for the unit that the member belonged to on its day.
-    `has_changed` is False for a replayed request. The member must be locked. In the audit log,
-    `who_unit` replaces the unit of the caller's token.
+    The departure counts for the unit that the member belonged to on its day. `has_changed` is False
+    for a replayed request. The member must be locked. The audit log normally names the unit of the
+    caller's token. A member who leaves on their own pages is logged under `who_unit` instead.
     """
     left_on = request.left_on
     reason = request.reason
-    if member.previous_left_on is not None and left_on <= member.previous_left_on:
-        # A delayed retry of the request that ended an earlier membership must not end the current
-        # one.
-        replay_condition = exists().where(
-            PastMembership.member_id == member.id,
-            PastMembership.left_on == left_on,
-            PastMembership.reason == reason,
-        )
-        if session.scalar(select(replay_condition)):
-            return Updated(member, has_changed=False)
+    if _has_ended_earlier_membership(session, member, request):
+        return Updated(member, has_changed=False)
     if member.status != "member":
-        return Updated(member, has_changed=member.leave(left_on, reason))
+        # Here `leave` changes nothing. It raises Conflict unless the request is a replay.
+        member.leave(left_on, reason)
+        return Updated(member, has_changed=False)
     check_may_change(session, member)
     if transfers_after(session, member, left_on):
-        # Subscribers have counted those transfers, and must take them back.
+        # Subscribers have counted those transfers, and must take them back. The republished history
+        # ends with the MemberLeft event.
         with republishing_history(session, member):
             member.leave(left_on, reason)
     else:
         republish_if_outdated(session, member)
-        with note_membership(session, member), with_notice(session, member):
+        with _telling_fee_system_and_member(session, member):
             member.leave(left_on, reason)
         outbox.append(
             session,
@@ -120,6 +123,27 @@ def end_membership(
     return Updated(member, has_changed=True)
 
 
+def _has_ended_earlier_membership(
+    session: Session, member: Member, request: DepartureRequest
+) -> bool:
+    """Return whether the request is a delayed retry from before the member rejoined."""
+    if member.previous_left_on is None or request.left_on > member.previous_left_on:
+        return False
+    replay_condition = exists().where(
+        PastMembership.member_id == member.id,
+        PastMembership.left_on == request.left_on,
+        PastMembership.reason == request.reason,
+    )
+    return bool(session.scalar(select(replay_condition)))
+
+
+@contextmanager
+def _telling_fee_system_and_member(session: Session, member: Member) -> Iterator[None]:
+    """Remember the block's change of unit or dates for the fee system, and mail the member."""
+    with note_membership(session, member), with_notice(session, member):
+        yield
+
+
 def end_roles_and_mentorships(
     session: Session, member_id: UUID, left_on: date, *, who_unit: str | None = None
 ) -> None:
@@ -130,6 +154,7 @@ def end_roles_and_mentorships(
     """
     held_roles = lock_open_roles(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
+    # Roles that a transfer or a unit's closing ended after `left_on` now end on `left_on`.
     backdate_ends(session, member_id, left_on)
     end_roles(session, held_roles, left_on, who_unit=who_unit)
     end_mentorships(session, mentorships, left_on)
@@ -156,17 +181,16 @@ def transfer_member(
     member.check_transfer(tree, unit, on)
     if find_unit_on(session, member, on) == unit:
         raise Conflict("already_in_unit", "The member already belongs to this unit.")
+    # If a merge of units has ended the member's roles after `on`, they now end on `on`.
     backdate_roles_left_behind(session, tree, member.id, unit, on)
-    if replaced := _find_replaced_transfers(session, member, request):
+    replaced = _find_replaced_transfers(session, member, request)
+    if replaced:
         _replace_transfers(session, member, request, replaced)
     else:
         _add_transfer(session, member, request)
     held_roles = lock_open_roles(session, member.id)
-    end_roles(
-        session,
-        [held_role for held_role in held_roles if not tree.within(unit, held_role.unit)],
-        on,
-    )
+    left_behind = [held_role for held_role in held_roles if held_role.unit not in tree.path(unit)]
+    end_roles(session, left_behind, on)
     return Updated(member, has_changed=True)
 
 
@@ -195,8 +219,12 @@ def _find_replaced_transfers(
 ) -> Sequence[Transfer]:
     """Return the stored transfers that the requested one shows to be wrong, oldest first.
 
-    A move back to A on 5 May undoes the move from A on 5 May. A move from A on 5 May also means
-    that the member took no part in the merge of A on 1 June.
+    There are two cases:
+
+    - The member moved from A to B on 5 May, and the request moves them back to A on 5 May.
+    - The member was moved to B on 1 June, because A merged into B. The request says that they had
+      already left A for C on 5 May. Only a merge of units can be dated after the request, because
+      `check_transfer` refuses a day before any other transfer.
     """
     transfers = transfers_since_joining(session, member)
     for position, transfer in enumerate(transfers):
@@ -228,7 +256,7 @@ def _add_transfer(session: Session, member: Member, request: TransferRequest) ->
     transfer = Transfer(
         member_id=member.id, from_unit=member.unit, to_unit=request.unit, on=request.on
     )
-    with note_membership(session, member), with_notice(session, member):
+    with _telling_fee_system_and_member(session, member):
         member.unit = request.unit
         member.moved_on = request.on
     session.add(transfer)
@@ -245,7 +273,8 @@ def rejoin_member(
 ) -> Updated[Member]:
     """Readmit a former member.
 
-    `has_changed` is False for a replayed request. The member must be locked.
+    `has_changed` is False for a replayed request. The member must be locked. Set `imported` if the
+    new membership comes from a file, so that no welcome mail is sent.
     """
     if _is_rejoin_replay(session, member, request):
         return Updated(member, has_changed=False)
@@ -253,13 +282,11 @@ def rejoin_member(
     member.check_no_code_name()
     republish_if_outdated(session, member)
     past = _past_membership(session, member)
-    with (
-        publish_welcomes(session, member),
-        note_membership(session, member),
-        with_notice(session, member),
-    ):
+    # A welcome call counts for one membership, so `publish_welcomes` corrects the calls' events.
+    with publish_welcomes(session, member), _telling_fee_system_and_member(session, member):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         session.add(past)
+    # Transfers that are dated after the departure must not become part of the new membership.
     archive_later_transfers(session, member, past)
     # Consents ended when the member left. They were kept only in case the departure was voided.
     erase_consents(session, member.id)
@@ -272,6 +299,7 @@ def rejoin_member(
         joined_on=member.joined,
         imported_on=member.imported_since(member.joined),
         rejoined=True,
+        # None leaves an optional field out of the event.
         has_code_name=None,
         was_prospect=None,
         prospect_id=None,
@@ -284,7 +312,9 @@ def rejoin_member(
 def copy_transfers(session: Session, duplicate: Member, member: Member) -> None:
     """Copy a duplicate's transfers to the locked member who has just rejoined in its place.
 
-    The return then counts for the unit that the duplicate joined, even if that has since merged.
+    For example, a former member was registered again by mistake, in branch A in March, and that
+    duplicate moved to B in May. The member has just rejoined in B, as of March. With the copied
+    transfer, the new membership begins in A instead, and moves to B in May.
     """
     transfers = transfers_after(session, duplicate, member.joined_on)
     if not transfers:
@@ -301,6 +331,7 @@ def copy_transfers(session: Session, duplicate: Member, member: Member) -> None:
 
 
 def _past_membership(session: Session, member: Member) -> PastMembership:
+    """Build the row that keeps a former member's ended membership when they rejoin."""
     query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
     return PastMembership(
         member_id=member.id,

@@ -1,4 +1,10 @@
-"""Undoes a merge of two members, with the snapshot that `merges.py` stored."""
+"""Undoes a merge of two members, with the snapshot that `merges.py` stored.
+
+The duplicate gets back what it had before the merge. The target, into which it was merged, loses
+what it got from the duplicate, but keeps what has changed since. For example, the target got its
+phone number and postal address from the duplicate, and has since been given a new postal address.
+The undo removes the phone number from the target, and leaves the new postal address.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -14,6 +20,7 @@ from infra.database.queries import get_row
 from infra.events import outbox
 from infra.events.versions import next_version
 from infra.programme.tree import Tree
+from infra.validation.schema import not_none
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.events import MergeVoided
 from services.membership.member_details.identities import (
@@ -32,6 +39,7 @@ from services.membership.register.duplicates import mark_different, merged_ids_o
 from services.membership.register.fee_system.changes import note_update, void_noted_merge
 from services.membership.register.merges import (
     MERGEABLE_STATUSES,
+    NEVER_PAID,
     POSTAL_ADDRESS,
     REFERENCES,
     MemberSnapshot,
@@ -42,8 +50,8 @@ from services.membership.register.merges import (
 )
 from services.membership.register.notices import without_notice
 from services.membership.register.published_history import (
+    describe_memberships,
     publish_memberships,
-    published_memberships,
 )
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
@@ -69,150 +77,140 @@ def void_merge(
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
     members = lock_members(session, member_id, into_id)
-    member = members[member_id]
-    require_access(member.unit)
-    if member.status in MERGEABLE_STATUSES:
-        return Updated(member, has_changed=False)
+    duplicate = members[member_id]
+    require_access(duplicate.unit)
+    if duplicate.status in MERGEABLE_STATUSES:
+        return Updated(duplicate, has_changed=False)
     merge = session.get(MergeDetails, member_id)
     if into_id is None or merge is None:
         raise Conflict(
             "merge_too_old", "The merge is older than 30 days. Register the person as a new member."
         )
     target = members[into_id]
-    _check_voidable(session, tree, member, target, require_access)
+    _check_voidable(session, tree, duplicate, target, require_access)
     snapshot = vault.decrypt_as(MergeSnapshot, merge.details)
-    # Record the change, so that the fee system's file cannot restore the duplicate's details.
+
+    # Remember the target's replaced values, so that the fee system's file cannot bring them back.
     with note_update(session, vault, target):
-        _restore_personal(session, vault, member, target, snapshot)
-        _restore_columns(session, vault, member, target, snapshot)
-    member.status = "member" if member.left_on is None else "left"
-    member.merged_into = None
-    member.revision = next_version(session, member.revision)
-    target.erasure_unit = None
-    session.delete(merge)
-    void_noted_merge(session, member_id, into_id)
-    session.flush()
-    outbox.append(
-        session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)
-    )
-    publish_memberships(session, member, published_memberships(session, member))
-    with publish_welcomes(session, member, target):
-        _return_references(session, member, target, snapshot)
+        _restore_personal(session, vault, duplicate, target, snapshot)
+        _restore_columns(session, vault, duplicate, target, snapshot)
+    _separate_records(session, merge, duplicate, target)
+    _publish_void(session, duplicate, target)
+
+    with publish_welcomes(session, duplicate, target):  # The moved calls may count as welcomes.
+        _return_references(session, duplicate, target, snapshot)
+    # Move completed courses and attendance back too.
     return_journey(session, member_id, into_id, merged_ids_of(session, member_id))
     _return_consents(session, vault, merge, snapshot)
     resume_mentorships(session, member_id, merge.merged_on)
-    _correct_roles(session, tree, member, target)
-    if target.status == "member" and str(target.previous_left_on) == snapshot["rejoined_after"]:
+    _correct_roles(session, tree, duplicate, target)
+    if _has_rejoined_by_merge(target, snapshot):
         with without_notice(target):
             void_rejoin(session, target)
-    mark_different(session, member_id, into_id)
-    return Updated(member, has_changed=True)
-
-
-def _return_consents(
-    session: Session, vault: Vault, merge: MergeDetails, snapshot: MergeSnapshot
-) -> None:
-    """Give both members their own consents to tasks and offices, unless the target has a newer."""
-    current = snapshot_consent(session, merge.into_id)
-    moved = snapshot["member_consent"]
-    before = snapshot["target_consent"]
-    restore_consent(session, merge.id, moved)
-    if not moved:
-        return
-    if current == moved:
-        restore_consent(session, merge.into_id, before)
-    # Voiding a later merge into the same target must not bring the moved consent back.
-    for other in session.scalars(select(MergeDetails).filter_by(into_id=merge.into_id)):
-        later = vault.decrypt_as(MergeSnapshot, other.details)
-        if later["target_consent"] == moved:
-            later["target_consent"] = before
-            other.details = vault.encrypt(later)
-
-
-def _correct_roles(session: Session, tree: Tree, member: Member, target: Member) -> None:
-    """Undo the merge's changes to both members' roles."""
-    if target.left_on is not None and member.left_on is None:
-        # The merge ended the member's roles and mentorships, because the target member had left.
-        resume_roles(session, tree, member.id, member.unit, target.left_on)
-        resume_mentorships(session, member.id, target.left_on)
-    # The target may have a different join date.
-    update_days_since_joined(session, member)
-    for affected_member in (member, target):
-        flag_first_role(session, affected_member.id)
+    mark_different(session, member_id, into_id)  # Don't suggest the two as duplicates again.
+    return Updated(duplicate, has_changed=True)
 
 
 def _check_voidable(
-    session: Session, tree: Tree, member: Member, target: Member, require_access: RequireUnit
+    session: Session, tree: Tree, duplicate: Member, target: Member, require_access: RequireUnit
 ) -> None:
     require_access(target.unit)
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict(
             "later_merge_exists", "The other member was merged, too. Void that merge first."
         )
-    if member.left_on is None:
-        member.check_home(tree)
-    for affected_member in (member, target):
-        check_may_change(session, affected_member, moves_roles=True)
+    if duplicate.left_on is None:
+        duplicate.check_home(tree)
+    for member in (duplicate, target):
+        check_may_change(session, member, moves_roles=True)
 
 
 def _restore_personal(
-    session: Session, vault: Vault, member: Member, target: Member, snapshot: MergeSnapshot
+    session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
 ) -> None:
-    """Restore both members' personal data, except values that changed after the merge."""
-    own = snapshot["member"]["personal"]
+    """Restore both members' encrypted details, and the blind indexes that are made from them."""
+    of_duplicate = snapshot["member"]["personal"]
     current = vault.decrypt(target.personal)
-    personal = _unmerged_personal(current, snapshot["target"]["personal"], own)
-    check_holder_keeps_number(session, vault, target, personal)
-    record_number_change(session, vault, target, current, personal)
-    update_identity_indexes(session, vault, target.id, personal, caller_unit())
-    # The person may have been registered again since the merge.
-    erase_identity_indexes(session, member.id)
-    update_identity_indexes(session, vault, member.id, own, caller_unit(), apart_from=target.id)
-    index_names(session, vault, {member.id: own["name"]})
-    target.personal = vault.encrypt(personal)
-    member.personal = vault.encrypt(own)
-    keeps_address = address_of(current) == address_of(personal)
-    record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
+    restored = _unmerged_personal(current, snapshot["target"]["personal"], of_duplicate)
+    # Single sign-on may identify people by a number, so a change of number is guarded and logged.
+    check_holder_keeps_number(session, vault, target, restored)
+    record_number_change(session, vault, target, current, restored)
 
+    update_identity_indexes(session, vault, target.id, restored, caller_unit())
+    # Index the duplicate from scratch, which raises Duplicate if the person has been registered
+    # again since the merge.
+    erase_identity_indexes(session, duplicate.id)
+    update_identity_indexes(
+        session, vault, duplicate.id, of_duplicate, caller_unit(), apart_from=target.id
+    )
+    index_names(session, vault, {duplicate.id: of_duplicate["name"]})
 
-def _restore_columns(
-    session: Session, vault: Vault, member: Member, target: Member, snapshot: MergeSnapshot
-) -> None:
-    """Restore both members' unencrypted values, except those that changed after the merge."""
-    member.once_paid_until = target.once_paid_until
-    if own_paid_until := snapshot["member_own_paid_until"]:
-        member.own_paid_until = date.fromisoformat(own_paid_until)
-    paid_until = target.paid_until
-    before = _columns_of(snapshot["target"])
-    own = _columns_of(snapshot["member"])
-    for name, merged in merged_values(before, own).items():
-        if getattr(target, name) == merged:
-            setattr(target, name, before[name])
-        setattr(member, name, own[name])
-    # The target keeps its own later payments, and those of duplicates that remain merged.
-    kept = target.own_paid_until or date.min
-    others = select(MergeDetails.details).filter_by(into_id=target.id)
-    for other in session.scalars(others.where(MergeDetails.id != member.id)):
-        columns = _columns_of(vault.decrypt_as(MergeSnapshot, other)["member"])
-        kept = latest(kept, columns["paid_until"])
-    if paid_until and kept > (target.paid_until or date.min):
-        target.paid_until = min(kept, paid_until)
+    target.personal = vault.encrypt(restored)
+    duplicate.personal = vault.encrypt(of_duplicate)
+    # Audit the undo and mail both e-mail addresses, since it affects who can sign in.
+    target_keeps_email = address_of(current) == address_of(restored)
+    record_merge(session, vault, duplicate, target, "merge_void", keeps_address=target_keeps_email)
 
 
 def _unmerged_personal(
-    current: Mapping[str, object], before: Mapping[str, object], own: Mapping[str, object]
+    current: Mapping[str, object], before: Mapping[str, object], duplicate: Mapping[str, object]
 ) -> PersonalData:
-    """Return the target's personal data without the values copied from the duplicate (`own`)."""
+    """Return the target's `current` details, with the duplicate's values reset to `before`."""
     personal = dict(current)
-    address = [own.get(name) for name in POSTAL_ADDRESS]
-    if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
+    # A postal address is copied whole, so also reset the parts that the duplicate's address lacks.
+    duplicate_address = [duplicate.get(name) for name in POSTAL_ADDRESS]
+    current_address = [current.get(name) for name in POSTAL_ADDRESS]
+    if any(duplicate_address) and current_address == duplicate_address:
         personal |= {name: before.get(name) for name in POSTAL_ADDRESS}
-    for name, value in own.items():
-        # A merge with a rejoin also gives the target the duplicate's newer contact details.
-        is_taken = value is not None and personal.get(name) == value
-        if is_taken or personal.get(name) == combine_field(name, before.get(name), value):
+    for name, value in duplicate.items():
+        is_as_merge_left_it = personal.get(name) == combine_field(name, before.get(name), value)
+        # `merge_as_rejoin` goes further, and overwrites the target's contact details.
+        is_overwritten = value is not None and personal.get(name) == value
+        if is_as_merge_left_it or is_overwritten:
             personal[name] = before.get(name)
     return cast("PersonalData", personal)
+
+
+def _restore_columns(
+    session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
+) -> None:
+    """Restore both members' unencrypted values, except those that changed after the merge."""
+    # The snapshot lacks this column. The target's value includes the duplicate's, so use that.
+    duplicate.once_paid_until = target.once_paid_until
+    if snapshot["member_own_paid_until"]:
+        duplicate.own_paid_until = date.fromisoformat(snapshot["member_own_paid_until"])
+    paid_until_while_merged = target.paid_until
+    of_target = _columns_of(snapshot["target"])
+    of_duplicate = _columns_of(snapshot["member"])
+    for name, value_after_merge in merged_values(of_target, of_duplicate).items():
+        if getattr(target, name) == value_after_merge:
+            setattr(target, name, of_target[name])
+        setattr(duplicate, name, of_duplicate[name])
+    _keep_other_payments(session, vault, duplicate, target, paid_until_while_merged)
+
+
+def _keep_other_payments(
+    session: Session,
+    vault: Vault,
+    duplicate: Member,
+    target: Member,
+    paid_until_while_merged: date | None,
+) -> None:
+    """Raise the target's restored `paid_until` to cover the payments that were not the duplicate's.
+
+    For example, the target had paid for 2025 and the duplicate for 2027, so the merge gave the
+    target 2027. The target then paid for 2026, which only `own_paid_until` shows. The snapshot
+    restores 2025, and this function raises that to 2026. Payments of other duplicates, which remain
+    merged, count in the same way. But an undo never raises the day above what it was just before.
+    """
+    paid_by_others = target.own_paid_until or NEVER_PAID
+    snapshots = select(MergeDetails.details).filter_by(into_id=target.id)
+    for encrypted in session.scalars(snapshots.where(MergeDetails.id != duplicate.id)):
+        other_duplicate = _columns_of(vault.decrypt_as(MergeSnapshot, encrypted)["member"])
+        paid_by_others = latest(paid_by_others, other_duplicate["paid_until"])
+    restored = target.paid_until or NEVER_PAID
+    if paid_until_while_merged and paid_by_others > restored:
+        target.paid_until = min(paid_by_others, paid_until_while_merged)
 
 
 def _columns_of(snapshot: MemberSnapshot) -> dict[str, Any]:
@@ -227,20 +225,95 @@ def _columns_of(snapshot: MemberSnapshot) -> dict[str, Any]:
     return values
 
 
-def _return_references(
-    session: Session, member: Member, target: Member, snapshot: MergeSnapshot
+def _separate_records(
+    session: Session, merge: MergeDetails, duplicate: Member, target: Member
 ) -> None:
-    """Move roles, mentorships, calls and prospect records back to the restored member."""
+    """Make the duplicate a record of its own again, and delete what the merge stored."""
+    duplicate.status = "member" if duplicate.left_on is None else "left"
+    duplicate.merged_into = None
+    duplicate.revision = next_version(session, duplicate.revision)
+    # Cancel a waiting request to erase the target, because it may have been the duplicate's.
+    target.erasure_unit = None
+    session.delete(merge)
+    void_noted_merge(session, duplicate.id, target.id)  # The fee system need not drop a number.
+    session.flush()
+
+
+def _publish_void(session: Session, duplicate: Member, target: Member) -> None:
+    """Publish MergeVoided, and then the duplicate's memberships, so that they count again."""
+    revision = not_none(duplicate.revision)
+    outbox.append(
+        session, MergeVoided(member_id=duplicate.id, into_id=target.id, revision=revision)
+    )
+    publish_memberships(session, duplicate, describe_memberships(session, duplicate))
+
+
+def _return_references(
+    session: Session, duplicate: Member, target: Member, snapshot: MergeSnapshot
+) -> None:
+    """Move roles, mentorships, calls, nominations and prospect records back to the duplicate."""
     for name, column in REFERENCES.items():
+        table = column.class_
         ids = [UUID(moved_id) for moved_id in snapshot["moved_ids"][name]]
-        query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
-        for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
+        query = select(table).where(table.id.in_(ids), column == target.id)
+        for row in session.scalars(query.order_by(table.id).with_for_update()).all():
             if isinstance(row, HeldRole):
-                held = [] if row.ended_on else [row]
-                record_roles(session, "role_ended", *held)
-                check_chair_remains(session, [row])
-                with correcting_role(session, row):
-                    row.member_id = member.id
-                record_roles(session, "role_started", *held)
+                _return_role(session, row, duplicate)
             else:
-                setattr(row, column.key, member.id)
+                setattr(row, column.key, duplicate.id)
+
+
+def _return_role(session: Session, held_role: HeldRole, duplicate: Member) -> None:
+    """Move a role back. In the audit log, an open role ends for the target and starts again."""
+    is_open = held_role.ended_on is None
+    if is_open:
+        record_roles(session, "role_ended", held_role)
+    check_chair_remains(session, [held_role])
+    with correcting_role(session, held_role):
+        held_role.member_id = duplicate.id
+    if is_open:
+        record_roles(session, "role_started", held_role)
+
+
+def _return_consents(
+    session: Session, vault: Vault, merge: MergeDetails, snapshot: MergeSnapshot
+) -> None:
+    """Give both members back their own consents to be asked about tasks and offices.
+
+    If the target has changed its consents since the merge, it keeps them.
+    """
+    current = snapshot_consent(session, merge.into_id)
+    of_duplicate = snapshot["member_consent"]
+    of_target = snapshot["target_consent"]
+    restore_consent(session, merge.id, of_duplicate)
+    if not of_duplicate:
+        return
+    if current == of_duplicate:
+        restore_consent(session, merge.into_id, of_target)
+    # Suppose that A and then B were merged into the target, and that A's merge is being undone. B's
+    # snapshot has A's consents as the target's. Correct it, or undoing B would bring them back.
+    for other_merge in session.scalars(select(MergeDetails).filter_by(into_id=merge.into_id)):
+        other_snapshot = vault.decrypt_as(MergeSnapshot, other_merge.details)
+        if other_snapshot["target_consent"] == of_duplicate:
+            other_snapshot["target_consent"] = of_target
+            other_merge.details = vault.encrypt(other_snapshot)
+
+
+def _correct_roles(session: Session, tree: Tree, duplicate: Member, target: Member) -> None:
+    """Undo the merge's changes to both members' roles."""
+    if target.left_on is not None and duplicate.left_on is None:
+        # The merge ended the duplicate's roles and mentorships, because the target had left.
+        resume_roles(session, tree, duplicate.id, duplicate.unit, target.left_on)
+        resume_mentorships(session, duplicate.id, target.left_on)
+    # A role's events say how soon after joining it began, and whether it was the member's first.
+    update_days_since_joined(session, duplicate)
+    for member in (duplicate, target):
+        flag_first_role(session, member.id)
+
+
+def _has_rejoined_by_merge(target: Member, snapshot: MergeSnapshot) -> bool:
+    """Return whether the target's current membership is the one that `merge_as_rejoin` began."""
+    rejoined_after = snapshot["rejoined_after"]
+    if rejoined_after is None or target.status != "member":
+        return False
+    return target.previous_left_on == date.fromisoformat(rejoined_after)

@@ -1,4 +1,7 @@
-"""Merges a duplicate member into another member.
+"""Merges a duplicate member into another member, the target, who remains.
+
+The target gets the duplicate's roles, calls and other rows, and any details that it lacks. The
+duplicate's row stays, emptied and with the status "merged", and its memberships no longer count.
 
 A merge first stores a snapshot of both members, with which `merge_undo.py` can undo it for 30 days.
 """
@@ -9,7 +12,7 @@ from datetime import date
 from typing import Annotated, Any, Final, TypedDict, cast
 from uuid import UUID
 
-from sqlalchemy import LargeBinary, delete, exists, func, or_, select
+from sqlalchemy import LargeBinary, delete, exists, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, NotFound, invalid
@@ -64,7 +67,7 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.notices import without_notice
 from services.membership.register.published_history import (
-    published_memberships,
+    describe_memberships,
     republish_if_outdated,
 )
 from services.membership.register.single_sign_on import (
@@ -94,9 +97,13 @@ REFERENCES = {
     "nominees": Nomination.nominee_id,
     "prospects": Prospect.member_id,
 }
-"""The foreign keys that a merge moves from the merged member to the target."""
+"""The foreign keys that undoing a merge points back at the duplicate.
+
+The snapshot lists these rows' ids. The merge itself moves them with REASSIGN_FUNCTIONS.
+"""
 
 
+NEVER_PAID = date.min
 MERGEABLE_STATUSES = ("member", "left")
 POSTAL_ADDRESS: Final = ("street", "postal_code", "city", "country")
 
@@ -111,7 +118,11 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     merge_bounces,
     copy_matches,
 )
-"""Each function moves one feature's rows from the merged member to the target."""
+"""Each function moves one feature's rows from the duplicate to the target.
+
+A new table with a member id needs a function here. If an undo should move its rows back, it also
+needs an entry in REFERENCES.
+"""
 
 
 class MemberSnapshot(TypedDict):
@@ -147,18 +158,6 @@ class MergeDetails(Base):
     details: Mapped[bytes] = mapped_column(LargeBinary)
 
 
-ERASURE_WAIT_START = func.coalesce(
-    select(func.max(MergeDetails.merged_on))
-    .where(MergeDetails.into_id == Member.id, MergeDetails.merged_on > Member.departure_recorded_on)
-    .scalar_subquery(),
-    Member.departure_recorded_on,
-)
-"""SQL expression: the day on which a departure was recorded, or of a later merge into the member.
-
-It is not stored with the request, or a merge on the last day of the wait would destroy a member.
-"""
-
-
 @dataclass(frozen=True, kw_only=True)
 class MergeRequest(Revised):
     """`into` is the id of the member who remains after the merge.
@@ -191,36 +190,52 @@ def merge_members(
     """
     lock_identities(session)
     members = lock_members(session, member_id, into_id)
-    member = members.get(member_id)
-    if member is None:
+    duplicate = members.get(member_id)
+    if duplicate is None:
         raise NotFound("There is no such member.")
-    require_access(member.unit)
-    if member.status == "merged" and member.merged_into == into_id:
-        return Updated(member, has_changed=False)
-    target = _check_mergeable(session, member, members.get(into_id), require_access)
-    for affected_member, revision in zip((member, target), revisions, strict=True):
-        check_revision(affected_member, revision)
-        affected_member.check_no_code_name()
-    keep_officer_name(session, vault, member)
-    republish_if_outdated(session, member)
-    for voided in published_memberships(session, member):
-        merged = from_attributes(MemberMerged, voided, into_id=into_id, revision=member.revision)
-        outbox.append(session, merged)
-    _store_snapshot(session, vault, member, target, rejoined_after)
-    keeps_address = target.email_index is not None or member.email_index is None
-    record_merge(session, vault, member, target, "merge", keeps_address=keeps_address)
-    _move_details(session, vault, member, target)
-    with publish_welcomes(session, member, target):
+    require_access(duplicate.unit)
+    if duplicate.status == "merged" and duplicate.merged_into == into_id:
+        return Updated(duplicate, has_changed=False)
+    target = _check_mergeable(session, duplicate, members.get(into_id), require_access)
+    for member, revision in zip((duplicate, target), revisions, strict=True):
+        check_revision(member, revision)
+        member.check_no_code_name()
+
+    keep_officer_name(session, vault, duplicate)  # So that the logs can still name an officer.
+    _publish_merge(session, duplicate, target)
+    _store_snapshot(session, vault, duplicate, target, rejoined_after)
+    _record_sign_in_change(session, vault, duplicate, target)
+    _move_details(session, vault, duplicate, target)
+    with publish_welcomes(session, duplicate, target):  # The moved calls may count as welcomes.
         for reassign in REASSIGN_FUNCTIONS:
             reassign(session, member_id, into_id)
     if target.left_on is not None:
         end_roles_and_mentorships(session, into_id, target.left_on)
-    member.status = "merged"
-    member.merged_into = into_id
-    if member.confirmed_at is not None:
-        # Confirm as of now: with the earlier time, both records could answer an open consultation.
+    duplicate.status = "merged"
+    duplicate.merged_into = into_id
+    if duplicate.confirmed_at is not None:
+        # Only members who were confirmed when a consultation opened may answer it. With the
+        # duplicate's earlier time, the person could answer once with each record, so use now.
         confirm_member(session, target)
-    return Updated(member, has_changed=True)
+    return Updated(duplicate, has_changed=True)
+
+
+def _publish_merge(session: Session, duplicate: Member, target: Member) -> None:
+    """Publish one MemberMerged for each of the duplicate's memberships, which stop counting."""
+    republish_if_outdated(session, duplicate)
+    for membership in describe_memberships(session, duplicate):
+        event = from_attributes(
+            MemberMerged, membership, into_id=target.id, revision=duplicate.revision
+        )
+        outbox.append(session, event)
+
+
+def _record_sign_in_change(
+    session: Session, vault: Vault, duplicate: Member, target: Member
+) -> None:
+    """Audit the merge and mail both e-mail addresses, since it affects who can sign in."""
+    target_gains_email = target.email_index is None and duplicate.email_index is not None
+    record_merge(session, vault, duplicate, target, "merge", keeps_address=not target_gains_email)
 
 
 def merge_as_rejoin(
@@ -238,34 +253,37 @@ def merge_as_rejoin(
     """
     lock_identities(session)
     members = lock_members(session, member_id, request.into)
-    member = get_row(session, Member, member_id)
-    require_access(member.unit)
-    if member.merged_into == request.into:
-        return member
-    target = _check_mergeable(session, member, members.get(request.into), require_access)
-    check_revision(member, request.revision)
+    duplicate = get_row(session, Member, member_id)
+    require_access(duplicate.unit)
+    if duplicate.merged_into == request.into:
+        return duplicate
+    target = _check_mergeable(session, duplicate, members.get(request.into), require_access)
+    check_revision(duplicate, request.revision)
     check_revision(target, request.into_revision)
     left_on = target.left_on
-    if member.status != "member" or left_on is None:
+    if duplicate.status != "member" or left_on is None:
         raise invalid("rejoins", "Use this only to merge a current member into a former member.")
-    values = personal_values(vault.decrypt(member.personal))
-    joined_on = max(member.joined_on, left_on)
-    rejoin = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
-    with without_notice(target):
+    values = personal_values(vault.decrypt(duplicate.personal))
+    joined_on = max(duplicate.joined_on, left_on)
+    rejoin = RejoinRequest(unit=duplicate.unit, joined_on=joined_on, source=duplicate.source)
+    with without_notice(target):  # The merge sends a mail of its own.
         rejoin_member(session, tree, target, rejoin)
-        copy_transfers(session, member, target)
-    merge_members(session, vault, member.id, target.id, require_access, rejoined_after=left_on)
+        copy_transfers(session, duplicate, target)
+    merge_members(session, vault, duplicate.id, target.id, require_access, rejoined_after=left_on)
+    # A merge only fills gaps, but here the duplicate's contact details are the newer ones.
     changes = filled_in_fields(values, "email", "phone", "language")
     if changes:
         update_member(session, target, MemberPatch(**changes), vault)
-    return member
+    return duplicate
 
 
 def filled_in_fields(values: Mapping[str, Any], *names: str) -> dict[str, Any]:
     """Return the named fields that have a value, and the whole postal address if a part has one."""
     fields = {name: values[name] for name in names if values[name]}
     address = {name: values[name] for name in POSTAL_ADDRESS}
-    return fields | address if any(address.values()) else fields
+    if any(address.values()):
+        fields |= address
+    return fields
 
 
 def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
@@ -276,11 +294,11 @@ def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
 
 
 def _check_mergeable(
-    session: Session, member: Member, target: Member | None, require_access: RequireUnit
+    session: Session, duplicate: Member, target: Member | None, require_access: RequireUnit
 ) -> Member:
-    """Return the target, if the caller may merge the member into it."""
-    check_not_erased_or_merged(member)
-    if target is None or target is member:
+    """Return the target, if the caller may merge the duplicate into it."""
+    check_not_erased_or_merged(duplicate)
+    if target is None or target is duplicate:
         raise invalid("into", "Use the id of another member.")
     require_access(target.unit)
     if target.status not in MERGEABLE_STATUSES:
@@ -288,100 +306,117 @@ def _check_mergeable(
             "member_erased_or_merged",
             "The target member has been erased or merged. Choose another one.",
         )
-    for affected_member in (member, target):
-        check_may_change(session, affected_member, moves_roles=True)
+    for member in (duplicate, target):
+        check_may_change(session, member, moves_roles=True)
     return target
 
 
 def _store_snapshot(
-    session: Session, vault: Vault, member: Member, target: Member, rejoined_after: date | None
+    session: Session, vault: Vault, duplicate: Member, target: Member, rejoined_after: date | None
 ) -> None:
     moved_ids = {}
     for name, column in REFERENCES.items():
-        ids = session.scalars(select(column.class_.id).where(column == member.id))
+        ids = session.scalars(select(column.class_.id).where(column == duplicate.id))
         moved_ids[name] = [str(moved_id) for moved_id in ids]
     snapshot = MergeSnapshot(
         moved_ids=moved_ids,
         rejoined_after=str(rejoined_after) if rejoined_after else None,
-        member_own_paid_until=str(member.own_paid_until) if member.own_paid_until else None,
-        member=_snapshot_of(vault, member),
+        member_own_paid_until=str(duplicate.own_paid_until) if duplicate.own_paid_until else None,
+        member=_snapshot_of(vault, duplicate),
         target=_snapshot_of(vault, target),
-        member_consent=snapshot_consent(session, member.id),
+        member_consent=snapshot_consent(session, duplicate.id),
         target_consent=snapshot_consent(session, target.id),
     )
     today = clock.today()
     details = vault.encrypt(snapshot)
-    session.add(MergeDetails(id=member.id, into_id=target.id, merged_on=today, details=details))
+    session.add(MergeDetails(id=duplicate.id, into_id=target.id, merged_on=today, details=details))
 
 
 def _snapshot_of(vault: Vault, member: Member) -> MemberSnapshot:
     return MemberSnapshot(personal=vault.decrypt(member.personal), columns=mergeable_values(member))
 
 
-def _move_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
-    """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
-    before = vault.decrypt(target.personal)
-    own = vault.decrypt(member.personal)
-    personal = _merged_personal(before, own)
+def _move_details(session: Session, vault: Vault, duplicate: Member, target: Member) -> None:
+    """Copy the details that the target lacks from the duplicate, then clear the duplicate."""
+    target_personal = vault.decrypt(target.personal)
+    duplicate_personal = vault.decrypt(duplicate.personal)
+    merged = _merged_personal(target_personal, duplicate_personal)
+    duplicate_number = duplicate_personal.get("member_number")
     # The fee system knows the details of whichever record has the member number.
-    takes_number = own.get("member_number") and not before.get("member_number")
-    filed = details_of(member, own) if takes_number else details_of(target, before)
-    for affected_member in (member, target):
-        check_holder_keeps_number(session, vault, affected_member, personal)
-    record_number_change(session, vault, target, before, personal)
-    # Keep the blind indexes that identify a person for certain, such as the member number, so that
-    # importing an old file does not recreate the duplicate.
-    erase_identity_indexes(session, member.id, LIKELY_INDEXES)
-    erase_name(session, member.id)
-    update_identity_indexes(
-        session, vault, target.id, personal, caller_unit(), apart_from=member.id
-    )
-    target.personal = vault.encrypt(personal)
-    member.is_fee_exempt &= member.status == "member"
-    target.own_paid_until = target.own_paid_until or target.paid_until or date.min
-    for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
-        setattr(target, name, value)
-    target.once_paid_until = latest(target.once_paid_until, member.once_paid_until)
-    if target.status == "left":
-        target.erasure_unit = target.erasure_unit or member.erasure_unit
-    note_details(session, vault, target.id, filed, details_of(target, personal))
-    is_retired = own.get("member_number") != personal.get("member_number")
-    note_merge(
-        session, vault, member.id, target.id, own.get("member_number") if is_retired else None
-    )
+    if duplicate_number and not target_personal.get("member_number"):
+        in_fee_system = details_of(duplicate, duplicate_personal)
+    else:
+        in_fee_system = details_of(target, target_personal)
+
+    # Single sign-on may identify people by a number, so a change of number is guarded and logged.
+    for member in (duplicate, target):
+        check_holder_keeps_number(session, vault, member, merged)
+    record_number_change(session, vault, target, target_personal, merged)
+
+    _move_indexes(session, vault, duplicate, target, merged)
+    target.personal = vault.encrypt(merged)
+    _merge_columns(duplicate, target)
+
+    # Remember what the fee system must be told: the changed details, and a number that is unused.
+    note_details(session, vault, target.id, in_fee_system, details_of(target, merged))
+    retired_number = None if duplicate_number == merged.get("member_number") else duplicate_number
+    note_merge(session, vault, duplicate.id, target.id, retired_number)
+
     # Keep the digest, so that a replay of the original registration request is still recognised.
-    erase_columns(member, keep="digest")
+    erase_columns(duplicate, keep="digest")
 
 
-def _merged_personal(target: Mapping[str, object], own: Mapping[str, object]) -> PersonalData:
-    """Return the target's personal data, with gaps filled from `own`, the duplicate's data."""
+def _move_indexes(
+    session: Session, vault: Vault, duplicate: Member, target: Member, merged: PersonalData
+) -> None:
+    # The duplicate keeps the blind indexes that identify a person for certain, such as the member
+    # number, so that importing an old file does not recreate the duplicate.
+    erase_identity_indexes(session, duplicate.id, LIKELY_INDEXES)
+    erase_name(session, duplicate.id)
+    update_identity_indexes(
+        session, vault, target.id, merged, caller_unit(), apart_from=duplicate.id
+    )
+
+
+def _merge_columns(duplicate: Member, target: Member) -> None:
+    """Combine the unencrypted columns. For example, the target gets the later `paid_until`."""
+    if duplicate.status != "member":
+        # An exemption from the fee ends with the membership, so the target must not inherit it.
+        duplicate.is_fee_exempt = False
+    if target.own_paid_until is None:
+        # Remember how long the target had paid without any duplicate, in case of an undo.
+        target.own_paid_until = target.paid_until or NEVER_PAID
+    for name, value in merged_values(mergeable_values(target), mergeable_values(duplicate)).items():
+        setattr(target, name, value)
+    target.once_paid_until = latest(target.once_paid_until, duplicate.once_paid_until)
+    if target.status == "left" and not target.erasure_unit:
+        # If an officer's request to erase the duplicate is waiting, it now applies to the target.
+        target.erasure_unit = duplicate.erasure_unit
+
+
+def _merged_personal(target: Mapping[str, object], duplicate: Mapping[str, object]) -> PersonalData:
+    """Return the target's personal data, with gaps filled from the duplicate's."""
     personal = dict(target)
     # Copy the postal address whole or not at all, so that two addresses are never mixed.
     skipped = POSTAL_ADDRESS if any(target.get(name) for name in POSTAL_ADDRESS) else ()
-    for name in own.keys() - skipped:
-        personal[name] = combine_field(name, personal.get(name), own[name])
+    for name in duplicate.keys() - skipped:
+        personal[name] = combine_field(name, personal.get(name), duplicate[name])
     return cast("PersonalData", personal)
 
 
 def combine_field(name: str, kept: Any, other: Any) -> Any:
-    """Combine two values of a field. A more exact birth date replaces a year or month."""
-    return other if name == "birth_date" and includes(kept, other) else combine(kept, other)
+    """Return `kept`, or `other` if `kept` is None. Two lists are joined.
+
+    A more exact birth date, such as 1980-01-02, also replaces a year or a month, such as 1980.
+    """
+    if name == "birth_date" and includes(kept, other):
+        return other
+    return combine(kept, other)
 
 
 def has_voidable_merge(session: Session, into_id: UUID) -> bool:
     """Return whether a duplicate was merged into this member recently enough to be undone."""
     return bool(session.scalar(select(exists().where(MergeDetails.into_id == into_id))))
-
-
-def earliest_erasure_day(session: Session, member: Member) -> date:
-    """Return the first day on which an officer's erasure of this former member may take effect."""
-    start = session.scalars(select(ERASURE_WAIT_START).where(Member.id == member.id)).one()
-    return start + RETENTION.requested_erasures
-
-
-def planned_erasure_day(session: Session, member: Member) -> date | None:
-    """Return the day on which a waiting request erases the member, or None if none is waiting."""
-    return earliest_erasure_day(session, member) if member.erasure_unit else None
 
 
 def delete_old_details(session: Session) -> None:

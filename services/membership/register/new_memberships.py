@@ -2,6 +2,10 @@
 
 The three steps are `prepare_new_memberships`, `NewMembershipRules` and `store_new_memberships`.
 Admissions, imports and their previews combine the same steps in their own modules.
+
+A request may be sent twice, and must then register the member only once. So each member stores a
+`digest`, which is a hash of the request, and a request is a replay if a stored member has the same
+id and digest. If the request has no id, one is derived from the digest, so that a replay finds it.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -126,33 +130,37 @@ def prepare_new_memberships(
     session: Session,
     vault: Vault,
     requests: Sequence[MemberRequest],
-    people: Sequence[Indexes] = (),
+    indexes: Sequence[Indexes] | None = None,
 ) -> list[NewMembership]:
     """Build an unsaved Member for each request, after taking the lock that prevents duplicates.
 
-    `people` has the hashes of each request's identifying details, if they are already computed.
+    An import has already computed each request's blind indexes, and passes them as `indexes`.
     """
     lock_identities(session)
-    people = people or [identity_indexes_of(vault, personal_part(request)) for request in requests]
-    pairs = zip(requests, people, strict=True)
+    if not indexes:
+        indexes = [identity_indexes_of(vault, personal_part(request)) for request in requests]
     memberships = [
-        NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs
+        NewMembership(request, _new_member(vault, request, own_indexes))
+        for request, own_indexes in zip(requests, indexes, strict=True)
     ]
-    _correct_derived_ids(
-        session, vault, [membership for membership in memberships if membership.request.id is None]
-    )
+    _correct_derived_ids(session, vault, [new for new in memberships if new.request.id is None])
     return memberships
 
 
 def _correct_derived_ids(session: Session, vault: Vault, memberships: list[NewMembership]) -> None:
+    """Handle the two cases in which the id that was derived from a request is the wrong one."""
     members = [member for _, member in memberships]
     requests = [request for request, _ in memberships]
-    for n, earlier_id in find_earlier_ids(session, vault, requests, id_of_new_member).items():
-        members[n].id = earlier_id
+    # The id depends on the data key. If the request was first sent before a key rotation, use the
+    # id that it got then, so that the replay is recognised.
+    earlier_ids = find_earlier_ids(session, vault, requests, id_of_new_member)
+    for position, earlier_id in earlier_ids.items():
+        members[position].id = earlier_id
+    # Erasure keeps a member's row, but deletes its digest. The same request then derives an id that
+    # is taken, without being a replay, so it gets a random id.
     stored = rows_by_id(session, Member, [member.id for member in members])
     for member in members:
         if member.id in stored and stored[member.id].digest != member.digest:
-            # The derived id belongs to an erased member.
             member.id = new_id()
 
 
@@ -168,9 +176,10 @@ class NewMembershipRules:
         can_access: UnitAccessCheck = allow_all_units,
         matches: Matches | None = None,
     ) -> None:
-        """Load the existing records to check against. Pass `matches` if duplicates are known.
+        """Load the existing records to check against.
 
-        Only records in `visible_unit` can cause a refusal. None stands for the whole party.
+        Only a duplicate in `visible_unit` can cause a refusal. None stands for the whole party.
+        `matches` has the members who resemble the new ones. An import has already loaded those.
         """
         self._session = session
         self._tree = tree
@@ -186,11 +195,14 @@ class NewMembershipRules:
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
     def accept(self, new: NewMembership) -> Created[Member]:
-        """Validate a new member. On a retry, return the stored member, who is not new."""
+        """Accept a new member, or raise a Problem. For a replay, return the stored member.
+
+        The batch's later requests are then checked against the accepted member too.
+        """
         request, member = new
-        earlier = self._by_id.get(member.id)
-        if earlier is not None and earlier.digest == member.digest:
-            return Created(earlier, is_new=False)
+        with_same_id = self._by_id.get(member.id)
+        if with_same_id is not None and with_same_id.digest == member.digest:
+            return Created(with_same_id, is_new=False)
         check_days_and_unit(self._tree, request)
         if request.interests or request.competences:
             check_known_words(self._words, request)
@@ -201,7 +213,7 @@ class NewMembershipRules:
             raise invalid("id", "This id is in use. Send a new one.")
         if request.prospect_id is not None:
             claim_prospect(self._prospects, request.prospect_id, member.id)
-        if earlier is not None:
+        if with_same_id is not None:
             raise Conflict("id_in_use", ID_IN_USE)
         self._check_new_person(member)
         self._by_id[member.id] = member
@@ -210,8 +222,10 @@ class NewMembershipRules:
         return Created(member, is_new=True)
 
     def _check_new_person(self, member: Member) -> None:
+        """Refuse somebody who is already in the register, or who has been erased from it."""
         indexes = identifying_indexes(member)
-        if matches := self._matches.blocking(self._tree, member.unit, indexes, self._visible_unit):
+        matches = self._matches.blocking(self._tree, member.unit, indexes, self._visible_unit)
+        if matches:
             raise Duplicate(matches)
         if self._erased.includes(self._tree, member, member.joined_on, self._visible_unit):
             raise Erased
@@ -236,10 +250,12 @@ def store_new_memberships(
 ) -> None:
     """Store and publish the new members that `NewMembershipRules` accepted."""
     members = [member for _, member in memberships]
-    if former_prospects := [member for member in members if member.prospect_id]:
+    former_prospects = [member for member in members if member.prospect_id]
+    if former_prospects:
         inherit_recruiters(session, former_prospects)
     insert_ignore(session, Member, members)
     index_names(session, vault, {member.id: request.name for request, member in memberships})
+    # Remember who registered the members, to warn a chair who later appoints one of them.
     record_change_without_notice(session, [member.id for member in members], "registration")
     if former_prospects:
         mark_joined(session, [member.id for member in former_prospects])
@@ -285,12 +301,11 @@ def find_earlier_ids(
     Only ids that are in use are returned, so that no new member gets an id from an earlier key.
     """
     found: dict[int, UUID] = {}
-    for earlier in vault.earlier():
-        ids = [derive(earlier, item) for item in items]
-        stored = set(
-            session.scalars(select(Member.id).where(among_condition(session, Member.id, ids)))
-        )
-        found |= {n: member_id for n, member_id in enumerate(ids) if member_id in stored}
+    for earlier_vault in vault.earlier():
+        ids = [derive(earlier_vault, item) for item in items]
+        query = select(Member.id).where(among_condition(session, Member.id, ids))
+        stored_ids = set(session.scalars(query))
+        found |= {position: id_ for position, id_ in enumerate(ids) if id_ in stored_ids}
     return found
 
 
@@ -315,22 +330,24 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
     digest = _digest(vault, request)
     columns = {name: getattr(request, name) for name in UPDATABLE_COLUMNS}
     columns["paid_until"] = request.paid_until and last_day(request.paid_until)
+    # A day of joining that is only a month or a year, or unknown, must come from another register.
+    began_elsewhere = not isinstance(request.joined_on, date)
     return Member(
         id=request.id or _choose_id(vault, request, digest),
         unit=request.unit,
         joined_unit=request.unit,
         joined=request.joined_on,
-        imported_on=None if isinstance(request.joined_on, date) else clock.today(),
+        imported_on=clock.today() if began_elsewhere else None,
         fee_recorded_on=clock.today() if request.paid_until else None,
         source=request.source,
         prospect_id=request.prospect_id,
-        identified_by=caller_unit(),
+        identified_by=caller_unit(),  # The unit that vouches for the details, if not the party.
         registered_by=context.current().caller,
         confirmed_at=clock.now(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
         departure_reason=request.reason,
-        unpublished_until=request.left_on,
+        unpublished_until=request.left_on,  # A membership that has already ended gets no events.
         has_code_name=False,
         is_fee_exempt=False,
         personal=vault.encrypt(personal),
@@ -341,6 +358,7 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
 
 
 def _joined(member: Member) -> MemberJoined:
+    """Build the event. An optional flag is None rather than False, which leaves it out."""
     return from_attributes(
         MemberJoined,
         member,

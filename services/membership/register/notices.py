@@ -2,6 +2,9 @@
 
 A notice is stored with the change, so that neither undoing the change nor replacing the e-mail
 address can prevent the mail. It holds no reason for leaving, except a lapse.
+
+Code that changes a membership does so inside `with_notice`, which compares the membership before
+and after. The job `publish_notices` then hands the stored notices to the mail service.
 """
 
 from collections.abc import Iterator
@@ -30,8 +33,13 @@ from services.membership.register.fee_system.changes import UnsentChange
 OLD_LAPSE_MONTHS = 24
 NOTICES_PER_EVENT = 200
 
-_silenced_id: ContextVar[UUID | None] = ContextVar("silenced_id", default=None)
+CURRENT_ADDRESS = None
+"""As a notice's `address`: the e-mail address that the member has when the mail is sent."""
 
+_silenced_id: ContextVar[UUID | None] = ContextVar("silenced_id", default=None)
+"""The id of the member whose changes cause no notice at the moment, if any."""
+
+# A replaced e-mail address is kept in `AddressChange.former`, until its retention period ends.
 _REPLACED_ADDRESS_CONDITION = (
     (AddressChange.member_id == Member.id)
     & AddressChange.former.is_not(None)
@@ -40,6 +48,7 @@ _REPLACED_ADDRESS_CONDITION = (
 WITH_ADDRESS_CONDITION = Member.email_index.is_not(None) | exists().where(
     _REPLACED_ADDRESS_CONDITION
 )
+"""SQL condition: the member has a current or a recently replaced e-mail address."""
 
 
 class MembershipState(NamedTuple):
@@ -62,18 +71,22 @@ def without_notice(member: Member) -> Iterator[None]:
 
 @contextmanager
 def with_notice(session: Session, member: Member, told: set[UUID] | None = None) -> Iterator[None]:
-    """Tell the member how the `with` block changes their membership, and add their id to `told`.
+    """Store a notice that tells the member how the `with` block changes their membership.
 
-    Of nested blocks only the outermost counts, so that a change in several steps is one mail.
+    Of nested blocks only the outermost counts, so that a change in several steps is one mail. A
+    caller that needs to know who gets a mail passes a set as `told`, to which the id is added.
     """
+    is_silenced = _silenced_id.get() == member.id
     before = MembershipState(member.unit, member.left_on, member.reason)
-    with without_notice(member):
+    with without_notice(member):  # Silences any `with_notice` inside the block.
         yield
-    if _silenced_id.get() == member.id or context.current().caller == str(member.id):
+    is_own_change = context.current().caller == str(member.id)
+    if is_silenced or is_own_change:
         return
-    if (change := _find_change(session, before, member)) is None:
+    change = _find_change(session, before, member)
+    if change is None:
         return
-    for address in _addresses(session, member):
+    for address in _addresses_to_notify(session, member):
         notice = MembershipNotice(
             member_id=member.id,
             at=clock.now(),
@@ -91,18 +104,42 @@ def with_notice(session: Session, member: Member, told: set[UUID] | None = None)
 def _find_change(
     session: Session, before: MembershipState, member: Member
 ) -> MembershipChange | None:
+    """Return what to tell the member, or None if the change needs no mail."""
     if member.left_on:
-        is_news = member.reason != "death" and before.reason in (None, "death")
-        if not is_news or (not before.reason and _lapsed_long_ago(session, member.id, member)):
-            return None
-        return "lapsed" if member.reason == "unpaid" else "ended"
+        return _departure_to_tell(session, before, member)
     if before.left_on:
-        # A return starts a new membership and undoes nothing, unless a death was recorded.
-        is_return = member.previous_left_on == before.left_on and before.reason != "death"
-        return None if is_return or _lapsed_long_ago(session, member.id, before) else "restored"
+        return _restoration_to_tell(session, before, member)
     if member.unit != before.unit:
         return "moved"
     return None
+
+
+def _departure_to_tell(
+    session: Session, before: MembershipState, member: Member
+) -> MembershipChange | None:
+    """Decide what to tell somebody who is a former member after the change."""
+    if member.reason == "death":
+        return None
+    was_member = before.reason is None
+    if was_member and _lapsed_long_ago(session, member.id, member):
+        return None
+    if not was_member and before.reason != "death":
+        # This only corrects a departure. A corrected death is mailed, since the death was not.
+        return None
+    return "lapsed" if member.reason == "unpaid" else "ended"
+
+
+def _restoration_to_tell(
+    session: Session, before: MembershipState, member: Member
+) -> MembershipChange | None:
+    """Decide what to tell a former member whose departure was voided, or who has rejoined."""
+    has_rejoined = member.previous_left_on == before.left_on
+    if has_rejoined and before.reason != "death":
+        # The departure still stands. But if somebody rejoins after a death, it was a false one.
+        return None
+    if _lapsed_long_ago(session, member.id, before):
+        return None  # The departure was not mailed either.
+    return "restored"
 
 
 def _lapsed_long_ago(
@@ -117,8 +154,10 @@ def _lapsed_long_ago(
 def old_lapse_condition(left_on: ColumnElement[date]) -> ColumnElement[bool]:
     """SQL condition: a departure on `left_on` for an unpaid fee is too old to be mailed.
 
-    An officer chooses the day and the reason, so the recorded fees must show the lapse too, and
-    must not have been edited lately.
+    Somebody who stopped paying over two years ago gets no mail. But an officer could use that to
+    remove a member unnoticed, by entering "unpaid" and an old date. So the recorded fees must show
+    the lapse too, and nobody may have edited the fee or the day of joining lately. `UnsentChange`
+    shows such edits, because it remembers them for the fee system.
     """
     today = clock.today()
     limit = clock.add_months(today, -OLD_LAPSE_MONTHS)
@@ -127,6 +166,7 @@ def old_lapse_condition(left_on: ColumnElement[date]) -> ColumnElement[bool]:
         UnsentChange.field.in_(("paid_until", "joined_on")),
         UnsentChange.changed_on > today - RETENTION.recorded_departures,
     )
+    # If it is unknown how long the member has paid, assume today, so that the mail is sent.
     last_paid = func.coalesce(last_paid_day(includes_former=True), today)
     return (
         (left_on < limit)
@@ -136,13 +176,13 @@ def old_lapse_condition(left_on: ColumnElement[date]) -> ColumnElement[bool]:
     )
 
 
-def _addresses(session: Session, member: Member) -> list[bytes | None]:
-    """Return the e-mail addresses that others have lately replaced, and None for a current one."""
+def _addresses_to_notify(session: Session, member: Member) -> list[bytes | None]:
+    """Return the current e-mail address, and (encrypted) any that somebody else has replaced."""
     by_other_condition = AddressChange.who.is_distinct_from(str(member.id))
     replaced = select(AddressChange.former).where(_REPLACED_ADDRESS_CONDITION, by_other_condition)
     addresses = list(session.scalars(replaced.where(Member.id == member.id)))
     has_address = session.scalar(select(Member.email_index).filter_by(id=member.id))
-    return [*addresses, None] if has_address else addresses
+    return [*addresses, CURRENT_ADDRESS] if has_address else addresses
 
 
 def publish_notices(session: Session) -> bool:
@@ -151,6 +191,7 @@ def publish_notices(session: Session) -> bool:
     notices = take_batch(
         session, query.with_for_update(skip_locked=True), id_column=MembershipNotice.id
     )
+    # If there was no work, tell the database layer not to count this transaction as a write.
     session.info[UNCHANGED] = not notices
     for notice in notices:
         notice.is_published = True

@@ -1,12 +1,22 @@
 """Publishes a member's history of memberships again, after a correction.
 
-No event describes a correction. Subscribers are told to void each of the member's memberships, and
-then get its corrected joining, transfer and leaving events, with a higher `revision`.
+No event describes a correction. Instead subscribers are told to void the member's memberships, and
+then get the corrected events, with a higher `revision`. For example, Eva's departure is corrected
+from 1 May to 1 June:
+
+    1. membership_voided   joined on 3 January, left on 1 May
+    2. member_joined       on 3 January
+    3. member_left         on 1 June
+
+A `MembershipVoided` describes a whole membership, with its transfers and its departure, so that
+subscribers know what to take back. This module therefore also uses that class as the plain
+description of a membership, from which it builds events 2 and 3.
 """
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -33,9 +43,13 @@ from services.membership.welcome.calls import publish_welcomes
 
 @contextmanager
 def republishing_history(session: Session, member: Member) -> Iterator[None]:
-    """Void all of a locked member's memberships, and publish them again after the `with` block."""
+    """Void all of a locked member's memberships, and publish them again after the `with` block.
+
+    The block's changes also correct the events about welcome calls, are remembered for the fee
+    system, and are mailed to the member.
+    """
     member.revision = next_version(session, member.revision)
-    outbox.append(session, *_memberships_with_origin(session, member))
+    _void_memberships(session, _describe_with_prospect_origin(session, member))
     with (
         publish_welcomes(session, member),
         note_membership(session, member),
@@ -43,20 +57,25 @@ def republishing_history(session: Session, member: Member) -> Iterator[None]:
     ):
         yield
         session.flush()
-        publish_memberships(session, member, _memberships_with_origin(session, member))
+        publish_memberships(session, member, _describe_with_prospect_origin(session, member))
 
 
 def republish_if_outdated(session: Session, member: Member) -> None:
-    """Publish a locked member's history again, if the database may have lost a correction of it.
+    """Publish a locked member's history again, if a failover may have lost a correction of it.
 
-    Call this before a change whose event carries the member's current `revision`. Subscribers that
-    received the lost correction would otherwise ignore that event.
+    Call this before a change whose event carries the member's `revision`. For example, subscribers
+    have seen revision 2, but the database is back at revision 1. They would ignore a departure
+    with revision 1, so the member first gets a revision that is certainly higher.
     """
     if may_be_outdated(session, member.revision):
         member.revision = next_version(session, member.revision)
-        memberships = _memberships_with_origin(session, member)
-        outbox.append(session, *memberships)
+        memberships = _describe_with_prospect_origin(session, member)
+        _void_memberships(session, memberships)
         publish_memberships(session, member, memberships)
+
+
+def _void_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
+    outbox.append(session, *memberships)
 
 
 def publish_memberships(
@@ -68,50 +87,51 @@ def publish_memberships(
         outbox.append(session, *_membership_events(member, membership, has_rejoined=has_rejoined))
 
 
-def published_memberships(session: Session, member: Member) -> list[MembershipVoided]:
-    """Build one event for each of the member's memberships, oldest first.
+def describe_memberships(session: Session, member: Member) -> list[MembershipVoided]:
+    """Describe each of the member's memberships, oldest first, without publishing anything.
 
-    Each event tells subscribers to undo that membership. Memberships whose events were never
-    published are skipped, and so are transfers after the last departure.
+    Memberships that were imported as history are left out, because they have never had events.
+    So are transfers after the last departure, which do not count.
     """
     query = select(Transfer).where(Transfer.member_id == member.id).order_by(*OLDEST_FIRST)
-    transfers = list(session.scalars(query))
+    remaining_transfers = list(session.scalars(query))
     previous_left_on = None
-    events = []
-    for membership in _memberships(session, member):
+    descriptions = []
+    for membership in _all_memberships(session, member):
         left_on = membership.left_on
-        undone = []
-        while transfers and (left_on is None or transfers[0].on <= left_on):
-            undone.append(from_attributes(UndoneTransfer, transfers.pop(0)))
+        last_day = left_on or date.max
+        transfers = [move for move in remaining_transfers if move.on <= last_day]
+        remaining_transfers = [move for move in remaining_transfers if move.on > last_day]
         if member.is_published(left_on):
-            event = from_attributes(
+            description = from_attributes(
                 MembershipVoided,
                 membership,
                 member_id=member.id,
                 joined_on=membership.joined,
                 imported_on=member.imported_since(membership.joined),
-                transfers=undone,
+                transfers=[from_attributes(UndoneTransfer, move) for move in transfers],
                 previous_left_on=previous_left_on,
                 revision=member.revision or 0,
                 was_prospect=None,
             )
-            events.append(event)
+            descriptions.append(description)
         previous_left_on = left_on
-    return events
+    return descriptions
 
 
-def _memberships_with_origin(session: Session, member: Member) -> list[MembershipVoided]:
-    """Return the `published_memberships`, with `was_prospect` set if a prospect began the first."""
-    memberships = published_memberships(session, member)
+def _describe_with_prospect_origin(session: Session, member: Member) -> list[MembershipVoided]:
+    """Like `describe_memberships`, but set `was_prospect` if the member joined as a prospect.
+
+    Metrics counts the prospects who have joined, so a correction must move that count too.
+    """
+    memberships = describe_memberships(session, member)
     query = select(Prospect.joined_on).where(Prospect.id == member.prospect_id)
     prospect_joined_on = session.scalar(query)
-    return [
-        replace(membership, was_prospect=True)
-        if membership.previous_left_on is None
-        and first_day(membership.joined_on) == prospect_joined_on
-        else membership
-        for membership in memberships
-    ]
+    for position, membership in enumerate(memberships):
+        is_first = membership.previous_left_on is None
+        if is_first and first_day(membership.joined_on) == prospect_joined_on:
+            memberships[position] = replace(membership, was_prospect=True)
+    return memberships
 
 
 def past_memberships(session: Session, member: Member) -> Sequence[PastMembership]:
@@ -120,8 +140,12 @@ def past_memberships(session: Session, member: Member) -> Sequence[PastMembershi
     return session.scalars(query.order_by(PastMembership.number)).all()
 
 
-def _memberships(session: Session, member: Member) -> list[PastMembership]:
-    """Return all of the member's memberships, oldest first. The last may still be open."""
+def _all_memberships(session: Session, member: Member) -> list[PastMembership]:
+    """Return all of the member's memberships, oldest first.
+
+    The latest membership is stored in `Member` itself, and may still be open. It is returned as an
+    unsaved `PastMembership`, so that the caller can treat all memberships alike.
+    """
     latest = PastMembership(
         unit=member.joined_unit,
         joined=member.joined,
@@ -136,7 +160,11 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
 def _membership_events(
     member: Member, membership: MembershipVoided, *, has_rejoined: bool
 ) -> Iterator[DomainEvent]:
-    """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
+    """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership.
+
+    `has_rejoined` says that a later membership follows. An optional flag is None rather than False,
+    which leaves it out of the event.
+    """
     member_id = membership.member_id
     revision = membership.revision
     yield from_attributes(

@@ -55,7 +55,8 @@ def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> Si
         named_condition, Member.current_condition()
     )
     rows = session.execute(query).all()
-    owners = [row for row in rows if row.identified_by is None] or rows
+    entered_by_head_office = [row for row in rows if row.identified_by is None]
+    owners = entered_by_head_office or rows
     if len(owners) > 1:
         return SingleSignOnMember(member_id=None, problem="several_members")
     return SingleSignOnMember(member_id=owners[0].id if owners else None, problem=None)
@@ -66,9 +67,11 @@ def describe_matching(session: Session, field: str) -> SingleSignOnMatching:
     current = select(column).where(Member.current_condition())
     missing = current.where(column.is_(None))
     repeated = current.where(column.is_not(None)).group_by(column).having(func.count() > 1)
-    counts = [select(func.count()).select_from(query.subquery()) for query in (missing, repeated)]
-    first, second = (session.scalars(count_query).one() for count_query in counts)
-    return SingleSignOnMatching(field=field, missing=first, repeated=second)
+    return SingleSignOnMatching(
+        field=field,
+        missing=session.scalars(select(func.count()).select_from(missing.subquery())).one(),
+        repeated=session.scalars(select(func.count()).select_from(repeated.subquery())).one(),
+    )
 
 
 def record_number_change(

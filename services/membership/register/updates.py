@@ -1,6 +1,9 @@
-"""Updates the details of a member, field by field."""
+"""Updates the details of a member, field by field.
 
-from contextlib import nullcontext
+Most details are encrypted together in `Member.personal`, and the others are plain columns. Some
+details decide who can sign in as the member, so changing them is guarded, logged and mailed.
+"""
+
 from dataclasses import replace
 from typing import Final
 
@@ -62,6 +65,7 @@ def update_member(
 
     Raises Duplicate if the new details match another member. The member must be locked.
     A payment also confirms the member, and a new e-mail address mails a notice to the old one.
+    `paid_until` can only rise, unless `changes` has a `revision`, which makes it a correction.
     """
     if member.status == "merged" and changes.paid_until:
         raise Conflict(
@@ -71,8 +75,13 @@ def update_member(
         )
     check_not_erased_or_merged(member)
     member.check_no_code_name()
-    with nullcontext() if cause == "import" else note_update(session, vault, member):
+    if cause == "import":
         _update(session, member, changes, vault, cause, caller_unit())
+    else:
+        # The change was made in Samtal, so the fee system still has the old values. Remember them,
+        # so that importing its next file does not bring them back.
+        with note_update(session, vault, member):
+            _update(session, member, changes, vault, cause, caller_unit())
     return member
 
 
@@ -101,42 +110,67 @@ def _update(
     if changes.recruited_by and changes.recruited_by != member.recruited_by:
         possible = find_possible_recruiters(session, [changes.recruited_by])
         check_recruiter(member.id, changes.recruited_by, possible)
+
+    # Decrypt only if necessary. Otherwise `stored` and `personal` below are both empty.
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
-    changes = _keep_finer_dates(member, stored, changes)
+    changes = _keep_more_exact_dates(member, stored, changes)
     provided = dict(provided_fields(changes))
     if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
         check_may_change(session, member)
+
     if "paid_until" in provided:
         is_correction = bool(provided.get("revision"))
         record_payment(session, member, provided.pop("paid_until"), is_correction=is_correction)
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)
-    if (personal := normalise_address(_changed_details(stored, changes))) != stored:
-        if personal["name"] != stored["name"]:
-            keep_officer_name(session, vault, member)
-            record_effects(session, [(str(member.id), "member_renamed", member.unit)])
-        update_identity_indexes(session, vault, member.id, personal, visible_unit)
-        replace_name(session, vault, member.id, personal["name"])
-        member.personal = vault.encrypt(personal)
-        record_number_change(session, vault, member, stored, personal)
-        if address_of(stored) != address_of(personal):
-            record_change(session, vault, member, stored, cause)
-            record_unsharing(session, vault, member, address_of(stored))
-        before = personal_values(stored)
-        changed = {name for name, value in personal.items() if value != before.get(name)}
-        if "name" in changed or (
-            changed - {"email"} and context.current().caller != str(member.id)
-        ):
-            record_change_without_notice(session, [member.id], "details")
+
+    personal = normalise_address(_changed_details(stored, changes))
+    if personal == stored:
+        return
+    if personal["name"] != stored["name"]:
+        # Keep the old name of an officer for the logs, and show the renaming in the change log.
+        keep_officer_name(session, vault, member)
+        record_effects(session, [(str(member.id), "member_renamed", member.unit)])
+    update_identity_indexes(session, vault, member.id, personal, visible_unit)
+    replace_name(session, vault, member.id, personal["name"])
+    member.personal = vault.encrypt(personal)
+    _record_identity_changes(session, vault, member, stored, personal, cause)
+
+
+def _record_identity_changes(
+    session: Session,
+    vault: Vault,
+    member: Member,
+    before: PersonalData,
+    after: PersonalData,
+    cause: Cause,
+) -> None:
+    """Record the changes with which somebody could take over the member's account."""
+    # A new number for single sign-on, or a new e-mail address, is mailed to the old address.
+    record_number_change(session, vault, member, before, after)
+    if address_of(before) != address_of(after):
+        record_change(session, vault, member, before, cause)
+        # If an officer shares the old e-mail address, this member may still read their mail.
+        record_unsharing(session, vault, member, address_of(before))
+
+    # Other changes are not mailed, but a chair who later appoints the member is warned of them.
+    # Of the changes that members make themselves, only a new name causes a warning.
+    old_values = personal_values(before)
+    changed = {name for name, value in after.items() if value != old_values.get(name)}
+    changed.discard("email")
+    is_own_change = context.current().caller == str(member.id)
+    if "name" in changed or (changed and not is_own_change):
+        record_change_without_notice(session, [member.id], "details")
 
 
 def _changed_details(stored: PersonalData, changes: MemberPatch) -> PersonalData:
     personal = stored | personal_part(changes)
     union = personal.get("union")
     stored_union = stored.get("union")
+    # Another system may send back the stored union without `notice_version`, which it does not
+    # know. If everything that it sent is already stored, keep the stored union whole.
     if union and stored_union and union.items() <= stored_union.items():
-        # Another system that sends back the same consent does not know its `notice_version`.
         personal["union"] = stored_union
     return personal
 
@@ -145,7 +179,10 @@ def changes_personal_data(changes: MemberPatch) -> bool:
     return not provided_fields(changes).keys().isdisjoint(PERSONAL_FIELDS)
 
 
-def _keep_finer_dates(member: Member, stored: PersonalData, changes: MemberPatch) -> MemberPatch:
+def _keep_more_exact_dates(
+    member: Member, stored: PersonalData, changes: MemberPatch
+) -> MemberPatch:
+    """Keep a stored date, such as 1980-01-02, if the change only gives its month or year."""
     if changes.birth_date:
         changes = replace(changes, birth_date=updated(stored["birth_date"], changes.birth_date))
     if changes.paid_until:
@@ -158,7 +195,7 @@ def _check_birth_date(session: Session, member: Member, changes: MemberPatch) ->
     born = birth_date_of(changes.birth_date or None, changes.personal_number or None)
     if born is None:
         return
-    earliest = session.get(PastMembership, (member.id, 1)) or member
-    check_born_first(
-        "birth_date" if changes.birth_date else "personal_number", born, earliest.joined
-    )
+    # Only a member who has rejoined has past memberships, which are numbered from 1.
+    first_membership = session.get(PastMembership, (member.id, 1)) or member
+    field = "birth_date" if changes.birth_date else "personal_number"
+    check_born_first(field, born, first_membership.joined)

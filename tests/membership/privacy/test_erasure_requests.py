@@ -12,7 +12,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.expiry import erase_expired_members
-from services.membership.register.merges import planned_erasure_day
+from services.membership.register.erasure_wait import planned_erasure_day
 from tests.membership.factories.changes import LATER, Changes
 from tests.membership.factories.members import stored_member
 from tests.membership.factories.officers import acting_as, as_system

@@ -28,7 +28,7 @@ from services.membership.member_details.permissions import CONTACTS_SCOPE, UnitA
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
-from services.membership.register.merges import planned_erasure_day
+from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.roles.events import Role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_lists import PersonToCall, describe_people

@@ -1,4 +1,8 @@
-"""Looks up the names of activity leaders and attendees. The campaign service authorises this."""
+"""Adds people's names to what campaign knows about the leaders and attendees of activities.
+
+Campaign has only ids, and decides which of them the caller may see. An `Offer` here is a
+politician's offer to lead activities, and has nothing to do with offers of training.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -95,10 +99,15 @@ def _titles(session: Session, member_id: UUID) -> list[str]:
 def name_leaders(
     view: MemberView, vault: Vault, can_access: UnitAccessCheck, leaders: Collection[Leader]
 ) -> list[NamedLeader]:
-    """Return activity leaders' names, and log the access to those who have yet to accept."""
+    """Return the names of activities' leaders.
+
+    A leader who has accepted is named freely. Somebody who has only been asked has not agreed to
+    that, so they are named only if they hold a public office or the caller has access to their
+    unit, and the reading is recorded in their access log.
+    """
     session = view.session
     named = []
-    asked = set()
+    ids_to_log = set()
     for leader in leaders:
         member = session.get(Member, leader.member_id)
         titles = _titles(session, leader.member_id)
@@ -108,7 +117,7 @@ def name_leaders(
         if not leader.has_accepted:
             if not (titles or can_access(member.unit)):
                 continue
-            asked.add(member.id)
+            ids_to_log.add(member.id)
         details = visible_details(session, vault, member.id) if leader.shows_details else {}
         named.append(
             NamedLeader(
@@ -119,11 +128,12 @@ def name_leaders(
                 email=details.get("email"),
             )
         )
-    view.log(asked, "list")
+    view.log(ids_to_log, "list")  # The access log says that the name was shown in a list.
     return named
 
 
 def get_byline(session: Session, vault: Vault, member_id: UUID) -> Byline:
+    """Return a name with its public offices, such as "Anna Berg, kommunalråd"."""
     member = session.get(Member, member_id)
     if member is None or member.status != "member":
         return Byline(text=None)
@@ -134,6 +144,7 @@ def get_byline(session: Session, vault: Vault, member_id: UUID) -> Byline:
 def name_offers(
     view: MemberView, tree: Tree, offers: Collection[Offer], query: OffersQuery
 ) -> Page[NamedOffer]:
+    """Return a page of the offers from current members who hold a public office, with names."""
     session = view.session
     by_member = {offer.member_id: offer for offer in offers}
     statement = select(Member).where(
@@ -159,15 +170,16 @@ def name_offers(
 
 def name_sheet(view: MemberView, vault: Vault, units: Collection[str], sheet: Sheet) -> NamedSheet:
     """Add names to an attendance sheet, for the people in `units`, and log the access to each."""
-    others = sheet.entries[1:]
-    # Hide prospects that several people's requests share, or a leader could submit an e-mail
-    # address and see who owns it.
+    others = sheet.entries[1:]  # The first entry is the leader.
+    # An interest form with a known e-mail address is added to the existing prospect. A leader could
+    # therefore sign up with a made-up name and somebody's e-mail address, and read the owner's name
+    # here. So leave out the prospects that have forms from several people.
     reused = reused_prospects(view.session, [entry.id for entry in others])
     request = NamesRequest(
         members=[entry.id for entry in others if entry.is_member],
         prospects=[entry.id for entry in others if not entry.is_member and entry.id not in reused],
     )
-    people = read_names(view, vault, lambda unit: unit in units, request, frozenset()).items
+    people = read_names(view, vault, lambda unit: unit in units, request, seated=frozenset()).items
     names = {person.id: person.name for person in people}
     entries = [
         from_attributes(NamedEntry, entry, name=names.get(entry.id)) for entry in sheet.entries

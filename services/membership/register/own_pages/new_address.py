@@ -46,7 +46,7 @@ class AddressConfirmation:
 
 def request_address(session: Session, vault: Vault, member: Member, email: str) -> None:
     """Mail a code that verifies a member's new or bounced e-mail address. Lock the member first."""
-    if not _is_present(vault, member, email):
+    if not _is_current_address(vault, member, email):
         check_may_change(session, member)
     elif not is_flagged(session, member):
         raise invalid("email", "This is your present address. Write the new one.")
@@ -79,13 +79,13 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
         return False
     email = vault.decrypt_as(EmailData, request.wanted or b"")["email"]
     request.wanted = None
-    if not _is_present(vault, member, email):
+    if not _is_current_address(vault, member, email):
         update_own_member(session, member, MemberPatch(email=email), vault)
     remove_bounces_of_address(session, vault.index("email", email.casefold()), member.unit)
     return True
 
 
-def _is_present(vault: Vault, member: Member, email: str) -> bool:
+def _is_current_address(vault: Vault, member: Member, email: str) -> bool:
     return email.casefold() == address_of(vault.decrypt(member.personal))
 
 

@@ -25,7 +25,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.roles.tasks import Description, LocalTask, select_open_tasks
 from services.membership.welcome.contacts import OwnContact, officers_to_ask
 
-ROLE = "local"
+LOCAL_TASK_ROLE = "local"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,7 +124,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
         request = RoleRequest(
             member_id=member.id,
             unit=task.unit,
-            role=ROLE,
+            role=LOCAL_TASK_ROLE,
             task_id=task_id,
             started_on=clock.today(),
         )
@@ -133,7 +133,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
 
 def hand_back(session: Session, member: Member, role_id: UUID) -> None:
     """End a member's volunteer task. If taken today, void it so that statistics ignore it."""
-    query = select(HeldRole).filter_by(id=role_id, member_id=member.id, role=ROLE)
+    query = select(HeldRole).filter_by(id=role_id, member_id=member.id, role=LOCAL_TASK_ROLE)
     held_role = session.scalar(query.with_for_update())
     if held_role is None:
         raise NotFound("You hold no such task.")
@@ -144,7 +144,7 @@ def hand_back(session: Session, member: Member, role_id: UUID) -> None:
 
 
 def _held(member: Member) -> Select[HeldRole]:
-    return select(HeldRole).filter_by(member_id=member.id, role=ROLE, ended_on=None)
+    return select(HeldRole).filter_by(member_id=member.id, role=LOCAL_TASK_ROLE, ended_on=None)
 
 
 def _units_of(tree: Tree, member: Member) -> list[str]:

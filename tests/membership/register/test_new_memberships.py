@@ -1,32 +1,24 @@
-"""Tests for joining and leaving, including replays and encryption of personal data."""
+"""Tests for the core write "a member joins": what is stored and published, and what is refused.
+
+Unless a test says otherwise, `join_request()` describes a new person, born on 2 January 1980, who
+joins Malmö's branch "1280" on 6 May 2024. That branch lies in the district "skane".
+"""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from typing import Any
 from unittest.mock import ANY
-from uuid import uuid4
 
 import pytest
 from sqlalchemy import text
 
-from infra.core.errors import Conflict, Invalid, NotFound
+from infra.core.errors import Conflict, Invalid
 from infra.database import Database
-from infra.database.queries import get_row
 from infra.localisation import clock
-from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
-from services.membership.register.memberships import (
-    DepartureRequest,
-    TransferRequest,
-    end_membership,
-    transfer_member,
-)
-from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
-    clear_published,
     count_members,
     join_request,
     leave,
@@ -38,6 +30,8 @@ from tests.membership.factories.members import (
 )
 
 TOMORROW = clock.today() + timedelta(days=1)
+DAY_BEFORE_JOINING = date(2024, 5, 5)
+DAY_AFTER_JOINING = date(2024, 5, 7)
 
 
 def test_registration_stores_member_and_publishes_member_joined(
@@ -84,6 +78,7 @@ def test_replayed_registration_returns_stored_member(database: Database, vault: 
     )
     register_member(database, vault, request)
 
+    # This is the same instant as 12:00 UTC, so the request is still the same.
     in_stockholm = replace(union, consent_at=datetime(2024, 5, 6, 14, tzinfo=clock.TIME_ZONE))
     again = register_member(database, vault, replace(request, union=in_stockholm))
 
@@ -93,10 +88,10 @@ def test_replayed_registration_returns_stored_member(database: Database, vault: 
 
 
 @pytest.mark.parametrize(
-    "other",
+    "changed_field",
     [
         {"unit": "0114"},
-        {"joined_on": date(2024, 5, 7)},
+        {"joined_on": DAY_AFTER_JOINING},
         {"source": "import"},
         {"member_number": "7"},
         {"name": "Åsa Ö"},
@@ -111,13 +106,13 @@ def test_replayed_registration_returns_stored_member(database: Database, vault: 
     ],
 )
 def test_reusing_member_id_with_different_fields_conflicts(
-    database: Database, vault: Vault, other: Row
+    database: Database, vault: Vault, changed_field: Row
 ) -> None:
     request = join_request()
     register_member(database, vault, request)
 
     with pytest.raises(Conflict):
-        register_member(database, vault, replace(request, **other))
+        register_member(database, vault, replace(request, **changed_field))
 
     assert len(published_events(database)) == 1
 
@@ -147,18 +142,23 @@ def test_member_cannot_join_unknown_or_non_local_unit(
     assert published_events(database) == []
 
 
-def test_member_can_join_clubs_and_associations_but_not_side_organisations(
-    database: Database, vault: Vault
-) -> None:
-    kinds = [("a", "association", "1280"), ("c", "club", "1280"), ("s", "side_organisation", "SE")]
+def create_unit(database: Database, code: str, kind: str, parent: str) -> None:
     with database.transaction() as session:
-        for code, kind, parent in kinds:
-            register_unit(session, lock_tree(session), unit_request(code, kind, parent))
+        register_unit(session, lock_tree(session), unit_request(code, kind, parent))
 
-    assert register_member(database, vault, join_request(unit="a")).is_new
-    assert register_member(database, vault, join_request(unit="c")).is_new
+
+@pytest.mark.parametrize("kind", ["association", "club"])
+def test_member_can_join_unit_below_branch(database: Database, vault: Vault, kind: str) -> None:
+    create_unit(database, "local", kind, parent="1280")
+
+    assert register_member(database, vault, join_request(unit="local")).is_new
+
+
+def test_member_cannot_join_side_organisation(database: Database, vault: Vault) -> None:
+    create_unit(database, "youth", "side_organisation", parent="SE")
+
     with pytest.raises(Invalid):
-        register_member(database, vault, join_request(unit="s"))
+        register_member(database, vault, join_request(unit="youth"))
 
 
 def test_member_cannot_join_closed_unit(database: Database, vault: Vault) -> None:
@@ -177,9 +177,10 @@ def test_member_cannot_join_closed_unit(database: Database, vault: Vault) -> Non
     [
         ({"joined_on": TOMORROW}, "joined_on"),
         ({"birth_date": TOMORROW}, "birth_date"),
-        ({"birth_date": date(2024, 5, 7)}, "joined_on"),
+        ({"birth_date": DAY_AFTER_JOINING}, "joined_on"),
+        # A personal number begins with the date of birth, here the day after joining.
         ({"birth_date": None, "personal_number": personal_number_of("20240507")}, "joined_on"),
-        ({"paid_until": date(2024, 5, 5)}, "paid_until"),
+        ({"paid_until": DAY_BEFORE_JOINING}, "paid_until"),
         (
             {
                 "union": UnionRequest(
@@ -212,6 +213,8 @@ def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vau
     with database.read_only() as session:
         dump = repr(session.execute(text("SELECT * FROM member")).all())
         dump += repr(session.execute(text("SELECT * FROM outbox")).all())
+    # The name, the starts of the e-mail address and the phone number, the personal number, the date
+    # of birth and the union.
     for secret in ("Sigbritt", "asa.", "+4670", "19800102", "1980-01-02", "Kommunal"):
         assert secret not in dump
     assert vault.decrypt(member.personal)["name"] == "Sigbritt"
@@ -219,29 +222,32 @@ def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vau
 
 def test_batch_reports_outcome_of_each_item_in_order(database: Database, vault: Vault) -> None:
     stored = join_request()
-    twice = join_request()
-    bad = join_request(unit="skane")
-    reused_id = uuid4()
     register_member(database, vault, stored)
-    batch = [
-        stored,
-        twice,
-        bad,
-        join_request(id=reused_id),
-        twice,
-        replace(stored, name="Other"),
-        join_request(id=reused_id, name="Other"),
-        join_request(id=None),
+    new = join_request()
+    other_new = join_request()
+    without_id = join_request(id=None)
+    # Each case has a request, whether it creates a member, and the problem that refuses it.
+    cases = [
+        (stored, False, None),  # A replay of an earlier request.
+        (new, True, None),
+        (join_request(unit="skane"), False, Invalid),  # Nobody can join a district.
+        (other_new, True, None),
+        (new, False, None),  # A replay within the batch.
+        (replace(stored, name="Other"), False, Conflict),  # The id of a stored member.
+        (join_request(id=other_new.id, name="Other"), False, Conflict),  # An id from the batch.
+        (without_id, True, None),
     ]
 
-    outcomes = register_members(database, vault, batch)
+    outcomes = register_members(database, vault, [request for request, _, _ in cases])
 
-    assert [o.created for o in outcomes] == [False, True, False, True, False, False, False, True]
-    problems = [type(o.problem) if o.problem else None for o in outcomes]
-    assert problems == [None, None, Invalid, None, None, Conflict, Conflict, None]
-    assert [o.id for o in outcomes[:7]] == [row.id for row in batch[:7]]
-    assert count_members(database) == 4
-    assert len(published_events(database)) == 4
+    for outcome, (request, is_created, problem) in zip(outcomes, cases, strict=True):
+        assert outcome.created == is_created
+        assert (type(outcome.problem) if outcome.problem else None) is problem
+        if request is not without_id:
+            assert outcome.id == request.id
+    members = [stored, new, other_new, without_id]
+    assert count_members(database) == len(members)
+    assert len(published_events(database)) == len(members)
 
 
 def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> None:
@@ -250,8 +256,9 @@ def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> Non
 
     again = register_members(database, vault, batch)
 
-    assert all(not o.created and o.problem is None for o in again)
-    assert len(published_events(database)) == 20
+    assert not any(outcome.created for outcome in again)
+    assert all(outcome.problem is None for outcome in again)
+    assert len(published_events(database)) == len(batch)
 
 
 @pytest.mark.slow
@@ -261,87 +268,3 @@ def test_batch_registers_one_thousand_members(database: Database, vault: Vault) 
     outcomes = register_members(database, vault, batch)
 
     assert all(outcome.created for outcome in outcomes)
-
-
-def test_leaving_ends_membership_and_publishes_member_left(
-    database: Database, vault: Vault
-) -> None:
-    member = register_member(database, vault, join_request()).value
-    with database.transaction() as session:
-        clear_published(session)
-
-    updated = leave(database, member.id, date(2024, 9, 1), "own_request")
-    left = updated.value
-
-    assert updated.has_changed
-    assert left.status == "left"
-    assert left.left_on == date(2024, 9, 1)
-    assert left.departure_reason == "own_request"
-    data: dict[str, Any] = {"member_id": str(member.id), "unit": "1280", "left_on": "2024-09-01"}
-    assert published_events(database) == [("member_left", {**data, "reason": "own_request"})]
-
-
-def test_leaving_is_idempotent(database: Database, vault: Vault) -> None:
-    member = register_member(database, vault, join_request()).value
-    leave(database, member.id, date(2024, 9, 1), "unpaid")
-
-    assert leave(database, member.id, date(2024, 9, 1), "unpaid").has_changed is False
-    assert len(published_events(database)) == 2
-
-
-@pytest.mark.parametrize(
-    ("left_on", "reason"), [(date(2024, 9, 2), "unpaid"), (date(2024, 9, 1), "death")]
-)
-def test_leaving_again_with_different_date_or_reason_raises_conflict(
-    database: Database, vault: Vault, left_on: date, reason: str
-) -> None:
-    member = register_member(database, vault, join_request()).value
-    leave(database, member.id, date(2024, 9, 1), "unpaid")
-
-    with pytest.raises(Conflict):
-        leave(database, member.id, left_on, reason)
-
-
-@pytest.mark.parametrize("left_on", [date(2024, 5, 5), TOMORROW])
-def test_departure_date_must_be_between_join_date_and_today(
-    database: Database, vault: Vault, left_on: date
-) -> None:
-    member = register_member(database, vault, join_request()).value
-
-    with pytest.raises(Invalid) as refused:
-        leave(database, member.id, left_on, "unpaid")
-
-    assert set(refused.value.errors) == {"left_on"}
-    assert len(published_events(database)) == 1
-
-
-def test_member_can_leave_on_day_of_joining(database: Database, vault: Vault) -> None:
-    member = register_member(database, vault, join_request()).value
-
-    assert leave(database, member.id, date(2024, 5, 6), "death").has_changed
-
-
-@pytest.mark.parametrize("status", ["erased", "merged"])
-def test_erased_or_merged_member_cannot_leave_or_transfer(
-    database: Database, vault: Vault, status: str
-) -> None:
-    member = register_member(database, vault, join_request()).value
-    with database.transaction() as session:
-        get_row(session, Member, member.id).status = status
-
-    with pytest.raises(Conflict):
-        leave(database, member.id, date(2024, 9, 1), "unpaid")
-    request = TransferRequest(unit="0114", on=date(2024, 9, 1))
-    with pytest.raises(Conflict), database.transaction() as session:
-        transfer_member(session, lock_tree(session), locked(session, Member, member.id), request)
-
-    assert len(published_events(database)) == 1
-
-
-def test_ending_membership_of_unknown_member_raises_not_found(database: Database) -> None:
-    with pytest.raises(NotFound), database.transaction() as session:
-        end_membership(
-            session,
-            locked(session, Member, uuid4()),
-            DepartureRequest(left_on=date(2024, 9, 1), reason="unpaid"),
-        )

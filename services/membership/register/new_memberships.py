@@ -212,10 +212,14 @@ class NewMembershipRules:
         if member.id in self._prospect_ids and member.id != request.prospect_id:
             raise invalid("id", "This id is in use. Send a new one.")
         if request.prospect_id is not None:
-            claim_prospect(self._prospects, request.prospect_id, member.id)
+            # Only try the claim, on a copy, because the request can still be refused below.
+            claim_prospect(self._prospects.copy(), request.prospect_id, member.id)
         if with_same_id is not None:
             raise Conflict("id_in_use", ID_IN_USE)
         self._check_new_person(member)
+
+        if request.prospect_id is not None:
+            claim_prospect(self._prospects, request.prospect_id, member.id)
         self._by_id[member.id] = member
         self._matches.add(member)
         self._possible_recruiters.add(member.id)

@@ -28,6 +28,7 @@ from tests.membership.factories.members import (
     register_members,
     unit_request,
 )
+from tests.membership.factories.prospects import create_prospect
 
 TOMORROW = clock.today() + timedelta(days=1)
 DAY_BEFORE_JOINING = date(2024, 5, 5)
@@ -248,6 +249,18 @@ def test_batch_reports_outcome_of_each_item_in_order(database: Database, vault: 
     members = [stored, new, other_new, without_id]
     assert count_members(database) == len(members)
     assert len(published_events(database)) == len(members)
+
+
+def test_refused_item_leaves_its_prospect_to_a_later_item(database: Database, vault: Vault) -> None:
+    stored = register_member(database, vault, join_request()).value
+    prospect = create_prospect(database, vault)
+    with_used_id = join_request(id=stored.id, prospect_id=prospect.id)
+    valid = join_request(prospect_id=prospect.id)
+
+    refused, accepted = register_members(database, vault, [with_used_id, valid])
+
+    assert isinstance(refused.problem, Conflict)
+    assert accepted.created
 
 
 def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> None:

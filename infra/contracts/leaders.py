@@ -1,4 +1,14 @@
-"""The RPC calls that decide who sees an activity leader's name, and whose names the leader sees."""
+"""The RPC calls about activity leaders.
+
+Campaign knows who leads each activity, but only membership knows people's names. So membership asks
+campaign for ids, and adds the names. It does so for three purposes:
+
+- LIST_LEADERS: to show a reader the leaders of some activities, if the reader may see them.
+- LIST_LEADER_OFFERS: to find the members who have volunteered to lead activities on a topic.
+- GET_LEADER_SHEET: to show a leader who has signed up, so that they can tick off who came.
+
+With GET_BYLINE, the mail service asks membership for the text that presents a leader in a mail.
+"""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -55,13 +65,14 @@ class Byline:
 
 @dataclass(frozen=True, kw_only=True)
 class OffersRequest:
-    topic: str | None
+    topic: str | None  # None asks for the offers on all topics.
 
 
+# A member's standing offer to lead activities. It has nothing to do with an offer of training.
 @dataclass(frozen=True, kw_only=True)
 class Offer:
     member_id: UUID
-    topics: list[str]
+    topics: list[str]  # Empty if the member will take any topic.
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -92,6 +103,7 @@ class Sheet:
     `guests` counts the non-members who came but are not named in `entries`.
     """
 
+    # The activity's unit, or None unless the member leads the activity and it is within a week.
     unit: str | None
     entries: list[SheetEntry]
     guests: int

@@ -16,8 +16,10 @@ Mode = Literal["physical", "remote", "hybrid"]
 
 def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
     """Return the URL path of an activity's public sign-up page."""
-    branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
-    return f"{ADDRESSES['meet']}/{next((node.code for node in branches), unit)}/{activity_id}"
+    nodes = filter(None, map(tree.get, tree.path(unit)))
+    branches = [node.code for node in nodes if node.kind == "branch"]
+    branch_or_unit = branches[0] if branches else unit
+    return f"{ADDRESSES['meet']}/{branch_or_unit}/{activity_id}"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -43,7 +45,7 @@ class OccasionDetails:
     """
 
     id: UUID
-    uid: str
+    uid: str  # The id of the calendar entry, by which a calendar recognises an update.
     version: int
     unit: UnitCode
     open: bool
@@ -52,7 +54,7 @@ class OccasionDetails:
     mode: Mode
     place: Annotated[str | None, Text(max_length=500)]
     link: Annotated[str | None, Text(max_length=500)]
-    starts_on: date | None
+    starts_on: date | None  # None for a self-paced course.
     starts_at: datetime | None
     ends_at: datetime | None
     is_cancelled: bool

@@ -1,4 +1,13 @@
-"""The mail service's RPC calls about recipients: lists, e-mail addresses and personal links."""
+"""The RPC calls with which a message is addressed, and the types of their requests and answers.
+
+The mail service asks the other services whom to write to, and at which address. For a branch's
+newsletter, it checks that the author still has their role (GET_AUTHORITY), fetches the members' ids
+page by page (LIST_AUDIENCE), and gets their addresses just before sending (GET_RECIPIENTS).
+
+The other calls serve particular messages: reminders of the fee (LIST_DEBTORS), answers to proposals
+(GET_AUTHORS), consultations and surveys (GET_QUESTION, CREATE_ANSWER_LINKS), and letters to members
+without e-mail (GET_PAPER_COPY).
+"""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -62,6 +71,8 @@ class AudienceRequest(Selection):
     units: list[UnitCode]
     member_ids: Ids | None = None
     draw_id: UUID | None = None
+    # Leaves out the members who are unconfirmed now. `confirmed_by` does so for an earlier time,
+    # such as when a consultation opened.
     only_confirmed: bool = False
     confirmed_by: datetime | None = None
     in_units_since: date | None = None
@@ -98,6 +109,9 @@ class DebtorPage(AudiencePage):
     `to_end` are the lapsed members whose memberships can be ended. It and `due_on` have the stale.
     """
 
+    # For example, Anna and Bo both owe the fee, but Bo's branch has recorded no fees for months, so
+    # he may well have paid. Only Anna is in the inherited lists of recipients, and `stale` is 1.
+    # Both are in `due_on`, which is keyed by member id, and either can be in `to_end`.
     due_on: dict[str, date]
     stale: int
     to_end: list[UUID]
@@ -154,6 +168,8 @@ class RecipientsRequest:
     despite_bounce: bool = False
     despite_departure: bool = False
     sending_unit: UnitCode | None = None
+    # The kind of mail that is being sent, if members can turn it off. It selects the opt-outs for
+    # `Recipient.opted_out_at`. With None, only an opt-out from all mail counts.
     choice: str | None = None
 
 
@@ -177,13 +193,18 @@ class Recipient:
     reply_to: Annotated[str | None, Text(max_length=320)] = None
     invitation_token: str | None = None
     subscription_token: str | None = None
+    # An officer, for example, can record an opt-out for the member. The mail service then sends
+    # nothing of that kind, unless the member has turned it on again since.
     opted_out_at: datetime | None = None
     fee: Fee = field(default_factory=Fee)
     """Empty unless the person is asked to pay."""
 
     @property
     def is_addressed_as_member(self) -> bool:
-        """The membership service gives a first name only with a member's current address."""
+        """Whether the mail goes to a member, and not to a prospect or a member's former address.
+
+        Membership sends no first name in those two cases, so the name tells them apart.
+        """
         return bool(self.first_name)
 
 
@@ -279,6 +300,7 @@ class Authority:
     """Whether an author may still send a message, and the nearest chairs with their unit."""
 
     is_held: bool
+    # If the author has lost their role, the message is paused, and these chairs are told.
     chair_unit: UnitCode
     chair_ids: list[UUID]
 

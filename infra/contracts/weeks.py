@@ -1,4 +1,13 @@
-"""The RPC calls that fetch the data for the weekly mail that suggests what a unit should do."""
+"""The RPC calls that fetch the data for the weekly mail that suggests what a unit should do.
+
+The mail service sends one `WeekRequest` to each of the other services, and chooses from their
+answers a few *things* to do, such as "call three new members". The overview screen shows them too.
+
+- A *chore* is a thing for which people are waiting, such as `call_newcomers`.
+- A *remedy* is the thing to do about a goal that is behind, such as `knock` on doors.
+- The *turn of the year* lasts from January to April. The overview then also lists yearly *steps*,
+  such as printing last year's report, setting targets and holding the annual meeting.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -44,7 +53,7 @@ SCOPES_OF_ACTIONS: Mapping[str, str] = {
     "plan": "campaign:activities",
     "teach": "training:write",
 }
-"""The scopes of the screen on which each thing is done."""
+"""The scopes that an officer needs for each kind of thing. If two are listed, both are needed."""
 
 
 def year_turn_ends_on(today: date) -> date:
@@ -62,6 +71,8 @@ class WeekRequest:
 
     unit: UnitCode
     children: bool = False
+    # Set for the overview of a district or the party, whose officers should not be asked to do
+    # what the branches do themselves.
     skip_branch_work: bool = False
 
     def units(self, tree: Tree) -> list[str]:
@@ -97,9 +108,11 @@ class PeopleFacts:
     unit: UnitCode
     chores: dict[str, Group] = field(default_factory=dict)
     willing: Group | None = None
+    # A request with child units looks for work that they have left undone for too long. These
+    # pairs have no deadline, so they are not counted then.
     like_expelled: int = 0
     vacancies: list[str]
-    vacated_on: date | None = None
+    vacated_on: date | None = None  # When the last of the vacant roles became vacant.
     expired_terms: Group | None = None
     expired_boards: list[UnitCode] = field(default_factory=list)
     without_members: list[UnitCode] = field(default_factory=list)
@@ -115,11 +128,16 @@ class PeopleOfUnits:
     """
 
     items: list[PeopleFacts]
+    # Unlike a chore, these have only a count and no first day: nominations and likely duplicates.
     waiting: dict[str, int] = field(default_factory=dict)
     """How many records wait for an officer, by the kind of thing to do."""
     passed_up: dict[str, list[UnitCode]] = field(default_factory=dict)
     """The branches that have a chore but no officer for it, by the kind of thing to do."""
+    # Whether the unit has recorded any fees. If so, and it has no lapsed members left, the step
+    # "end lapsed memberships" is shown as done. A district is not told of the lapses that its
+    # branches handle, so it gets False, or the step would always look done.
     records_fees: bool = False
+    # When the first of the unit's terms of office expires, which shows whether an election is due.
     first_term_ends_on: date | None = None
 
 
@@ -139,6 +157,7 @@ class Calendar:
     next_on: date | None
 
 
+# Campaign's whole answer: the calendars, and the other things that wait in that service.
 @dataclass(frozen=True, kw_only=True)
 class Calendars:
     """The latest and next activity dates of each unit in a subtree that has any activities."""
@@ -223,7 +242,8 @@ class GoalPaces:
 
     items: list[GoalPace]
     targets_year: int | None = None
-    has_last_report: bool = False
+    has_last_report: bool = False  # Whether there is anything to report for last year.
+    # Whether the unit has divided this year's targets, or None if it has no targets to divide.
     has_divided_targets: bool | None = None
 
 

@@ -119,7 +119,8 @@ def wrong_code() -> Invalid:
 def clean_address(pasted: str) -> str:
     """Remove invisible characters and stray spaces from a pasted e-mail address.
 
-    Dashes become hyphens. A space between two words is kept, because the first may be a name.
+    Dashes become hyphens. A space between two words is kept, because joining the words of
+    "Anna anna@example.org" would give an address that looks valid but is wrong.
     """
     kept = (character for character in pasted if unicodedata.category(character) != "Cf")
     hyphenated = "".join(

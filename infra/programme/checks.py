@@ -21,7 +21,6 @@ from infra.programme.vocabulary import (
     BUILT_IN_ROLES,
     FIGURES,
     LEADERSHIP,
-    LEVELS,
     PARENT_LEVEL,
     TRAINING_OBLIGATIONS,
     WELCOME_CALL,
@@ -125,7 +124,7 @@ def _map(programme: Programme) -> Iterator[Fault]:
 
 
 def _levels(programme: Programme) -> Iterator[Fault]:
-    for level in LEVELS[:3]:
+    for level in ("party", "district", "branch"):
         if level not in programme.levels:
             yield Fault(f"levels.{level}", "Is missing. Add it, with your own name for it.")
 

@@ -130,7 +130,9 @@ def _courses(programme: Programme) -> Iterator[Fault]:
         yield from _too_long(COURSES_FILE, f"courses.{key}.title", course.title, MAX_TITLE_LENGTH)
     introduction = programme.introduction
     obligation = f"obligations.{INTRODUCTION}"
-    if (introduction is None) == (INTRODUCTION in programme.obligations):
+    has_course = introduction is not None
+    has_obligation = INTRODUCTION in programme.obligations
+    if has_course != has_obligation:
         remedy = f"Remove it, or add {obligation} to programme.toml."
         if introduction is None:
             remedy = f"Is missing. Add it with a title and a text, or remove {obligation}."

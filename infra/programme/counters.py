@@ -1,4 +1,9 @@
-"""The counters that goals can measure. See docs/contributing/walk-through.md."""
+"""The counters that a programme's goals can measure.
+
+A goal names a counter, such as `conversations`, or one *part* of it, such as `conversations.door`.
+The metrics service stores its numbers under names called *measures*, and each counter says which
+measures it reads. docs/contributing/walk-through.md shows how to add a counter.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass, field
@@ -10,16 +15,17 @@ from infra.programme.vocabulary import ARENAS, PANEL_MEASURES, SOURCES, WELCOME_
 
 Chapter = Literal["members", "activities", "education", "panel", "organisation"]
 TOTAL = ""
+"""The part that stands for the whole counter."""
 
 
 class Kind(Enum):
     """How a goal's value is calculated, which also determines how its status is judged."""
 
-    FLOW = "flow"
-    STOCK = "stock"
-    SHARE = "share"
-    CEILING = "ceiling"
-    PANEL = "panel"
+    FLOW = "flow"  # A sum over the year, such as members recruited.
+    STOCK = "stock"  # The number on one day, such as members in all.
+    SHARE = "share"  # One count divided by another, such as the offers made on time.
+    CEILING = "ceiling"  # A sum over the year that must not exceed its target, such as departures.
+    PANEL = "panel"  # The share of good answers in the member panel's latest survey.
 
 
 SHARES = frozenset({Kind.SHARE, Kind.PANEL})
@@ -32,17 +38,41 @@ class Counter:
 
     kind: Kind
     measures: tuple[str, ...]
-    """The names under which counts are stored. `guests.` is a prefix, and `.due` is a suffix."""
+    """The names under which counts are stored.
+
+    A name that ends in a dot is a prefix: `conversations.` covers `conversations.door` and every
+    other arena. A name that begins with a dot follows the part: `.due` for the part
+    `member_education` means `member_education.due`.
+    """
     chapter: Chapter
     """The chapter of the annual report that shows the goals based on this counter."""
     _: KW_ONLY
     parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
-    """Returns the categories that a goal can be limited to, such as `door` among conversations."""
+    """Returns the parts that a programme's goals can name, such as `door` among conversations.
+
+    Without TOTAL, a goal must name a part. Without any parts, the programme cannot use the counter.
+    """
     chapter_of_part: Mapping[str, Chapter] = field(default_factory=dict)
     counts_units: bool = False
     """Whether the target is computed from the number of units, such as one chair per branch."""
     from_register: bool = False
     """Whether the count comes from the member register. If not, zero means "not reported"."""
+
+
+def _recruitment_parts(programme: Programme) -> list[str]:
+    sources = list(SOURCES)
+    if not programme.features.trade_unions:
+        sources.remove("union")
+    return [TOTAL, *sources]
+
+
+def _activity_parts(programme: Programme) -> list[str]:
+    kinds = [name for name, kind in programme.activity_kinds.items() if not kind.board_only]
+    return [TOTAL, *kinds]
+
+
+def _total_if(is_in_programme: bool) -> list[str]:
+    return [TOTAL] if is_in_programme else []
 
 
 COUNTERS = {
@@ -51,7 +81,7 @@ COUNTERS = {
         Kind.FLOW,
         ("recruited.",),
         "members",
-        parts=lambda p: [s for s in (TOTAL, *SOURCES) if s != "union" or p.features.trade_unions],
+        parts=_recruitment_parts,
         from_register=True,
     ),
     "left": Counter(
@@ -62,15 +92,7 @@ COUNTERS = {
     "conversations": Counter(
         Kind.FLOW, ("conversations.",), "activities", parts=lambda _: [TOTAL, *ARENAS]
     ),
-    "activities": Counter(
-        Kind.FLOW,
-        ("activities.",),
-        "activities",
-        parts=lambda p: [
-            TOTAL,
-            *(k for k, kind in p.activity_kinds.items() if not kind.board_only),
-        ],
-    ),
+    "activities": Counter(Kind.FLOW, ("activities.",), "activities", parts=_activity_parts),
     "participants": Counter(Kind.FLOW, ("participants.",), "activities"),
     "guests": Counter(Kind.FLOW, ("guests.",), "activities"),
     "signatures": Counter(Kind.FLOW, ("signatures",), "activities"),
@@ -79,28 +101,35 @@ COUNTERS = {
         Kind.FLOW,
         ("conference",),
         "activities",
-        parts=lambda p: [TOTAL] if p.features.conference else [],
+        parts=lambda programme: _total_if(programme.features.conference),
         counts_units=True,
     ),
     "courses": Counter(
-        Kind.FLOW, ("courses.",), "education", parts=lambda p: [TOTAL, *p.course_kinds]
+        Kind.FLOW,
+        ("courses.",),
+        "education",
+        parts=lambda programme: [TOTAL, *programme.course_kinds],
     ),
     "obligations": Counter(
         Kind.SHARE,
         (".due", ".on_time", ".took_part"),
         "education",
-        parts=lambda p: p.obligations,
+        parts=lambda programme: programme.obligations,
         chapter_of_part={WELCOME_CALL: "members"},
     ),
     "panel": Counter(Kind.PANEL, (".answers", ".good"), "panel", parts=lambda _: PANEL_MEASURES),
     "roles": Counter(
-        Kind.STOCK, ("roles.",), "organisation", parts=lambda p: p.roles, counts_units=True
+        Kind.STOCK,
+        ("roles.",),
+        "organisation",
+        parts=lambda programme: programme.roles,
+        counts_units=True,
     ),
     "commitments": Counter(
         Kind.STOCK,
         ("commitments.party", "commitments.district", "commitments.branch"),
         "organisation",
-        parts=lambda p: [TOTAL] if p.commitments else [],
+        parts=lambda programme: _total_if(bool(programme.commitments)),
         counts_units=True,
     ),
 }

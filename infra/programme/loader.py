@@ -97,13 +97,15 @@ def _read_units(folder: Path) -> list[Unit]:
     # Excel separates by semicolons in many countries, and then writes decimal commas.
     delimiter = ";" if ";" in text.partition("\n")[0] else ","
     rows = _numbered_rows(folder, text, delimiter)
-    columns = [heading.strip().lower() for heading in next(rows, (1, []))[1]]
+    _, headings = next(rows, (1, []))
+    columns = [heading.strip().lower() for heading in headings]
     units = []
     faults = list(_check_columns(columns))
     if faults:
         raise ProgrammeError(folder, faults[:20])
     for number, row in rows:
         key = f"row {number}"
+        # A cell beyond the last heading gets the column name "".
         pairs = list(zip_longest(columns, map(str.strip, row), fillvalue=""))
         cells = {
             column: cell.replace(",", ".") if column in ("latitude", "longitude") else cell

@@ -135,10 +135,10 @@ class Level:
     """The grammatical forms of a level's name, such as "branch", "branches" and "a branch"."""
 
     one: Translated
-    other: Translated
+    other: Translated  # The plural.
     a: Translated
     the: Translated
-    the_other: Translated
+    the_other: Translated  # The definite plural.
     place: Translated | None = None
     """The word for the area that a unit at this level covers, such as "county"."""
 
@@ -340,6 +340,8 @@ class Guides:
 
 @dataclass(frozen=True, kw_only=True)
 class FirstCourse:
+    """A course that the training service creates by itself, so that a new installation has it."""
+
     kind: str
     title: Translated
     description: Translated | None = None

@@ -47,8 +47,8 @@ class TermData(RoleData):
 def may_owe_training(data: RoleData) -> bool:
     """Whether a role event can affect who must be offered the course for elected officials.
 
-    Only elected offices and roles marked `elected` count. A start event marked `veteran` (the
-    holder's earlier training is unknown) is ignored.
+    Only elected offices and roles marked `elected` count. A start event marked `veteran` is
+    ignored: the role began long before its import, so nobody knows what its holder was offered.
     """
     is_elected = data.elected or data.role == ELECTED_OFFICE
     return is_elected and not (isinstance(data, StartedData) and data.veteran)
@@ -112,7 +112,8 @@ class ElectedPeriod(RolePeriod):
     def apply(self, event: Event[RoleData]) -> bool:
         if not isinstance(event.data, TermData):
             return super().apply(event)
-        # The list only grows, so the longest is the latest. A correction leaves it unchanged.
+        # Each event lists all changes so far, so the longest list is the latest. Revisions do not
+        # matter here, because correcting the role's dates leaves the list unchanged.
         if len(event.data.term_changes) > len(self.term_days):
             self.term_changes = [str(day) for day in event.data.term_changes]
         return False

@@ -2,8 +2,13 @@
 
 The membership service owns the tree. Other services copy it from `unit_registered` and
 `unit_changed` events, so they can answer requests without calling membership.
+
+`apply_unit_events` stores the copy, and every change gives the tree a new `TreeVersion`. Two caches
+compare that version with their own to avoid loading the tree again: `Units` at most once a second,
+and `VersionCache` on every call.
 """
 
+import math
 import secrets
 import time
 from collections.abc import Callable, Iterable
@@ -24,6 +29,9 @@ TREE_CHANGED = "tree_changed"
 """The `session.info` key that is set when a transaction changes the unit tree."""
 
 CACHE_SECONDS = 1.0
+NEVER = -math.inf
+"""A time that is earlier than every value of `time.monotonic()`."""
+
 T = TypeVar("T")
 
 
@@ -86,13 +94,13 @@ class Units:
 
     def __init__(self) -> None:
         self._tree = Tree(())
-        self._version = -1
-        self._checked_at = 0.0
-        self._invalidated_at = 0.0
+        self._version: int | None = None
+        self._checked_at = NEVER
+        self._invalidated_at = NEVER
 
     def invalidate(self) -> None:
         """Make the next read check whether the cached unit tree is out of date."""
-        self._checked_at = 0.0
+        self._checked_at = NEVER
         self._invalidated_at = time.monotonic()
 
     def tree(self, session: Session) -> Tree:
@@ -105,12 +113,17 @@ class Units:
         now = time.monotonic()
         if now - self._checked_at <= CACHE_SECONDS:
             return self._tree
-        if self._checked_at:
-            # Other threads keep using the cached tree while this one checks the version.
+        is_only_expired = self._checked_at != NEVER
+        if is_only_expired:
+            # Other threads may keep using the cached tree while this one checks the version. They
+            # must not if the cache is empty or was invalidated.
             self._checked_at = now
         version = session.scalar(VERSION) or 0
         tree = self._tree if version == self._version else load_tree(session)
-        if session.info.get(STARTED_AT, now) > self._invalidated_at:
+        # A read-only transaction that began before the last invalidation may still see the old
+        # tree. It can use that tree itself, but must not put it back into the cache.
+        transaction_started_at = session.info.get(STARTED_AT, now)
+        if transaction_started_at > self._invalidated_at:
             self._tree = tree
             self._version = version
             self._checked_at = now
@@ -136,11 +149,14 @@ class VersionCache(Generic[T]):
             return self._load(session)
         query = LOCK_VERSION if lock else VERSION
         version = session.connection().scalars(query).one()
-        cached = self._cached.get(session.get_bind())
-        if cached is None or cached[0] != version:
-            cached = (version, self._load(session))
-            self._cached[session.get_bind()] = cached
-        return cached[1]
+        database = session.get_bind()
+        if database in self._cached:
+            cached_version, value = self._cached[database]
+            if cached_version == version:
+                return value
+        value = self._load(session)
+        self._cached[database] = (version, value)
+        return value
 
 
 def load_tree(session: Session) -> Tree:
@@ -150,7 +166,8 @@ def load_tree(session: Session) -> Tree:
 
 def bump_tree_version(session: Session) -> None:
     """Give the tree a new version. This blocks other changes to the tree until the commit."""
-    # A counter would repeat itself after a failover, and caches would then keep the lost tree.
+    # The version is random, because a failover can lose the latest changes. A counter would then
+    # give the next change a number that caches already have for a lost tree.
     session.execute(update(TreeVersion).values(version=secrets.randbits(53)))
     session.info[TREE_CHANGED] = True
 
@@ -168,12 +185,14 @@ def apply_unit_events(
     codes = {unit.code for unit in received}
     rows = session.scalars(select(Unit).where(Unit.code.in_(codes)).with_for_update())
     latest = {unit.code: unit for unit in rows}
+    # Detach the rows, so that they keep their old values for the caller after the upsert below.
     for unit in latest.values():
         session.expunge(unit)
     changes: list[tuple[Unit | None, Unit]] = []
     for unit in received:
         before = latest.get(unit.code)
-        # Version 1 comes twice if a failover lost the unit, and it is then registered again.
+        # An equal version is applied too. If a failover loses a new unit in membership, it is
+        # registered again with version 1, and perhaps with other values.
         if before is None or before.version <= unit.version:
             latest[unit.code] = unit
             changes.append((before, unit))
@@ -190,9 +209,11 @@ def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
     """
     bump_tree_version(session)
     session.execute(update(Unit).where(Unit.code == merge.code).values(successor=merge.into))
+    # A merge closes the merged unit. A unit that is open again no longer leads to its successor.
     closed = select(Unit.code, Unit.successor).where(~Unit.open, Unit.code != merge.code)
     successors = dict(session.execute(closed).all())
     into = merge.into
+    # Each link is removed as it is followed, so that a cycle of merges cannot loop for ever.
     while successor := successors.pop(into, None):
         into = successor
     return replace(merge, into=into)

@@ -14,6 +14,8 @@ from infra.localisation.country import swedish_numbers
 from infra.programme.current import PROGRAMME
 
 WORD_WITH_DIGIT = re.compile(r"\b[A-Za-z]{0,6}[0-9](?:[\w.+-]{0,22}\w)?")
+"""A word that could be a personal number, such as "010190-123A", with up to six letters first."""
+
 MIN_DIGITS = 7
 
 
@@ -81,7 +83,9 @@ def _library_rules(module_name: str) -> PersonalNumbers:
 
     def is_in(text: str) -> bool:
         words = WORD_WITH_DIGIT.findall(text)
-        candidates = (*words, *map("".join, pairwise(words)))
+        # Neighbouring words are also tried together, because a number can contain a space.
+        joined_pairs = [first + second for first, second in pairwise(words)]
+        candidates = [*words, *joined_pairs]
         return any(
             sum(map(str.isdigit, candidate)) >= MIN_DIGITS and module.is_valid(candidate)
             for candidate in candidates

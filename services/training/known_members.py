@@ -1,13 +1,20 @@
-"""Member data from membership events, stored because events may arrive out of order.
+"""Training's copy of what membership's events have said about each member.
 
-An event with a higher revision supersedes the member's data from earlier revisions.
-Lock members before locking course sessions or obligations.
+Events can arrive in any order, so each joining, departure, transfer and merge is stored as a row of
+its own. `load_members` puts a member's rows together as a `Member`.
+
+A correction in the register publishes the member's history again with a higher `revision`, and the
+rows with a lower revision are then ignored. For example, Anna joins and leaves (revision 0). A
+registrar voids the departure, so her joining is published again (revision 1). The stored departure
+still has revision 0, and no longer counts.
+
+To avoid deadlocks, lock members before locking course sessions or obligations.
 """
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, String, exists, false, select
@@ -18,6 +25,12 @@ from infra.database.queries import among_condition
 from infra.domain.organisation.departures import Departure, MemberData, departed
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges
 from infra.events.event import Event
+
+NOT_ENDED = date.max
+"""The end of a membership that still lasts. It is later than every real day."""
+
+NO_MEMBERSHIP = date.min
+"""The `last_end` of an id without a valid membership. It is earlier than every real day."""
 
 
 class KnownMember(Base):
@@ -33,6 +46,7 @@ class KnownMember(Base):
     is_erased: Mapped[bool] = mapped_column(server_default=false())
 
 
+# One row per member, which says whether they are a former member now. It decides about their seats.
 class MemberDeparture(Departure, Base):
     __tablename__ = "training_member_departure"
 
@@ -50,6 +64,7 @@ class MembershipStart(Base):
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
+# One row per departure, which says when each membership ended. It decides about their obligations.
 class MembershipEnd(Base):
     __tablename__ = "membership_end"
 
@@ -79,11 +94,23 @@ class Transfer(Base):
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
+class _Recency(NamedTuple):
+    """A sort key for a member's memberships, in which the latest membership is the greatest."""
+
+    revision: int
+    ended_on: date
+    joined_on: date
+    event_id: UUID
+
+
 @dataclass(kw_only=True)
 class Member:
     """What membership's events have said about one member. The defaults describe an unknown id.
 
-    Departures and transfers that were later corrected are left out. Transfers are oldest first.
+    `merged` means that this id is a duplicate, which was merged into another member.
+
+    Departures and transfers that were later corrected are left out, and transfers are oldest first.
+    `starts` includes corrected rows, so that `unit` is known before their replacements arrive.
     """
 
     revision: int = 0
@@ -98,15 +125,7 @@ class Member:
         """The unit of the latest membership, even if it has ended. An erased member has none."""
         if self.erased or not self.starts:
             return None
-        start = max(
-            self.starts,
-            key=lambda membership_start: (
-                membership_start.revision,
-                self._end_of(membership_start),
-                membership_start.joined_on,
-                membership_start.event_id,
-            ),
-        )
+        start = max(self.starts, key=self._recency_of)
         end = self._end_of(start)
         moves = [
             transfer for transfer in self.transfers if start.joined_on <= transfer.moved_on <= end
@@ -115,14 +134,21 @@ class Member:
 
     @property
     def last_end(self) -> date:
-        """The day the member last left: `date.max` if still a member, `date.min` if never one."""
-        valid = [
-            start for start in self.starts if start.revision >= self.revision and not self.merged
-        ]
-        return max(map(self._end_of, valid), default=date.min)
+        """The day on which the latest membership ended, or NOT_ENDED for a current member.
+
+        It is NO_MEMBERSHIP for an unknown id, a merged duplicate or a voided membership.
+        """
+        if self.merged:
+            return NO_MEMBERSHIP
+        ends = [self._end_of(start) for start in self.starts if start.revision >= self.revision]
+        return max(ends, default=NO_MEMBERSHIP)
+
+    def is_member_after(self, day: date) -> bool:
+        """Whether the person is still a member, or left later than `day`."""
+        return self.last_end > day
 
     def membership_end(self, joined_on: date, previous_left_on: date | None) -> date:
-        """Return the day a membership ended, or `date.max` if it has not ended.
+        """Return the day on which the membership that began on `joined_on` ended, or NOT_ENDED.
 
         `previous_left_on` is the day the member's previous membership ended. It is needed because a
         member can leave and rejoin on the same day.
@@ -132,10 +158,13 @@ class Member:
             for day in self.departure_days
             if day >= joined_on and (previous_left_on is None or day > previous_left_on)
         ]
-        return min(ends, default=date.max)
+        return min(ends, default=NOT_ENDED)
 
     def _end_of(self, start: MembershipStart) -> date:
         return self.membership_end(start.joined_on, start.previous_left_on)
+
+    def _recency_of(self, start: MembershipStart) -> _Recency:
+        return _Recency(start.revision, self._end_of(start), start.joined_on, start.event_id)
 
 
 def _current_revision_condition(model: type[MembershipEnd | Transfer]) -> ColumnElement[bool]:
@@ -162,6 +191,7 @@ def load_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
         member = members[known.member_id]
         member.revision = known.revision
         member.erased = known.is_erased
+        # A merge that was undone is stored as a merge of the member into their own id.
         member.merged = merge is not None and merge.into_id != known.member_id
         if start and start not in member.starts:
             member.starts.append(start)
@@ -199,6 +229,7 @@ def erased_members(session: Session, members: Collection[UUID]) -> set[UUID]:
 
 
 def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
+    """Return those of the members who have left without rejoining, or have been erased."""
     return departed(session, MemberDeparture, members) | erased_members(session, members)
 
 
@@ -215,9 +246,10 @@ def lock_members(session: Session, members: Collection[UUID]) -> None:
     """Lock these members until the commit, creating rows for unknown members.
 
     Without the lock, two replicas could handle events about the same member concurrently and miss
-    each other's changes.
+    each other's changes. Event handlers use this function, and requests use `lock_known_members`.
     """
     rows = [{"member_id": member_id} for member_id in members]
+    # Overwriting an id with itself changes nothing, but locks a row that already exists.
     upsert_all(session, KnownMember, rows, overwrite=["member_id"])
 
 
@@ -236,11 +268,13 @@ def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeD
 
 
 def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Lock these members until the commit, and return their ids after any merges.
+    """Lock these members until the commit, and map each id to the member's id after any merges.
 
-    Members unknown to the training service are not locked.
+    For example, if Bo was merged into Anna, asking for Bo locks both and returns `{Bo: Anna}`.
+    Unknown ids get no row and no lock, and map to themselves.
     """
-    # The savepoint is the connection's, so everything pending must be written before it.
+    # The ORM session does not know of the savepoint below. Write its pending changes first, because
+    # they would be lost if they were written inside a savepoint that is rolled back.
     session.flush()
     locked = set(members)
     while True:
@@ -252,7 +286,7 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
             current_ids = resolve_merged_ids(session, members)
             if locked.issuperset(current_ids.values()):
                 return current_ids
-            # The surviving member of a merge must be locked too. The locks are released first,
-            # because taking one out of order could deadlock.
+            # The surviving member of a merge must be locked too. Release the locks and take them
+            # all again in id order, because taking one out of order could deadlock.
             savepoint.rollback()
         locked.update(current_ids.values())

@@ -2,11 +2,20 @@
 
 The party is obliged to offer members certain kinds of training. A completed course of the right
 kind fulfils that obligation, even if no offer was recorded.
+
+`complete_courses` locks what a batch depends on, checks each request in memory, stores the accepted
+completions, and publishes `course_completed`. A member can complete each course once a year.
+
+Who may record a completion depends on the course session:
+
+- For a session with a date, the caller needs access to the unit that holds it. A member whom the
+  caller cannot access must also have enrolled.
+- For a self-paced course (`always_open`), access to the member's unit is enough.
 """
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
-from itertools import product
 from uuid import UUID
 
 from sqlalchemy import select
@@ -49,7 +58,7 @@ from services.training.enrolments.queries import enrolments_of_members, lock_ses
 from services.training.enrolments.use_cases import find_obstacle, refresh_seats, withdraw_enrolment
 from services.training.known_members import lock_known_members
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.models import member_states
+from services.training.obligations.models import MemberStates, Obligation, member_states
 from services.training.obligations.queries import UnitAccessCheck
 from services.training.obligations.records import Completion, valid_completions
 from services.training.obligations.use_cases import (
@@ -58,7 +67,9 @@ from services.training.obligations.use_cases import (
     recompute_obligations,
 )
 
+# Publish `completion_changed` whenever a completion is added, or a field of its response changes.
 announce_changes(Completion, lambda key: CompletionChanged(completion_id=key), CompletionResponse)
+# A session shows its number of completions, so adding or voiding one also changes the session.
 track_changes(CourseSession, Completion.session_id, "voided_at")
 
 
@@ -69,8 +80,9 @@ def complete_course(
     request: CompletionRequest,
 ) -> Created[Completion]:
     """Record that a member completed a course."""
-    item = from_attributes(SessionCompletionRequest, request, session_id=course_session.id)
-    return complete_courses(session, can_access, [item])[0].result()
+    batch_request = from_attributes(SessionCompletionRequest, request, session_id=course_session.id)
+    [outcome] = complete_courses(session, can_access, [batch_request])
+    return outcome.result()
 
 
 def complete_courses(
@@ -81,146 +93,236 @@ def complete_courses(
     Each outcome is the same as if the requests had been sent one by one. A rejected request changes
     nothing.
     """
-    rules = _CompletionRules(session, can_access, requests)
+    batch = _lock_and_load(session, can_access, requests)
     outcomes = []
     for request in requests:
         try:
-            outcomes.append(rules.accept(request))
+            outcomes.append(batch.accept(request))
         except Problem as problem:
             outcomes.append(CreateResult(request.id or new_id(), problem=problem))
-    if new := [outcome.value for outcome in outcomes if outcome.value and outcome.created]:
-        savepoint = session.begin_nested()
-        if len(insert_ignore(session, Completion, new)) < len(new):
-            # Another transaction has just taken one of the ids, which can change later outcomes.
-            savepoint.rollback()
-            return complete_courses(session, can_access, requests)
-        savepoint.commit()
-        outbox.append(session, *map(rules.event_of, new))
-        members = dict.fromkeys(completion.member_id for completion in new)
-        owed = [obligation for member_id in members for obligation in rules.obligations[member_id]]
-        kinds = {rules.courses[completion.course_id].kind for completion in new}
-        recompute_obligations(
-            session, [obligation for obligation in owed if obligation.kind in kinds], rules.states
-        )
-        for course_session, member_id in rules.needless_enrolments(new):
-            withdraw_enrolment(session, course_session, member_id)
+
+    new = [outcome.value for outcome in outcomes if outcome.value and outcome.created]
+    if not new:
+        return outcomes
+    if not _insert_all_or_none(session, new):
+        # Another transaction has just taken one of the ids. Start again, because refusing that
+        # request can change the outcomes of the later ones.
+        return complete_courses(session, can_access, requests)
+    outbox.append(session, *map(batch.event_of, new))
+    recompute_obligations(session, batch.obligations_affected_by(new), batch.states)
+    _withdraw_needless_enrolments(session, batch, new)
     return outcomes
 
 
-class _CompletionRules:
-    """Locks and reads what a batch of completions depends on, and then checks them in memory."""
+@dataclass(frozen=True, kw_only=True)
+class _CompletionBatch:
+    """The rows that a batch of completions depends on, and the checks that run on them."""
 
-    def __init__(
-        self,
-        session: Session,
-        can_access: UnitAccessCheck,
-        requests: Sequence[SessionCompletionRequest],
-    ) -> None:
-        self.can_access = can_access
-        self.current_ids = lock_known_members(session, {request.member_id for request in requests})
-        members = set(self.current_ids.values())
-        requested_condition = CourseSession.id.in_({request.session_id for request in requests})
-        booked = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
-        coming_condition = CourseSession.id.in_(booked) & ~CourseSession.begun_condition()
-        query = select(CourseSession).where(requested_condition | coming_condition)
-        locking = query.order_by(CourseSession.id).with_for_update()
-        locked = session.scalars(locking.execution_options(populate_existing=True)).all()
-        self.course_sessions = {course_session.id: course_session for course_session in locked}
-        self.courses = rows_by_id(
-            session, Course, {course_session.course_id for course_session in locked}
-        )
-        self.required = required_courses(session, self.courses)
-        self.obligations = lock_obligations(session, members)
-        self.states = member_states(session, members)
-        enrolments = enrolments_of_members(session, locked, members)
-        self.seats = {
-            (enrolment.session_id, enrolment.member_id): enrolment.state for enrolment in enrolments
-        }
-        self.used_ids = {
-            *rows_by_id(session, Completion, {request.id for request in requests if request.id})
-        }
+    can_access: UnitAccessCheck
+    current_ids: Mapping[UUID, UUID]
+    """Maps each requested member id to the member's id after any merges."""
+    course_sessions: Mapping[UUID, CourseSession]
+    courses: Mapping[UUID, Course]
+    prerequisites: Mapping[UUID, Sequence[UUID]]
+    obligations_by_member: Mapping[UUID, Sequence[Obligation]]
+    states: MemberStates
+    enrolment_states: Mapping[tuple[UUID, UUID | None], str]
+    """Maps a course session's id and a member's id to "enrolled", "waiting" or "withdrawn"."""
+    used_ids: set[UUID]
 
     def accept(self, request: SessionCompletionRequest) -> CreateResult[Completion]:
-        """Return a new or replayed completion, or raise a Problem. Later requests see a new one."""
+        """Return a new completion, or the stored one for a retry, or raise a Problem."""
         course_session = self.course_sessions.get(request.session_id)
         if course_session is None:
             raise invalid("session_id", "There is no such session.")
         member_id = self.current_ids[request.member_id]
-        course_id = course_session.course_id
         member = self.states[member_id]
-        kind = self.courses[course_id].kind
-        is_own = member.unit is not None and self.can_access(member.unit)
-        if course_session.always_open and not (is_own or self.can_access(course_session.unit)):
-            raise unknown_member("member_id")
-        _check_reach(self.can_access, course_session, is_own)
+        is_own_member = member.unit is not None and self.can_access(member.unit)
+        self._check_access(course_session, is_own_member)
         check_not_future("completed_on", request.completed_on)
-        earlier = member.completion_in(course_id, request.completed_on.year)
-        # Always check a member of another unit. Otherwise the errors below would reveal which
-        # courses they have completed.
-        if earlier is None or not is_own:
-            self._check_participant(course_session, member_id, request.completed_on, is_own)
+
+        earlier = member.completion_in(course_session.course_id, request.completed_on.year)
+        # Always check a member of another unit. Otherwise `_check_retry` would reveal which courses
+        # they have completed.
+        if earlier is None or not is_own_member:
+            _check_session_held(course_session, request.completed_on)
+            if is_own_member:
+                self._check_own_member(course_session, member_id)
+            else:
+                self._check_member_of_other_unit(course_session, member_id)
         if earlier is not None:
-            _check_replay(earlier, course_session, request)
+            _check_retry(earlier, request)
             return CreateResult(earlier.id, earlier)
         if request.id in self.used_ids:
             raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
-        completion = Completion(
-            id=request.id or new_id(),
-            member_id=member_id,
-            course_id=course_id,
-            session_id=course_session.id,
-            unit=course_session.unit,
-            completed_on=request.completed_on,
-            voided_at=None,
-            is_duplicate=False,
-        )
-        # The self-paced introductory course has no organiser, so the member's unit is credited.
-        if course_session.always_open and kind == INTRODUCTION:
-            completion.unit = member.unit or course_session.unit
-        self.used_ids.add(completion.id)
-        member.completions[completion] = kind
-        return CreateResult(completion.id, completion, created=True)
 
-    def needless_enrolments(self, new: list[Completion]) -> Iterator[tuple[CourseSession, UUID]]:
-        """Yield the members' coming sessions of the courses and years that they just completed."""
-        coming = [
-            course_session
-            for course_session in self.course_sessions.values()
-            if not course_session.has_begun
-        ]
-        for later, done in product(coming, new):
-            is_same_year = later.last_day.year == done.completed_on.year
-            is_booked = (later.id, done.member_id) in self.seats
-            if is_booked and is_same_year and later.course_id == done.course_id:
-                yield later, done.member_id
+        completion = self._new_completion(request, course_session, member_id)
+        # The batch's later requests, and the recomputing of obligations, must see this completion.
+        self.used_ids.add(completion.id)
+        member.completions[completion] = self.courses[completion.course_id].kind
+        return CreateResult(completion.id, completion, created=True)
 
     def event_of(self, completion: Completion) -> CourseCompleted:
         kind = self.courses[completion.course_id].kind
         return from_attributes(CourseCompleted, completion, completion_id=completion.id, kind=kind)
 
-    def _check_participant(
-        self, course_session: CourseSession, member_id: UUID, day: date, is_own: bool
-    ) -> None:
-        """Check that the course session has begun, and that the member can have taken part.
+    def obligations_affected_by(self, completions: Sequence[Completion]) -> list[Obligation]:
+        member_ids = dict.fromkeys(completion.member_id for completion in completions)
+        kinds = {self.courses[completion.course_id].kind for completion in completions}
+        return [
+            obligation
+            for member_id in member_ids
+            for obligation in self.obligations_by_member[member_id]
+            if obligation.kind in kinds
+        ]
 
-        A member without a seat must have been allowed to enrol. If they are from another unit (not
-        `is_own`), they must also have enrolled, even if they are waiting or have withdrawn.
-        """
-        if not course_session.always_open:
-            check_not_before("completed_on", day, course_session.starts_on, "the session starts")
-        course_session.check_planned()
-        if not course_session.has_begun:
-            text = "The session has not begun. Record completions when it has."
-            raise Conflict("course_session_not_begun", text)
-        seat = self.seats.get((course_session.id, member_id))
-        if seat == "enrolled" and not (is_own and course_session.always_open):
+    def _check_access(self, course_session: CourseSession, is_own_member: bool) -> None:
+        if _may_report(self.can_access, course_session, is_own_member):
             return
-        required = self.required[course_session.course_id]
-        problem = find_obstacle(course_session, required, self.states[member_id])
-        if not is_own and (problem or seat is None or course_session.always_open):
+        if course_session.always_open:
             raise unknown_member("member_id")
-        if problem:
-            raise recheck_after_pending_events(invalid("member_id", problem.detail))
+        raise _no_access_to_session()
+
+    def _check_own_member(self, course_session: CourseSession, member_id: UUID) -> None:
+        """Require a seat in a session with a date, or else that the member could have enrolled."""
+        has_seat = self.enrolment_states.get((course_session.id, member_id)) == "enrolled"
+        if has_seat and not course_session.always_open:
+            return
+        obstacle = self._obstacle_to_enrolling(course_session, member_id)
+        if obstacle:
+            raise recheck_after_pending_events(invalid("member_id", obstacle.detail))
+
+    def _check_member_of_other_unit(self, course_session: CourseSession, member_id: UUID) -> None:
+        """Require a seat, or a waiting or withdrawn enrolment of a member who could have had one.
+
+        Every refusal says that the member is unknown, so that the caller learns nothing about them.
+        """
+        state = self.enrolment_states.get((course_session.id, member_id))
+        if state == "enrolled":
+            return
+        if state is None or course_session.always_open:
+            raise unknown_member("member_id")
+        if self._obstacle_to_enrolling(course_session, member_id):
+            raise unknown_member("member_id")
+
+    def _obstacle_to_enrolling(
+        self, course_session: CourseSession, member_id: UUID
+    ) -> Conflict | None:
+        required = self.prerequisites[course_session.course_id]
+        return find_obstacle(course_session, required, self.states[member_id])
+
+    def _new_completion(
+        self, request: SessionCompletionRequest, course_session: CourseSession, member_id: UUID
+    ) -> Completion:
+        unit = course_session.unit
+        # The self-paced introductory course has no organiser, so the member's unit is credited.
+        is_introduction = self.courses[course_session.course_id].kind == INTRODUCTION
+        if course_session.always_open and is_introduction:
+            unit = self.states[member_id].unit or unit
+        return Completion(
+            id=request.id or new_id(),
+            member_id=member_id,
+            course_id=course_session.course_id,
+            session_id=course_session.id,
+            unit=unit,
+            completed_on=request.completed_on,
+            voided_at=None,
+            is_duplicate=False,
+        )
+
+
+def _lock_and_load(
+    session: Session, can_access: UnitAccessCheck, requests: Sequence[SessionCompletionRequest]
+) -> _CompletionBatch:
+    """Lock the members, course sessions and obligations, in that order, and load the batch."""
+    current_ids = lock_known_members(session, {request.member_id for request in requests})
+    member_ids = set(current_ids.values())
+    locked = _lock_course_sessions(
+        session, {request.session_id for request in requests}, member_ids
+    )
+    courses = rows_by_id(session, Course, {course_session.course_id for course_session in locked})
+    prerequisites = required_courses(session, courses)
+    obligations_by_member = lock_obligations(session, member_ids)
+    states = member_states(session, member_ids)
+    enrolments = enrolments_of_members(session, locked, member_ids)
+    stored = rows_by_id(session, Completion, {request.id for request in requests if request.id})
+    return _CompletionBatch(
+        can_access=can_access,
+        current_ids=current_ids,
+        course_sessions={course_session.id: course_session for course_session in locked},
+        courses=courses,
+        prerequisites=prerequisites,
+        obligations_by_member=obligations_by_member,
+        states=states,
+        enrolment_states={
+            (enrolment.session_id, enrolment.member_id): enrolment.state for enrolment in enrolments
+        },
+        used_ids=set(stored),
+    )
+
+
+def _lock_course_sessions(
+    session: Session, session_ids: Collection[UUID], member_ids: Collection[UUID]
+) -> Sequence[CourseSession]:
+    """Lock these sessions, and the members' coming sessions, from which they may be withdrawn."""
+    booked = select(Enrolment.session_id).where(Enrolment.member_id.in_(member_ids))
+    coming_condition = CourseSession.id.in_(booked) & ~CourseSession.begun_condition()
+    query = select(CourseSession).where(CourseSession.id.in_(session_ids) | coming_condition)
+    locking = query.order_by(CourseSession.id).with_for_update()
+    return session.scalars(locking.execution_options(populate_existing=True)).all()
+
+
+def _check_session_held(course_session: CourseSession, completed_on: date) -> None:
+    if not course_session.always_open:
+        check_not_before(
+            "completed_on", completed_on, course_session.starts_on, "the session starts"
+        )
+    course_session.check_planned()
+    if not course_session.has_begun:
+        text = "The session has not begun. Record completions when it has."
+        raise Conflict("course_session_not_begun", text)
+
+
+def _check_retry(earlier: Completion, request: SessionCompletionRequest) -> None:
+    """Raise Conflict unless the request repeats the member's earlier completion in that year.
+
+    A retry has the same session and day. If it has an id, the id and the caller must match too.
+    """
+    is_retry = (
+        earlier.session_id == request.session_id and earlier.completed_on == request.completed_on
+    )
+    if is_retry and request.id is not None:
+        is_retry = request.id == earlier.id and was_created_by_caller(earlier)
+    if not is_retry:
+        raise Conflict(
+            "course_completed", "The member has already completed this course in that year."
+        )
+
+
+def _insert_all_or_none(session: Session, completions: Sequence[Completion]) -> bool:
+    """Insert the completions and return True, or insert nothing if any of their ids is taken."""
+    savepoint = session.begin_nested()
+    inserted_ids = insert_ignore(session, Completion, completions)
+    if len(inserted_ids) < len(completions):
+        savepoint.rollback()
+        return False
+    savepoint.commit()
+    return True
+
+
+def _withdraw_needless_enrolments(
+    session: Session, batch: _CompletionBatch, completions: Sequence[Completion]
+) -> None:
+    """Withdraw the members from coming sessions of the course and year that they just completed."""
+    for course_session in batch.course_sessions.values():
+        if course_session.has_begun:
+            continue
+        for completion in completions:
+            is_same_course = course_session.course_id == completion.course_id
+            is_same_year = course_session.last_day.year == completion.completed_on.year
+            is_booked = (course_session.id, completion.member_id) in batch.enrolment_states
+            if is_same_course and is_same_year and is_booked:
+                withdraw_enrolment(session, course_session, completion.member_id)
 
 
 def void_completion(
@@ -236,15 +338,18 @@ def void_completion(
     session.refresh(completion)
     course_session = get_row(session, CourseSession, completion.session_id)
     member_id = completion.member_id
-    _check_reach(can_access, course_session, is_within_reach(session, can_access, member_id))
-    # Undoing a merge must not restore a completion that an officer has voided too.
+    is_own_member = is_within_reach(session, can_access, member_id)
+    if not _may_report(can_access, course_session, is_own_member):
+        raise _no_access_to_session()
+    # `is_duplicate` marks a completion that a merge voided, and that undoing the merge restores.
+    # Clear it, because a completion that an officer has voided must stay void.
     completion.is_duplicate = False
     if completion.voided_at is None:
         completion.voided_at = clock.now()
         session.flush()
         _publish(session, CourseCompletionVoided, completion)
         booked = lock_sessions_of(session, [member_id])
-        recompute_members(session, {member_id: None})
+        recompute_members(session, causes={member_id: None})  # No event caused this change.
         for booked_session in booked:
             refresh_seats(session, booked_session)
     return completion
@@ -287,9 +392,8 @@ def _count_once(session: Session, completions: Sequence[Completion]) -> None:
         if is_duplicate != completion.is_duplicate:
             completion.is_duplicate = is_duplicate
             completion.voided_at = clock.now() if is_duplicate else None
-            _publish(
-                session, CourseCompletionVoided if is_duplicate else CourseCompleted, completion
-            )
+            event_class = CourseCompletionVoided if is_duplicate else CourseCompleted
+            _publish(session, event_class, completion)
     session.flush()
 
 
@@ -299,31 +403,19 @@ def _publish(session: Session, event_class: type[CompletionEvent], completion: C
         completion,
         completion_id=completion.id,
         kind=get_row(session, Course, completion.course_id).kind,
+        # Even after a merge, name the same member as the completion's first event did.
         member_id=completion.merged_from or completion.member_id,
     )
     outbox.append(session, event)
 
 
-def _check_replay(
-    earlier: Completion, course_session: CourseSession, request: CompletionRequest
-) -> None:
-    same_values = (earlier.session_id, earlier.completed_on) == (
-        course_session.id,
-        request.completed_on,
-    )
-    same_request = request.id == earlier.id and was_created_by_caller(earlier)
-    if not same_values or (request.id is not None and not same_request):
-        raise Conflict(
-            "course_completed", "The member has already completed this course in that year."
-        )
+def _may_report(
+    can_access: UnitAccessCheck, course_session: CourseSession, is_own_member: bool
+) -> bool:
+    """Whether the caller can access the session's unit, or for a self-paced course the member's."""
+    return can_access(course_session.unit) or (course_session.always_open and is_own_member)
 
 
-def _check_reach(can_access: UnitAccessCheck, course_session: CourseSession, is_own: bool) -> None:
-    """Raise Forbidden unless the caller has access to the unit that holds the course session.
-
-    For a self-paced course, access to the participant's own unit (`is_own`) is enough.
-    """
-    if not (can_access(course_session.unit) or (course_session.always_open and is_own)):
-        raise recheck_after_pending_events(
-            Forbidden("The token does not reach the session's unit. Use one that does.")
-        )
+def _no_access_to_session() -> Forbidden:
+    text = "The token does not reach the session's unit. Use one that does."
+    return recheck_after_pending_events(Forbidden(text))

@@ -182,8 +182,10 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
     changes = {name: value for name, value in changes.items() if getattr(course, name) != value}
     for name, value in changes.items():
         setattr(course, name, value)
-    course.version += bool(changes)
+    if changes:
+        course.version += 1
     if "title" in changes:
+        # Sessions show their course's title, so subscribers are told that they have changed too.
         titled = select(CourseSession.id).filter_by(course_id=course.id)
         note_changed(session, CourseSession, session.scalars(titled))
     if changes.keys() & {"always_open", "link"}:

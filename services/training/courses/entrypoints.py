@@ -41,6 +41,7 @@ VisibleSession = Annotated[CourseSession, check_visible]
 class CourseEntrypoints(Service):
     @classmethod
     def prepare(cls, settings: Config, database: Database) -> None:
+        # Runs before the service starts, when the programme may have been edited.
         with database.read_only() as session:
             if faults := find_faults(session, PROGRAMME):
                 raise ProgrammeError(PROGRAMME.folder, faults)

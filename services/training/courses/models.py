@@ -64,6 +64,7 @@ class Requirement(Base):
 STATUSES = ("planned", "cancelled")
 CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
 MAX_LENGTH = timedelta(days=400)
+# When and where a session is held. Changing any of these moves the session.
 MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "mode", "place", "address", "link")
 CHANGEABLE_FIELDS = (*MOVING_FIELDS, "ends_on", "capacity", "open")
 
@@ -105,6 +106,11 @@ class CourseSession(Replayable):
     def always_open(self) -> bool:
         """Whether this is the single, unscheduled session that stands for a self-paced course."""
         return self.id == self.course_id
+
+    @classmethod
+    def dated_condition(cls) -> ColumnElement[bool]:
+        """`not always_open` as an SQL condition."""
+        return cls.id != cls.course_id
 
     @property
     def calendar_uid(self) -> str:
@@ -148,7 +154,7 @@ class CourseSession(Replayable):
 
     @property
     def last_offer_day(self) -> date:
-        """The last day on which an offer of this session counts. None counts if it is cancelled."""
+        """The last day on which an offer of this session counts, or `date.min` if cancelled."""
         if self.always_open:
             return date.max
         return self.last_day if self.status == "planned" else date.min
@@ -176,7 +182,9 @@ class CourseSession(Replayable):
         self.check_planned()
         for name in CHANGEABLE_FIELDS:
             setattr(self, name, getattr(changed, name))
-        self.nobody_completed &= self.has_begun
+        if not self.has_begun:
+            # The session was moved into the future, so a report on who completed it is void.
+            self.nobody_completed = False
 
     def cancel(self, reason: str) -> bool:
         """Cancel the course session.

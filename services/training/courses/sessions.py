@@ -200,7 +200,7 @@ def list_sessions(
     if query.stage is not None:
         begun_condition = CourseSession.begun_condition()
         course_sessions = course_sessions.where(
-            CourseSession.id != CourseSession.course_id,
+            CourseSession.dated_condition(),
             ~begun_condition if query.stage == "upcoming" else begun_condition,
         )
     key = (CourseSession.starts_on, CourseSession.id)

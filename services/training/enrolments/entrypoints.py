@@ -26,10 +26,10 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.training.courses.models import CourseSession
 from services.training.enrolments import invitations, own_courses, queries, schemas, use_cases
-from services.training.enrolments.invitations import UpcomingSession, nearest_seats
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import check_member_within, list_member_courses
 from services.training.enrolments.unreported import summarise_unreported
+from services.training.enrolments.upcoming import UpcomingSession, list_upcoming, nearest_seats
 from services.training.known_members import lock_known_members
 from services.training.obligations.models import member_states
 from services.training.obligations.offers import withdraw_offer
@@ -165,7 +165,7 @@ class EnrolmentEntrypoints(Service):
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[UpcomingSession]:
         """List the course sessions that a unit's members can be invited to, earliest first."""
-        return invitations.list_upcoming(session, tree, query, self.caller.unit)
+        return list_upcoming(session, tree, query, self.caller.unit)
 
     @internal_rpc(GET_OCCASION["training"], "training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:

@@ -1,12 +1,12 @@
 """Lets a signed-in member list their courses, enrol and withdraw."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import (
@@ -23,14 +23,14 @@ from infra.validation.fields import ChoiceField
 from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import Description, required_courses
 from services.training.courses.models import Course, CourseSession, Link
-from services.training.enrolments.invitations import (
+from services.training.enrolments.models import STATES, Enrolment
+from services.training.enrolments.queries import enrolment_of
+from services.training.enrolments.upcoming import (
     UpcomingSession,
     describe_upcoming,
     open_near_unit_condition,
     select_upcoming,
 )
-from services.training.enrolments.models import STATES, Enrolment
-from services.training.enrolments.queries import enrolment_of
 from services.training.enrolments.use_cases import (
     enrol_members,
     find_obstacle,
@@ -101,39 +101,54 @@ def _own_sessions(
     enrolments = select(Enrolment.session_id, Enrolment.state).where(
         Enrolment.member_id == member_id, Enrolment.state != "withdrawn"
     )
-    states = dict(session.execute(enrolments).all())
-    offered_condition = open_near_unit_condition(tree, unit) | CourseSession.unit.in_(
-        tree.path(unit)
-    )
+    state_by_session = dict(session.execute(enrolments).all())
+    query = _select_own_sessions(tree, unit, state_by_session, completed)
+    rows = {course_session.id: course_session for course_session in session.scalars(query)}
+
+    course_ids = {course_session.course_id for course_session in rows.values()}
+    prerequisites = required_courses(session, course_ids)
+    prerequisite_ids = {course_id for ids in prerequisites.values() for course_id in ids}
+    courses = rows_by_id(session, Course, course_ids | prerequisite_ids)
+
+    own_sessions = []
+    for upcoming in describe_upcoming(session, tree, unit, list(rows.values())):
+        state = state_by_session.get(upcoming.id)
+        missing_titles = [
+            courses[course_id].title
+            for course_id in prerequisites[upcoming.course_id]
+            if course_id not in completed
+        ]
+        own_session = from_attributes(
+            OwnSession,
+            upcoming,
+            description=courses[upcoming.course_id].description,
+            link=rows[upcoming.id].link if state == "enrolled" else None,
+            state=state,
+            required=missing_titles,
+        )
+        own_sessions.append(own_session)
+    return own_sessions
+
+
+def _select_own_sessions(
+    tree: Tree, unit: str, booked_ids: Collection[UUID], completed: set[UUID]
+) -> Select[CourseSession]:
+    """Select the sessions for a member of `unit`, who has enrolled or is waiting in `booked_ids`.
+
+    A course that the member has completed is only shown if they have booked a date for it again.
+    """
+    booked_condition = CourseSession.id.in_(booked_ids)
+    own_units_condition = CourseSession.unit.in_(tree.path(unit))
+    available_condition = open_near_unit_condition(tree, unit) | own_units_condition
+    to_take_condition = (available_condition | booked_condition) & Course.id.not_in(completed)
+    # The session of a self-paced course has the course's id, and no date.
     dated_condition = CourseSession.id != Course.id
     query = select_upcoming().where(
+        # The self-paced introduction is left out, because it has a page of its own.
         dated_condition | (Course.kind != INTRODUCTION),
-        ((offered_condition | CourseSession.id.in_(states)) & Course.id.not_in(completed))
-        | (dated_condition & CourseSession.id.in_(states)),
+        to_take_condition | (dated_condition & booked_condition),
     )
-    rows = session.scalars(query.order_by(CourseSession.starts_on, CourseSession.id)).all()
-    links = {
-        course_session.id: course_session.link
-        for course_session in rows
-        if states.get(course_session.id) == "enrolled"
-    }
-    required = required_courses(session, {course_session.course_id for course_session in rows})
-    courses = rows_by_id(session, Course, set(required).union(*required.values()))
-    return [
-        from_attributes(
-            OwnSession,
-            course_session,
-            description=courses[course_session.course_id].description,
-            link=links.get(course_session.id),
-            state=states.get(course_session.id),
-            required=[
-                courses[one].title
-                for one in required[course_session.course_id]
-                if one not in completed
-            ],
-        )
-        for course_session in describe_upcoming(session, tree, unit, rows)
-    ]
+    return query.order_by(CourseSession.starts_on, CourseSession.id)
 
 
 class _SuggestionRank(NamedTuple):
@@ -159,12 +174,16 @@ def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
     possible = [
         course_session
         for course_session in sessions
-        if course_session.kind == EDUCATION
-        and (
-            course_session.state or (course_session.free_seats != 0 and not course_session.required)
-        )
+        if course_session.kind == EDUCATION and _is_booked_or_bookable(course_session)
     ]
     return min(possible, key=rank).id if possible else None
+
+
+def _is_booked_or_bookable(course_session: OwnSession) -> bool:
+    if course_session.state is not None:
+        return True
+    lacks_prerequisite = bool(course_session.required)
+    return not course_session.is_full and not lacks_prerequisite
 
 
 def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
@@ -204,6 +223,7 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
     _check_not_over(course_session)
     if problem := find_obstacle(course_session, prerequisites_of(session, course_session), member):
         raise problem
+    # This raises TooManyRequests if the member has passed the daily limit of enrolments.
     count_own_action(session, "enrol", member_id)
     return enrol_members(session, course_session, [member_id], {member_id: member})[0]
 

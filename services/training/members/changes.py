@@ -1,4 +1,11 @@
-"""Updates training data when members leave, move or are merged, in any order of events."""
+"""Updates training data when members leave, move, are merged or are erased.
+
+Events can arrive in any order. So each handler locks the members, stores what the events say, and
+then recomputes the members' obligations from everything that is stored.
+
+`causes` maps each affected member's id to the event about them. Its keys say whom to lock and
+recompute, and the events that training then publishes name that event as their cause.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -26,14 +33,14 @@ from services.training.known_members import (
     resolve_merged_ids,
     store_revisions,
 )
+from services.training.members.merge_reversal import return_records
 from services.training.members.restorations import (
     delete_released_seats,
     erase_restorations,
     release_and_store_seats,
     restore_seats,
-    return_records,
 )
-from services.training.members.seats import erase_participants, reassign_enrolments
+from services.training.members.seats import erase_participants, reassign_enrolments_and_completions
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.offers import erase_offer_details
 from services.training.obligations.records import Completion, Offer, remember_offer_owners
@@ -74,6 +81,12 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
     causes = {departure.data.member_id: departure for departure in departures}
     lock_members(session, causes)
     store_revisions(session, departures)
+    _store_membership_ends(session, departures)
+    apply_membership_changes(session, departures)
+    recompute_members(session, causes)
+
+
+def _store_membership_ends(session: Session, departures: Sequence[Event[LeftData]]) -> None:
     rows = [
         MembershipEnd(
             member_id=departure.data.member_id,
@@ -83,20 +96,16 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
         for departure in departures
     ]
     insert_ignore(session, MembershipEnd, rows, returning="member_id")
-    for departure in departures:
-        member_id = departure.data.member_id
-        left_on = departure.data.left_on
-        revision = departure.data.revision
-        same_end_condition = (MembershipEnd.member_id == member_id) & (
-            MembershipEnd.left_on == left_on
+    # A correction publishes the member's departures again, even those that it did not change. Such
+    # a departure is already stored, and needs the new revision in order to stay valid.
+    corrections = [departure.data for departure in departures if departure.data.is_correction]
+    for correction in corrections:
+        outdated = update(MembershipEnd).where(
+            MembershipEnd.member_id == correction.member_id,
+            MembershipEnd.left_on == correction.left_on,
+            MembershipEnd.revision < correction.revision,
         )
-        if revision:
-            renewed = update(MembershipEnd).where(
-                same_end_condition, MembershipEnd.revision < revision
-            )
-            session.execute(renewed.values(revision=revision))
-    apply_membership_changes(session, departures)
-    recompute_members(session, causes)
+        session.execute(outdated.values(revision=correction.revision))
 
 
 def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]]) -> None:
@@ -131,52 +140,74 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
 
 
 def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]) -> None:
-    """Move the records of those members who are merged, and recompute all their obligations."""
+    """Recompute these members' obligations, after moving the records of any who are merged.
+
+    A member who is not merged is their own survivor, so their records stay where they are.
+    """
     current_ids = resolve_merged_ids(session, causes)
-    lock_members(session, set(current_ids.values()))
+    survivor_ids = set(current_ids.values())
+    lock_members(session, survivor_ids)
     remember_offer_owners(session, current_ids)
-    reassign_enrolments(session, current_ids)
-    if former := former_members(session, set(current_ids.values())):
+    reassign_enrolments_and_completions(session, current_ids)
+    # A survivor who has left must not keep the seats that they have just received.
+    if former := former_members(session, survivor_ids):
         release_and_store_seats(session, former)
-    for merged, current in current_ids.items():
-        values = {"member_id": current}
-        session.execute(update(Offer).where(Offer.member_id == merged).values(values))
-        session.execute(
-            update(ElectedOffice).where(ElectedOffice.member_id == merged).values(values)
-        )
+    _reassign_offers_and_offices(session, current_ids)
+    # A duplicate's erasure can arrive before the merge, and must now reach the moved records too.
     if erased := erased_members(session, causes):
         erase_members(session, erased)
     recompute_members(session, causes)
     recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
 
 
+def _reassign_offers_and_offices(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
+    for member_id, survivor_id in current_ids.items():
+        offers = update(Offer).where(Offer.member_id == member_id)
+        session.execute(offers.values(member_id=survivor_id))
+        offices = update(ElectedOffice).where(ElectedOffice.member_id == member_id)
+        session.execute(offices.values(member_id=survivor_id))
+
+
 def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
-    """Undo mistaken merges, restoring each member's own obligations and records."""
-    causes = {
-        merged_id: void for void in voids for merged_id in (void.data.member_id, void.data.into_id)
-    }
+    """Undo mistaken merges, restoring each member's own obligations and records.
+
+    For example, Bo was merged into Anna, that merge was undone, and Anna was then merged into Cia.
+    If the last event arrived before the void, Bo's records are now Cia's, and are taken from her.
+    """
+    causes = {}
+    for void in voids:
+        causes[void.data.member_id] = void
+        causes[void.data.into_id] = void
     lock_members(session, causes)
     store_revisions(session, voids)
     for void in voids:
         member_id = void.data.member_id
-        into_id = void.data.into_id
-        # If this event is late, later merges may have moved the records on from `into_id`.
-        holder_id = resolve_merged_ids(session, [into_id])[into_id]
-        lock_members(session, [holder_id])
-        causes[holder_id] = void
+        survivor_id = _survivor_of(session, void.data.into_id)
+        lock_members(session, [survivor_id])
+        causes[survivor_id] = void
+        # Given a void, `store_merges` marks the member as unmerged, unless it has a newer merge.
         store_merges(session, MergedMember, [void])
-        if resolve_merged_ids(session, [member_id])[member_id] != holder_id:
-            return_records(session, member_id, holder_id)
+        is_still_merged = _survivor_of(session, member_id) == survivor_id
+        if not is_still_merged:
+            return_records(session, member_id, survivor_id)
+    # A newer merge of Bo into somebody else may be stored too. His records then move on to them.
     _move_to_survivors(session, causes)
+
+
+def _survivor_of(session: Session, member_id: UUID) -> UUID:
+    return resolve_merged_ids(session, [member_id])[member_id]
 
 
 def erase_members(session: Session, members: Collection[UUID]) -> None:
     """Erase the members' personal data, keeping only ids, dates and kinds of training."""
     mark_erased(session, members)
-    # A late merge may have moved their records to a member who was already erased.
-    members = {*members, *erased_members(session, resolve_merged_ids(session, members).values())}
-    hidden = select(Completion.id).where(Completion.member_id.in_(members))
+    # If Bo was merged into Anna, his records are now hers. If she has been erased too, erase her
+    # again, because the merge may have arrived after her erasure.
+    survivor_ids = resolve_merged_ids(session, members).values()
+    erased_ids = {*members, *erased_members(session, survivor_ids)}
+    # The API no longer shows these completions, so subscribers are told that they have changed.
+    hidden = select(Completion.id).where(Completion.member_id.in_(erased_ids))
     note_changed(session, Completion, session.scalars(hidden))
-    erase_participants(session, members)
-    erase_offer_details(session, members)
-    erase_restorations(session, members)
+    erase_participants(session, erased_ids)
+    erase_offer_details(session, erased_ids)
+    erase_restorations(session, erased_ids)

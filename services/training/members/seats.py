@@ -32,7 +32,7 @@ def erase_participants(session: Session, members: Collection[UUID]) -> None:
     session.execute(moved.values(merged_from=None))
 
 
-def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
+def reassign_enrolments_and_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
     """Move enrolments and completions from duplicate members to the surviving members.
 
     If a duplicate and the surviving member have enrolments in the same course session, only one

@@ -74,7 +74,8 @@ def store_offices(
                 revision=0,
             )
             session.add(offices[office_id])
-        if offices[office_id].apply(event):
+        has_set_start = offices[office_id].apply(event)
+        if has_set_start:
             offices[office_id].holder_id = member_id
             offices[office_id].member_id = current_ids[member_id]
     session.flush()
@@ -98,6 +99,7 @@ def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, O
 
 def _summarise(offices: Sequence[ElectedOffice]) -> OfficeSummary:
     """Summarise one member's offices, which are in the order in which they started."""
+    # An office counts as still held only if it has no end at all, not even in the future.
     still_held = [office for office in offices if office.is_held(date.max)]
     return OfficeSummary(
         since=not_none(offices[0].started_on),

@@ -157,7 +157,7 @@ class ObligationEntrypoints(Service):
     ) -> Obligation:
         """Withdraw the course offers that met the latest duty to offer a member that training."""
         can_access = partial(self.caller.can_access, tree)
-        return offers.withdraw_offers(session, can_access, member_id, body.kind)
+        return offers.withdraw_offers_of_kind(session, can_access, member_id, body.kind)
 
     @event_handler("mail", "course_offered")
     def record_mailed_offers(self, session: Session, events: list[Event[MailedOfferData]]) -> None:

@@ -1,4 +1,12 @@
-"""The party's obligation to offer a member training, and the member data that determines it."""
+"""The party's obligation to offer a member training, and the member data that determines it.
+
+After each change, `Obligation.recompute` derives the unit, dates and status from a `MemberState`.
+The status begins as `open`, and a job makes it `overdue` after the deadline. An offer makes it
+`met` or `met_late`, and it is `cancelled` if its reason ends before any offer.
+
+Most obligations belong to one membership, so a member who rejoins gets new ones. Leader education
+(`LEADERS`) instead follows the member's elected offices, and a member has only one such obligation.
+"""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
@@ -12,7 +20,7 @@ from infra.database import Base
 from infra.database.queries import among_condition
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
-from services.training.known_members import Member, load_members
+from services.training.known_members import NOT_ENDED, Member, load_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.elected_offices import OfficeSummary, elected_offices
 from services.training.obligations.events import (
@@ -32,7 +40,8 @@ class MemberState(Member):
 
     A write loads it once, after locking the member's obligations, and adds what it records.
     `offers` are in the order recorded, and `completions` gives each completion's kind of course.
-    Withdrawn offers and voided completions are left out.
+    Withdrawn offers and voided completions are left out. `office` sums up the member's elected
+    offices, and is None if they have never held any.
     """
 
     office: OfficeSummary | None
@@ -45,16 +54,16 @@ class MemberState(Member):
 
     def completion_days(self, kind: str) -> list[date]:
         return sorted(
-            completion.completed_on for completion, its in self.completions.items() if its == kind
+            completion.completed_on
+            for completion, course_kind in self.completions.items()
+            if course_kind == kind
         )
 
     def completion_in(self, course_id: UUID, year: int) -> Completion | None:
-        of_course = (
-            completion for completion in self.completions if completion.course_id == course_id
-        )
-        return next(
-            (completion for completion in of_course if completion.completed_on.year == year), None
-        )
+        for completion in self.completions:
+            if completion.course_id == course_id and completion.completed_on.year == year:
+                return completion
+        return None
 
 
 MemberStates = Mapping[UUID, MemberState]
@@ -116,6 +125,7 @@ class Obligation(Base):
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID]
+    # The unit that owes the offer now. `_follow_transfers` has an example of the three units.
     unit: Mapped[str] = mapped_column(String(64))
     counted_in: Mapped[str | None] = mapped_column(String(64))
     """The member's unit in the year that the training offer was due, if they moved in a later year.
@@ -148,29 +158,30 @@ class Obligation(Base):
     def recompute(self, member: MemberState) -> type[ObligationEvent] | None:
         """Update the obligation from the member's current state.
 
-        Returns the event class to publish, for which the caller raises `version`, or None. The
-        result does not depend on the order in which the member's events arrived.
+        Returns the class of the event to publish, or None if subscribers need none. The caller
+        raises `version` and publishes the event.
         """
-        days_before = (self.offered_on, self.completed_on)
-        place_before = (self.unit, self.counted_in, self.opened_on)
+        status_before = self.status
+        progress_before = self._progress
+        placement_before = self._placement
         deadline_before = self.due_on
-        self._update_place(member)
+
         if self.kind == LEADERS:
-            self.due_on = member.office.due_on if member.office else None
-        has_new_deadline = self.due_on != deadline_before
+            self._follow_office(member.office)
+        else:
+            self._follow_transfers(member)
         self.offered_on = self._first_offer(member)
-        self.completed_on = min(self._days(member, member.completion_days(self.kind)), default=None)
-        status = self._status_for(member)
-        if status == "overdue" and has_new_deadline:
-            # The job `mark_overdue` marks it again, once the new deadline has passed.
-            status = "open"
-        if status != self.status:
-            return self._change_status(status)
-        if status == "cancelled":
+        self.completed_on = self._first_completion(member)
+        self.status = self._status_for(member, has_new_deadline=self.due_on != deadline_before)
+
+        if self.status != status_before:
+            return EVENT_OF_STATUS[self.status]
+        if self.status == "cancelled":
             return None
-        if (self.offered_on, self.completed_on) != days_before:
-            return self._change_status(status)
-        if has_new_deadline or (self.unit, self.counted_in, self.opened_on) != place_before:
+        if self._progress != progress_before:
+            # For example, `obligation_met` is published again when the course is completed.
+            return EVENT_OF_STATUS[self.status]
+        if self._placement != placement_before:
             return ObligationMoved
         return None
 
@@ -180,69 +191,104 @@ class Obligation(Base):
             return True
         if self.kind == LEADERS:
             return member.office is None or not member.office.current
-        return self._membership_end(member) != date.max
+        return self._membership_end(member) != NOT_ENDED
 
     def event(self, event_cls: type[ObligationEvent]) -> ObligationEvent:
         """Build an event from the obligation's current values."""
         unit = self.counted_in or self.unit
         return from_attributes(event_cls, self, obligation_id=self.id, unit=unit)
 
-    def _change_status(self, status: str) -> type[ObligationEvent]:
-        self.status = status
-        return EVENT_OF_STATUS[status]
+    @property
+    def _progress(self) -> tuple[date | None, date | None]:
+        return self.offered_on, self.completed_on
 
-    def _status_for(self, member: MemberState) -> str:
+    @property
+    def _placement(self) -> tuple[str, str | None, date, date | None]:
+        """The values that decide in which unit and period the obligation counts."""
+        return self.unit, self.counted_in, self.opened_on, self.due_on
+
+    def _follow_office(self, office: OfficeSummary | None) -> None:
+        if office is None:
+            self.due_on = None
+            return
+        self.unit = office.unit
+        self.opened_on = office.since
+        self.due_on = office.due_on
+
+    def _follow_transfers(self, member: MemberState) -> None:
+        """Set `unit` and `counted_in` from the transfers during the membership.
+
+        For example, Anna joins Malmö in January 2026, and her offer is due in July. She moves to
+        Lund in May 2026, and to Ystad in 2027. Then `opened_in` is Malmö, `counted_in` is Lund,
+        where she ended the deadline's year, and `unit` is Ystad.
+        """
+        self.unit = self.opened_in
+        self.counted_in = None
+        end = self._membership_end(member)
+        for transfer in member.transfers:
+            if self.opened_on <= transfer.moved_on <= end:
+                is_later_year = self.due_on and transfer.moved_on.year > self.due_on.year
+                if is_later_year and self.counted_in is None:
+                    self.counted_in = self.unit
+                self.unit = transfer.to_unit
+
+    def _status_for(self, member: MemberState, *, has_new_deadline: bool) -> str:
         if self.offered_on is not None:
             return "met" if self.on_time else "met_late"
-        if self.has_ended(member) or (member.erased and self.status == "cancelled"):
+        if self.has_ended(member):
             return "cancelled"
-        return self.status if self.status in OPEN_STATUSES else "open"
+        if member.erased and self.status == "cancelled":
+            # Nobody can make an offer to an erased member, so the obligation is not reopened.
+            return "cancelled"
+        # Only the job `mark_overdue` sets "overdue". After a new deadline, it must decide again.
+        if self.status == "overdue" and not has_new_deadline:
+            return "overdue"
+        return "open"
 
     def _first_offer(self, member: MemberState) -> date | None:
-        """Return the date on which the member was first offered this training, or None.
+        """Return the day on which the member counts as offered this training, or None.
 
-        This is the date of the first recorded offer, or else of the first completed course. A
-        mailed invitation is used only if it is earlier, so that a mass mailing cannot make an offer
-        look late.
+        That is the day of the offer that was recorded first, or else of the first completion. An
+        invitation that Samtal mailed is used instead if it is earlier.
+
+        For example, Samtal mails Anna an invitation on 1 August, after her deadline. An officer
+        then records that he offered her the course on 5 March. She counts as offered on 5 March,
+        although the mail was stored first. Recording another offer for 1 March changes nothing.
         """
         offers = [offer for offer in member.offers if offer.kind == self.kind]
-        mailed = self._days(
-            member, (offer.offered_on for offer in offers if not offer.obligation_id)
-        )
-        recorded = self._days(member, (offer.offered_on for offer in offers if offer.obligation_id))
-        recorded += self._days(member, member.completion_days(self.kind))
-        return min(recorded[:1] + mailed, default=None)
+        mailed_days = [offer.offered_on for offer in offers if offer.is_mailed]
+        recorded_days = [offer.offered_on for offer in offers if not offer.is_mailed]
 
-    def _days(self, member: MemberState, days: Iterable[date]) -> list[date]:
-        """Return the days that fall in the membership."""
+        candidates = self._during_membership(member, mailed_days)
+        recorded_days = self._during_membership(member, recorded_days)
+        first_day = recorded_days[0] if recorded_days else self._first_completion(member)
+        if first_day is not None:
+            candidates.append(first_day)
+        return min(candidates, default=None)
+
+    def _first_completion(self, member: MemberState) -> date | None:
+        days = self._during_membership(member, member.completion_days(self.kind))
+        return min(days, default=None)
+
+    def _during_membership(self, member: MemberState, days: Iterable[date]) -> list[date]:
+        """Return those of the days that lie between `opened_on` and the end of the membership."""
         if self._is_void(member):
             return []
         end = self._membership_end(member)
         return [day for day in days if self.opened_on <= day <= end]
 
     def _is_void(self, member: MemberState) -> bool:
-        """Return whether the membership was voided as a mistake or merged as a duplicate."""
-        return member.merged or (self.kind != LEADERS and self.revision < member.revision)
+        """Return whether the member is a merged duplicate, or the membership was corrected away.
+
+        A correction raises the member's revision, and that of the obligations which still apply.
+        """
+        is_superseded = self.kind != LEADERS and self.revision < member.revision
+        return member.merged or is_superseded
 
     def _membership_end(self, member: MemberState) -> date:
         if self.kind == LEADERS:
-            return date.max
+            return NOT_ENDED
         return member.membership_end(self.opened_on, self.previous_left_on)
-
-    def _update_place(self, member: MemberState) -> None:
-        if self.kind == LEADERS:
-            if member.office is not None:
-                self.unit = member.office.unit
-                self.opened_on = member.office.since
-            return
-        self.unit = self.opened_in
-        self.counted_in = None
-        end = self._membership_end(member)
-        for transfer in member.transfers:
-            if self.opened_on <= transfer.moved_on <= end:
-                if self.due_on and self.due_on.year < transfer.moved_on.year:
-                    self.counted_in = self.counted_in or self.unit
-                self.unit = transfer.to_unit
 
 
 LOCK_ORDER = (Obligation.member_id, Obligation.id)

@@ -1,8 +1,15 @@
+"""Lists and counts the obligations to offer training in a unit and the units below it.
+
+Besides by its stored status, an obligation can be selected by a *stage* of the officers' work:
+`owed` (no offer yet), `late` and `due_this_year` (owed, by deadline), and `offered` (offered to a
+current member, but not yet completed).
+"""
+
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Row, and_, exists, func, select
+from sqlalchemy import ColumnElement, and_, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, recheck_after_pending_events
@@ -40,12 +47,22 @@ EXPORT_COLUMNS = (
     "status",
 )
 
+_STILL_GONE_CONDITION = MemberDeparture.left_on > MemberDeparture.rejoined_after
+_MEMBERSHIP_ENDED_CONDITION = and_(
+    Obligation.kind != LEADERS, MemberDeparture.left_on > Obligation.opened_on
+)
 DEPARTED_CONDITION = exists().where(
     MemberDeparture.member_id == Obligation.member_id,
     MemberDeparture.left_on >= Obligation.opened_on,
-    (MemberDeparture.left_on > MemberDeparture.rejoined_after)
-    | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
+    _STILL_GONE_CONDITION | _MEMBERSHIP_ENDED_CONDITION,
 )
+"""SQL condition: the member has left since the obligation opened, so it needs no more work.
+
+For example, Anna joins in January, leaves on 1 March, and rejoins on the same day. The condition
+holds for January's obligations, whose membership has ended, but not for those that opened on
+1 March. Nor does it hold for her leader education, which belongs to no single membership.
+"""
+
 ERASED_CONDITION = exists().where(
     KnownMember.member_id == Obligation.member_id, KnownMember.is_erased
 )
@@ -54,8 +71,18 @@ ERASED_CONDITION = exists().where(
 Lists leave these obligations out, because they would reveal the erased member's unit.
 """
 
-StatusCount = Row[str, str, int, int, int, int, int]
-"""A row of `_count_by_status`: a unit, a status, and counts of their training obligations."""
+
+class StatusCount(NamedTuple):
+    """How many of a unit's obligations have a status, and how many of those are at each stage."""
+
+    unit: str
+    status: str
+    total: int
+    late: int
+    due_this_year: int
+    offered: int
+    took_part: int
+
 
 UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
@@ -72,16 +99,29 @@ def require_any_unit(can_access: UnitAccessCheck, obligations: Iterable[Obligati
 def _conditions_by_stage() -> dict[str, ColumnElement[bool]]:
     today = clock.today()
     owed_condition = Obligation.status.in_(OPEN_STATUSES)
+    this_year_condition = Obligation.due_on.between(today, date(today.year, 12, 31))
     return {
         "owed": owed_condition,
-        # The goals change at midnight, whereas the status `overdue` waits for a job.
+        # This compares dates, and so agrees with the goal board from midnight on. The status
+        # `overdue` is only set when a job next runs.
         "late": owed_condition & (Obligation.due_on < today),
-        "due_this_year": owed_condition
-        & Obligation.due_on.between(today, date(today.year, 12, 31)),
-        "offered": Obligation.offered_on.is_not(None)
-        & Obligation.completed_on.is_(None)
-        & ~(DEPARTED_CONDITION | ERASED_CONDITION),
+        "due_this_year": owed_condition & this_year_condition,
+        "offered": and_(
+            Obligation.offered_on.is_not(None),
+            Obligation.completed_on.is_(None),
+            ~(DEPARTED_CONDITION | ERASED_CONDITION),
+        ),
     }
+
+
+def _status_condition(tree: Tree, unit: str, status: str) -> ColumnElement[bool]:
+    nodes = filter(None, map(tree.get, tree.path(unit)))
+    is_in_branch = any(node.kind == "branch" for node in nodes)
+    if is_in_branch:
+        # Newer SQLite versions would read the whole party's obligations through the index of
+        # statuses. Appending "" rules that index out, so that the index of units is used.
+        return Obligation.status + "" == status
+    return Obligation.status == status
 
 
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
@@ -93,12 +133,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         *equality_filters(Obligation, query, "kind"),
     )
     if query.status is not None:
-        # Newer SQLite versions would read the whole party's obligations through the index of
-        # statuses. Appending "" rules that index out, so that a branch's own index is used.
-        units = filter(None, map(tree.get, tree.path(query.unit)))
-        is_local = any(unit.kind == "branch" for unit in units)
-        status = Obligation.status + "" if is_local else Obligation.status
-        obligations = obligations.where(status == query.status)
+        obligations = obligations.where(_status_condition(tree, query.unit, query.status))
     if query.stage is not None:
         obligations = obligations.where(_conditions_by_stage()[query.stage])
     return page(session, obligations, DUE_ORDER, query, ascending=True)
@@ -163,6 +198,8 @@ def summarise_parts(session: Session, tree: Tree, query: SummaryQuery) -> list[S
 
 def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Sequence[StatusCount]:
     conditions = _conditions_by_stage()
+    # An erased member can no longer be offered anything, but offers already made still count.
+    owed_to_erased_condition = conditions["owed"] & ERASED_CONDITION
     counts = (
         select(
             Obligation.unit,
@@ -177,10 +214,10 @@ def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Seque
             subtree_condition(Obligation.unit, tree, query.unit),
             *equality_filters(Obligation, query, "kind"),
         )
-        .where(Obligation.kind.in_(OBLIGATION_KINDS), ~(conditions["owed"] & ERASED_CONDITION))
+        .where(Obligation.kind.in_(OBLIGATION_KINDS), ~owed_to_erased_condition)
         .group_by(Obligation.unit, Obligation.status)
     )
-    return session.execute(counts).all()
+    return [StatusCount(*row) for row in session.execute(counts)]
 
 
 def _summary(unit: str, rows: Sequence[StatusCount]) -> SummaryResponse:

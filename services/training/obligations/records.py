@@ -31,6 +31,11 @@ class Offer(Replayable):
     recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
     withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
+    @property
+    def is_mailed(self) -> bool:
+        """Whether the offer is an invitation that Samtal's own mail service sent."""
+        return self.obligation_id is None
+
 
 class Completion(Replayable):
     """A record that a member completed a course.

@@ -1,4 +1,9 @@
-"""Creates the party's obligations to offer members training, and keeps their status up to date."""
+"""Creates the party's obligations to offer members training, and keeps their status up to date.
+
+Obligations open in three ways: when a member joins (`open_obligations`), when a member is elected
+(`recompute_leader_education`), and when the operator makes the digital introduction due for
+existing members (`open_introductions`). After any other change, `recompute_members` updates them.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -7,7 +12,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 from uuid import UUID, uuid5
 
-from sqlalchemy import Select, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
@@ -16,7 +21,7 @@ from infra.database.bulk import flush_all
 from infra.database.queries import among_condition, subtree_condition
 from infra.domain.date_checks import check_not_future
 from infra.events import outbox
-from infra.events.event import DomainEvent, Event
+from infra.events.event import Event
 from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
@@ -39,7 +44,7 @@ from services.training.obligations.deadlines import (
     deadlines_of_new_membership,
 )
 from services.training.obligations.elected_offices import elected_offices
-from services.training.obligations.events import ObligationOpened
+from services.training.obligations.events import ObligationEvent, ObligationOpened
 from services.training.obligations.models import LOCK_ORDER, MemberStates, Obligation, member_states
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
 
@@ -53,6 +58,13 @@ class BatchResult(NamedTuple):
 
 Causes = Mapping[UUID, Event[object] | None]
 """Maps each changed member's id to the event that caused the change, or to None."""
+
+
+class _Opening(NamedTuple):
+    """An obligation that is not stored yet, and the event that gave rise to it, if any."""
+
+    obligation: Obligation
+    cause: Event[object] | None
 
 
 def recompute_members(session: Session, causes: Causes) -> None:
@@ -109,7 +121,7 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
     """Store each `member_joined` event and create its training obligations, idempotently.
 
     The result does not depend on the order in which a member's events arrive. An event about a
-    pseudonymised member stores no membership, and an unknown joining date creates no obligations.
+    pseudonymised member (`has_code_name`) stores no membership and creates no obligations.
     """
     lock_members(session, {start.data.member_id for start in starts})
     store_revisions(session, starts)
@@ -126,42 +138,46 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
         if not start.data.has_code_name
     ]
     insert_ignore(session, MembershipStart, rows, returning="event_id")
-    _insert(
-        session,
-        [
-            (obligation, start)
-            for start in starts
-            for obligation in _obligations_of_new_membership(start)
-        ],
-    )
-    if corrected := [start for start in starts if start.data.revision]:
-        _renew_obligations(session, corrected)
+    openings = [
+        _Opening(obligation, cause=start)
+        for start in starts
+        for obligation in _obligations_of_new_membership(start)
+    ]
+    _insert_and_publish(session, openings)
+    corrections = [start for start in starts if start.data.is_correction]
+    if corrections:
+        _apply_corrections(session, corrections)
 
 
-def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
-    """Apply corrected `member_joined` events to the obligations to offer those members training.
+def _apply_corrections(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
+    """Keep the obligations whose memberships a correction has left in place, and cancel the others.
 
-    Each correction has a higher `revision` number. An obligation gets that number if it has the
-    same membership dates as the event. Obligations left with a lower number are cancelled.
+    A correction publishes all the member's memberships again with a higher revision, and an
+    obligation with a lower revision than its member is cancelled when it is recomputed.
+
+    For example, a registrar voids Anna's departure, so her joining on 10 January comes again with
+    revision 1. Her obligations from that day get revision 1, and stay valid. If the registrar had
+    changed the day to 12 January, she would have got new obligations, and the old ones would have
+    kept revision 0.
     """
     causes = {start.data.member_id: start for start in starts}
     obligations = lock_obligations(session, causes)
     for start in starts:
-        data = start.data
-        for obligation in obligations[data.member_id]:
-            same_membership = (obligation.opened_on, obligation.previous_left_on) == (
-                data.joined_on,
-                data.previous_left_on,
-            )
-            if (
-                same_membership
-                and obligation.kind != LEADERS
-                and obligation.revision < data.revision
-            ):
-                obligation.revision = data.revision
-                obligation.opened_in = data.unit
+        joining = start.data
+        for obligation in obligations[joining.member_id]:
+            if _belongs_to(obligation, joining) and obligation.revision < joining.revision:
+                obligation.revision = joining.revision
+                obligation.opened_in = joining.unit
     session.flush()
     recompute_members(session, causes)
+
+
+def _belongs_to(obligation: Obligation, joining: JoinedSourceData) -> bool:
+    return (
+        obligation.kind != LEADERS
+        and obligation.opened_on == joining.joined_on
+        and obligation.previous_left_on == joining.previous_left_on
+    )
 
 
 def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[object]]) -> None:
@@ -170,17 +186,17 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[obj
     An elected member has one obligation, however many offices they hold. The caller must hold the
     row locks on the members.
     """
-    obligations = []
+    openings = []
     offices = elected_offices(session, causes) if LEADERS in PROGRAMME.obligations else {}
     for member_id, office in offices.items():
         obligation = _new_obligation(
-            member_id, office.unit, LEADERS, office.since, due_on=office.due_on
+            member_id, LEADERS, unit=office.unit, opened_on=office.since, due_on=office.due_on
         )
         # The id does not include the start date, because that date changes if an older elected
         # office is recorded afterwards.
         obligation.id = uuid5(ID_NAMESPACE, f"{member_id}/{LEADERS}")
-        obligations.append((obligation, causes[member_id]))
-    _insert(session, obligations)
+        openings.append(_Opening(obligation, causes[member_id]))
+    _insert_and_publish(session, openings)
     recompute_members(session, causes)
 
 
@@ -220,20 +236,21 @@ def open_introductions(
     introductions = [
         _new_obligation(
             start.member_id,
-            start.unit,
             INTRODUCTION,
-            start.joined_on,
-            start.previous_left_on,
-            clock.add_months(today, MONTHS[INTRODUCTION]),
-            start.revision,
+            unit=start.unit,
+            opened_on=start.joined_on,
+            due_on=clock.add_months(today, MONTHS[INTRODUCTION]),
+            previous_left_on=start.previous_left_on,
+            revision=start.revision,
         )
         for start in starts
     ]
-    new = _insert(session, [(introduction, None) for introduction in introductions])
+    openings = [_Opening(introduction, cause=None) for introduction in introductions]
+    inserted_ids = _insert_and_publish(session, openings)
     opened = [
         introduction
         for introduction in introductions
-        if introduction.id in new and introduction.status == "open"
+        if introduction.id in inserted_ids and introduction.status == "open"
     ]
     return BatchResult(len(starts), len(opened))
 
@@ -241,91 +258,109 @@ def open_introductions(
 def _memberships_without_introduction(
     tree: Tree, request: OpeningRequest
 ) -> Select[MembershipStart]:
-    """Select the matching current members not yet owed an offer of the introductory course."""
+    """Select the current memberships in the request's unit that lack an introduction's obligation.
+
+    `void_condition` matches the rows that a later correction has replaced.
+    """
+    member_id = MembershipStart.member_id
+    known_date_condition = MembershipStart.joined_on > LONG_AGO
+    ended_condition = exists().where(
+        MembershipEnd.member_id == member_id,
+        MembershipEnd.left_on >= MembershipStart.joined_on,
+        # If the member left and rejoined on one day, that departure ended the previous membership.
+        MembershipEnd.left_on.is_distinct_from(MembershipStart.previous_left_on),
+        ~void_condition(MembershipEnd),
+    )
+    erased_condition = exists().where(KnownMember.member_id == member_id, KnownMember.is_erased)
+    # A merge that was undone is stored as a merge of the member into their own id.
+    merged_condition = exists().where(
+        MergedMember.member_id == member_id, MergedMember.into_id.is_distinct_from(member_id)
+    )
+    has_obligation_condition = exists().where(
+        Obligation.member_id == member_id,
+        Obligation.kind == INTRODUCTION,
+        Obligation.opened_on == MembershipStart.joined_on,
+        Obligation.previous_left_on.is_not_distinct_from(MembershipStart.previous_left_on),
+    )
+    return select(MembershipStart).where(
+        subtree_condition(_current_unit_of_membership(), tree, request.unit),
+        known_date_condition,
+        MembershipStart.joined_on < request.joined_before,
+        ~void_condition(MembershipStart),
+        ~ended_condition,
+        ~erased_condition,
+        ~merged_condition,
+        ~has_obligation_condition,
+    )
+
+
+def _current_unit_of_membership() -> ColumnElement[str]:
+    """SQL expression: the unit of the latest transfer, or else the unit that the member joined."""
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
         Transfer.moved_on >= MembershipStart.joined_on,
         ~void_condition(Transfer),
     )
     last_move = moves.order_by(Transfer.moved_on.desc(), Transfer.event_id.desc()).limit(1)
-    return select(MembershipStart).where(
-        subtree_condition(
-            func.coalesce(last_move.scalar_subquery(), MembershipStart.unit), tree, request.unit
-        ),
-        MembershipStart.joined_on > LONG_AGO,
-        MembershipStart.joined_on < request.joined_before,
-        ~void_condition(MembershipStart),
-        ~exists().where(
-            MembershipEnd.member_id == MembershipStart.member_id,
-            MembershipEnd.left_on >= MembershipStart.joined_on,
-            MembershipEnd.left_on.is_distinct_from(MembershipStart.previous_left_on),
-            ~void_condition(MembershipEnd),
-        ),
-        ~exists().where(KnownMember.member_id == MembershipStart.member_id, KnownMember.is_erased),
-        ~exists().where(
-            MergedMember.member_id == MembershipStart.member_id,
-            MergedMember.into_id.is_distinct_from(MembershipStart.member_id),
-        ),
-        ~exists().where(
-            Obligation.member_id == MembershipStart.member_id,
-            Obligation.kind == INTRODUCTION,
-            Obligation.opened_on == MembershipStart.joined_on,
-            Obligation.previous_left_on.is_not_distinct_from(MembershipStart.previous_left_on),
-        ),
-    )
+    return func.coalesce(last_move.scalar_subquery(), MembershipStart.unit)
 
 
-def _insert(
-    session: Session, obligations: Sequence[tuple[Obligation, Event[object] | None]]
-) -> set[UUID]:
-    """Insert the obligations that do not exist yet, and return the inserted ids.
+def _insert_and_publish(session: Session, openings: Sequence[_Opening]) -> set[UUID]:
+    """Insert the obligations that do not exist yet, publish their events, and return their ids.
 
-    `obligations` holds (obligation, causing event or None) pairs. Each obligation's status is
-    recomputed before the insert.
+    Each obligation is recomputed first, because later events may have arrived before its cause. For
+    example, if the member has already left, `obligation_cancelled` follows `obligation_opened`.
     """
-    states = member_states(session, {obligation.member_id for obligation, _ in obligations})
-    rows: list[Obligation] = []
-    events: dict[UUID, list[tuple[DomainEvent, Event[object] | None]]] = {}
-    for obligation, cause in obligations:
-        if obligation.id in events:
-            continue
-        events[obligation.id] = [(obligation.event(ObligationOpened), cause)]
+    states = member_states(session, {opening.obligation.member_id for opening in openings})
+    distinct: dict[UUID, _Opening] = {}
+    for opening in openings:
+        distinct.setdefault(opening.obligation.id, opening)
+
+    events: list[tuple[ObligationEvent, Event[object] | None]] = []
+    for obligation, cause in distinct.values():
+        events.append((obligation.event(ObligationOpened), cause))
         event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
             obligation.version = next_version(session, obligation.version)
-            events[obligation.id].append((obligation.event(event_cls), cause))
-        rows.append(obligation)
-    new: set[UUID] = insert_ignore(session, Obligation, rows)
-    outbox.append_all(session, [event for key in events if key in new for event in events[key]])
-    return new
+            events.append((obligation.event(event_cls), cause))
+
+    rows = [opening.obligation for opening in distinct.values()]
+    inserted_ids: set[UUID] = insert_ignore(session, Obligation, rows)
+    new_events = [(event, cause) for event, cause in events if event.obligation_id in inserted_ids]
+    outbox.append_all(session, new_events)
+    return inserted_ids
 
 
 def _obligations_of_new_membership(start: Event[JoinedSourceData]) -> Iterator[Obligation]:
-    if start.data.has_code_name or start.data.joined_on == LONG_AGO:
+    joining = start.data
+    is_date_unknown = joining.joined_on == LONG_AGO
+    if joining.has_code_name or is_date_unknown:
         return
-    member_id = start.data.member_id
-    unit = start.data.unit
-    joined_on = start.data.joined_on
+    is_imported = bool(joining.source == "import" or joining.imported or joining.imported_on)
+    recorded_on = joining.imported_on or clock.day_of(datetime.fromisoformat(start.time))
     deadlines = deadlines_of_new_membership(
-        joined_on,
-        imported=bool(
-            start.data.source == "import" or start.data.imported or start.data.imported_on
-        ),
-        known_on=start.data.imported_on or clock.day_of(datetime.fromisoformat(start.time)),
+        joining.joined_on, imported=is_imported, known_on=recorded_on
     )
-    previous_left_on = start.data.previous_left_on
-    revision = start.data.revision
     for kind, due_on in deadlines.items():
-        yield _new_obligation(member_id, unit, kind, joined_on, previous_left_on, due_on, revision)
+        yield _new_obligation(
+            joining.member_id,
+            kind,
+            unit=joining.unit,
+            opened_on=joining.joined_on,
+            due_on=due_on,
+            previous_left_on=joining.previous_left_on,
+            revision=joining.revision,
+        )
 
 
 def _new_obligation(
     member_id: UUID,
-    unit: str,
     kind: str,
+    *,
+    unit: str,
     opened_on: date,
+    due_on: date | None,
     previous_left_on: date | None = None,
-    due_on: date | None = None,
     revision: int = 0,
 ) -> Obligation:
     return Obligation(

@@ -17,7 +17,7 @@ from services.training.completions.use_cases import complete_course
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.invitations import list_upcoming
+from services.training.enrolments.upcoming import list_upcoming
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     INTRODUCTION,

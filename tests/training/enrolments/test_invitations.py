@@ -10,6 +10,7 @@ from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import calendar_entry
 from services.training.enrolments import invitations
+from services.training.enrolments.upcoming import list_upcoming
 from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
 from tests.training.factories import INTRODUCTION, NOW, course, enrol, join, people, plan, plan_day
 
@@ -69,7 +70,7 @@ def test_upcoming_sessions_are_own_or_open_in_district(session: Session, tree: T
     cancel_session(session, plan(session, tree, basic), "weather")
 
     def offered(caller_unit: str) -> set[UUID]:
-        page = invitations.list_upcoming(session, tree, UnitPageQuery(unit="1280"), caller_unit)
+        page = list_upcoming(session, tree, UnitPageQuery(unit="1280"), caller_unit)
         return {course_session.id for course_session in page.items}
 
     assert offered("1280") == {digital.id, own.id, neighbours.id}

@@ -7,7 +7,7 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course
-from services.training.members.restorations import return_records
+from services.training.members.merge_reversal import return_records
 from tests.support.changed_records import assert_announces
 from tests.training.factories import (
     course,

@@ -13,7 +13,7 @@ from infra.events.event import Event
 from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.obligations.mailed_offers import MailedOfferData
-from services.training.obligations.offers import withdraw_offer, withdraw_offers
+from services.training.obligations.offers import withdraw_offer, withdraw_offers_of_kind
 from services.training.obligations.records import Offer
 from tests.training import factories as make
 from tests.training.factories import EDUCATION, INTRODUCTION, MEMBER, OTHER, deliver, joined
@@ -111,4 +111,4 @@ def test_officer_withdraws_a_mailed_offer_that_is_owed(
     with pytest.raises(Forbidden):
         withdraw_offer(session, lambda _: True, offer.data.offer_id)
     deliver(session, [joined(JOINED_ON)])
-    assert withdraw_offers(session, lambda _: True, MEMBER, INTRODUCTION).offered_on is None
+    assert withdraw_offers_of_kind(session, lambda _: True, MEMBER, INTRODUCTION).offered_on is None

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import NotFound
 from infra.programme.tree import Tree
 from services.training.obligations.deadlines import LEADERS
-from services.training.obligations.offers import withdraw_offer, withdraw_offers
+from services.training.obligations.offers import withdraw_offer, withdraw_offers_of_kind
 from services.training.obligations.overdue import mark_overdue
 from tests.training import factories
 from tests.training.factories import (
@@ -54,7 +54,7 @@ def test_withdrawal_by_kind_takes_back_every_offer(session: Session) -> None:
         offer_training(session, date(2026, 2, day))
     offer_training(session, date(2026, 2, 2), kind=INTRODUCTION)
 
-    assert withdraw_offers(session, lambda unit: True, MEMBER, EDUCATION).offered_on is None
+    assert withdraw_offers_of_kind(session, lambda unit: True, MEMBER, EDUCATION).offered_on is None
     assert obligation_statuses(session) == {EDUCATION: "open", INTRODUCTION: "met"}
     assert published(session, EDUCATION)[-1][0] == "obligation_reopened"
 
@@ -64,7 +64,7 @@ def test_other_unit_cannot_learn_what_is_owed(session: Session, kind: str) -> No
     deliver(session, [joined(JOINED)])
 
     with pytest.raises(NotFound, match="in the token's units"):
-        withdraw_offers(session, lambda unit: False, MEMBER, kind)
+        withdraw_offers_of_kind(session, lambda unit: False, MEMBER, kind)
 
 
 def test_withdrawal_is_idempotent(session: Session) -> None:

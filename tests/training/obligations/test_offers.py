@@ -188,8 +188,9 @@ def test_obligation_is_cancelled_if_departure_is_backdated_before_offer(session:
 def test_offer_to_rejoined_member_applies_only_to_current_membership(session: Session) -> None:
     back = date(2026, 4, 1)
     deliver(session, [joined(JOINED), left(LATE), joined(back, previous_left_on=LATE)])
-    with pytest.raises(Conflict):
+    with pytest.raises(Invalid) as refused:
         record_offer(session, everywhere, offer_request(DUE))
+    assert "before the current membership" in str(refused.value.errors["offered_on"])
     stored = record_offer(session, everywhere, offer_request(back)).value
     chosen = session.get_one(Obligation, stored.obligation_id)
     assert chosen.opened_on == back

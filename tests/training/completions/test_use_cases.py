@@ -1,8 +1,12 @@
-"""Tests for recording course completions, and for the obligations they meet."""
+"""Tests for recording course completions, and for the obligations they meet.
+
+Today is 1 June 2026 (`NOW`). MEMBER and OTHER joined Malmö's branch, 1280, on 31 January. Malmö
+holds member education from 10 February, and MEMBER completes it on 20 February.
+"""
 
 import re
 from datetime import date, timedelta
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import pytest
 from sqlalchemy import select
@@ -50,12 +54,16 @@ pytestmark = pytest.mark.usefixtures("fixed_now")
 STARTS = date(2026, 2, 10)
 ENDS = date(2026, 2, 20)
 JOINED = date(2026, 1, 31)
-KEY = UUID(int=7)
+KEY = UUID(int=7)  # An id that the client chooses for its completion.
+UNKNOWN = UUID(int=8)  # No member has this id.
 
 
 @pytest.fixture
 def booked_session(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
-    """A course session with one enrolled member."""
+    """Malmö's session, in which only MEMBER is enrolled.
+
+    The session is already over, so the seat does not count as an offer of training.
+    """
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     course_session = plan_day(session, tree, basic_course, STARTS)
     enrol(session, course_session, MEMBER)
@@ -66,12 +74,12 @@ def completions_published(session: Session) -> list[str]:
     return [name for name, _ in published(session) if name == "course_completed"]
 
 
-def test_completion_event_includes_organising_unit(
+def test_new_completion_is_published_with_its_course_and_organising_unit(
     session: Session, basic_course: Course, booked_session: CourseSession
 ) -> None:
     created = record_completion(session, booked_session, MEMBER, ENDS)
     assert created.is_new
-    name, data = published(session)[-2]
+    name, data = published(session)[-2]  # The last event is obligation_met.
     assert name == "course_completed"
     assert data == {
         "completion_id": str(created.value.id),
@@ -84,7 +92,7 @@ def test_completion_event_includes_organising_unit(
     }
 
 
-@pytest.mark.parametrize("key", [None, KEY])
+@pytest.mark.parametrize("key", [None, KEY], ids=["without id", "with id"])
 def test_repeated_completion_is_idempotent(
     session: Session, booked_session: CourseSession, key: UUID | None
 ) -> None:
@@ -127,6 +135,7 @@ def test_completing_course_fulfils_obligation_without_prior_offer(
 def test_obligation_shows_unit_where_course_was_completed(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
+    """A member of Stockholm (0180) takes the course in Malmö (1280)."""
     deliver(session, [joined(JOINED, unit="0180")])
     elsewhere = plan_day(session, tree, basic_course, STARTS)
     enrol(session, elsewhere, MEMBER)
@@ -147,7 +156,7 @@ def test_obligation_shows_unit_where_course_was_completed(
 def test_offer_date_takes_precedence_over_completion_date(
     session: Session, booked_session: CourseSession, offered_first: bool
 ) -> None:
-    day = date(2026, 3, 1)
+    day = date(2026, 3, 1)  # Later than the completion.
     if offered_first:
         offer_training(session, day)
     record_completion(session, booked_session, MEMBER, ENDS)
@@ -163,13 +172,15 @@ def test_offer_date_takes_precedence_over_completion_date(
 def test_obligation_stays_cancelled_if_former_member_completes_course(
     session: Session, booked_session: CourseSession
 ) -> None:
-    deliver(session, [left(date(2026, 2, 15))])
+    deliver(session, [left(date(2026, 2, 15))])  # After the start, but before the completion.
     record_completion(session, booked_session, MEMBER, ENDS)
     assert obligation_statuses(session)[EDUCATION] == "cancelled"
     assert published(session)[-1][0] == "course_completed"
 
 
-@pytest.mark.parametrize("day", [date(2026, 2, 9), date(2026, 6, 2)], ids=["too early", "future"])
+@pytest.mark.parametrize(
+    "day", [STARTS - timedelta(days=1), NOW.date() + timedelta(days=1)], ids=["too early", "future"]
+)
 def test_completion_dated_before_session_or_in_future_is_rejected(
     session: Session, booked_session: CourseSession, day: date
 ) -> None:
@@ -179,29 +190,37 @@ def test_completion_dated_before_session_or_in_future_is_rejected(
     assert completions_published(session) == []
 
 
+@pytest.mark.parametrize("member_id", [MEMBER, UNKNOWN], ids=["former member", "unknown id"])
 def test_only_members_can_complete_course_without_a_seat(
-    session: Session, booked_session: CourseSession
+    session: Session, booked_session: CourseSession, member_id: UUID
 ) -> None:
     withdraw_enrolment(session, booked_session, MEMBER)
     deliver(session, [left(STARTS)])
-    for who in (MEMBER, uuid4()):
-        with pytest.raises(Invalid) as refused:
-            record_completion(session, booked_session, who, ENDS)
-        assert list(refused.value.errors) == ["member_id"]
+    with pytest.raises(Invalid) as refused:
+        record_completion(session, booked_session, member_id, ENDS)
+    assert list(refused.value.errors) == ["member_id"]
     assert completions_published(session) == []
 
 
-def test_cancelled_or_unstarted_session_rejects_completions(
-    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
+def test_cancelled_session_rejects_completions(
+    session: Session, booked_session: CourseSession
 ) -> None:
+    cancel_session(session, booked_session, "illness")
+    with pytest.raises(Conflict):
+        record_completion(session, booked_session, MEMBER, NOW.date())
+    assert completions_published(session) == []
+
+
+def test_session_that_begins_later_today_rejects_completions(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    deliver(session, [joined(JOINED)])
     in_an_hour = NOW + timedelta(hours=1)
     times = {"starts_at": in_an_hour, "ends_at": in_an_hour + timedelta(hours=1)}
-    today = plan(session, tree, basic_course, **times)
-    enrol(session, today, MEMBER)
-    cancel_session(session, booked_session, "illness")
-    for where in (booked_session, today):
-        with pytest.raises(Conflict):
-            record_completion(session, where, MEMBER, NOW.date())
+    later_today = plan(session, tree, basic_course, **times)
+    enrol(session, later_today, MEMBER)
+    with pytest.raises(Conflict):
+        record_completion(session, later_today, MEMBER, NOW.date())
     assert completions_published(session) == []
 
 
@@ -218,7 +237,7 @@ def test_session_with_completions_cannot_be_postponed(
 def test_completion_after_merge_is_credited_to_surviving_member(
     session: Session, booked_session: CourseSession
 ) -> None:
-    deliver(session, [merged()])
+    deliver(session, [merged(MEMBER, into_id=OTHER)])
     created = record_completion(session, booked_session, MEMBER, ENDS)
     assert created.value.member_id == OTHER
     assert created.is_new is True
@@ -246,7 +265,5 @@ def test_completion_reads_each_table_about_the_member_once(
         record_completion(session, booked_session, MEMBER, ENDS)
 
     for table in ("membership_start", "membership_end", "training_transfer", "offer", "completion"):
-        assert (
-            sum(bool(re.search(f"(FROM|JOIN) {table} ", statement)) for statement in statements)
-            == 1
-        )
+        reads = [sql for sql in statements if re.search(f"(FROM|JOIN) {table} ", sql)]
+        assert len(reads) == 1, table

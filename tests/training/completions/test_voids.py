@@ -47,16 +47,35 @@ def test_voiding_completion_reopens_obligation(
 ) -> None:
     completion = record_completion(session, attended_session, MEMBER, ENDS).value
     assert obligation_statuses(session)[EDUCATION] == "met"
-    completed = published(session)[-2][1]
 
-    for _ in range(2):
-        void(session, completion.id)
+    void(session, completion.id)
 
     assert obligation_statuses(session)[EDUCATION] == "open"
-    name, data = published(session)[-2]
+    assert published(session)[-1][0] == "obligation_reopened"
+
+
+def test_void_is_published_with_the_data_of_the_completion(
+    session: Session, attended_session: CourseSession
+) -> None:
+    completion = record_completion(session, attended_session, MEMBER, ENDS).value
+    _, completed = published(session)[-2]  # The last event is obligation_met.
+
+    void(session, completion.id)
+
+    name, data = published(session)[-2]  # The last event is obligation_reopened.
     assert name == "course_completion_voided"
     assert data == completed
-    assert published(session)[-1][0] == "obligation_reopened"
+
+
+def test_repeated_void_changes_nothing(session: Session, attended_session: CourseSession) -> None:
+    completion = record_completion(session, attended_session, MEMBER, ENDS).value
+    void(session, completion.id)
+    events = published(session)
+
+    void(session, completion.id)
+
+    assert obligation_statuses(session)[EDUCATION] == "open"
+    assert published(session) == events
 
 
 def test_course_can_be_completed_again_after_void(
@@ -73,7 +92,7 @@ def test_obligation_is_reopened_when_completion_is_voided_after_merge(
     session: Session, attended_session: CourseSession
 ) -> None:
     completion = record_completion(session, attended_session, MEMBER, ENDS).value
-    deliver(session, [merged()])
+    deliver(session, [merged(MEMBER, into_id=OTHER)])
     assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
     void(session, completion.id)
     assert obligation_statuses(session, OTHER)[EDUCATION] == "open"

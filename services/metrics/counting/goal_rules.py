@@ -81,7 +81,10 @@ def membership_voided(data: VoidedMembershipData) -> Iterator[Increment]:
 
 
 def member_welcomed(data: WelcomeData) -> Iterator[Increment]:
-    """Count an on-time welcome call under the joining day, where it was also counted as due."""
+    """Count an on-time welcome call under the joining day, where it was also counted as due.
+
+    Membership publishes no event for a late call.
+    """
     yield Increment(data.unit, CALLS_ON_TIME, data.joined_on, 1)
 
 

@@ -18,6 +18,7 @@ from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import PanelData
 
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
+# These are suffixes: `ANSWERS.of("voice_matters")` is `voice_matters.answers`.
 ANSWERS = MeasureFamily(".answers")
 GOOD = MeasureFamily(".good")
 

@@ -76,6 +76,7 @@ class ConversationData(UnitEventData):
 
 @dataclass(frozen=True, kw_only=True)
 class TaskData(StartedData):
+    # Whether this is the member's first voluntary task.
     first: bool = False
     days_since_joined: int | None = None
 
@@ -151,9 +152,11 @@ class SignaturesData(UnitEventData):
 
 @dataclass(frozen=True, kw_only=True)
 class LapsesData(UnitEventData):
+    # The month of the members' last paid day. The numbers below are changes, not totals.
     month: date
     unrenewed: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
     lapsed: Annotated[int, StrictInt(-1_000_000, 1_000_000)]
+    # Lapsed members who were transferred into the unit, minus those transferred out of it.
     lapsed_moved: Annotated[int, StrictInt(-1_000_000, 1_000_000)] = 0
 
 

@@ -210,3 +210,12 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     ]
     with do.database.read_only() as session:
         assert set(session.scalars(select(Access.member_id))) == {officer, member_id, spouse}
+
+
+def test_members_own_edit_of_their_address_causes_no_warning(do: Changes) -> None:
+    member_id = do.join(email=OLD)
+    with acting_as(member_id, "1280", "registrar"):
+        do.edit(member_id, email=NEW)
+
+    with acting_as(uuid4(), "skane", "chair"):
+        assert address(do, member_id).warnings == []

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from infra.core.errors import Conflict
 from infra.database import Database
-from infra.domain.organisation.units import load_tree
+from infra.domain.organisation.units import Unit, load_tree
 from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -312,3 +312,36 @@ def test_departure_of_a_duplicate_is_refused_as_merged(do: Register) -> None:
 
     with pytest.raises(Conflict, match="has been merged"):
         do.leave(duplicate_id)
+
+
+def test_voided_departure_moves_the_member_on_the_day_that_their_unit_closed(
+    do: Register, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    closed_on = clock.today()
+    member_id = do.join(unit=CLOSED)
+    do.leave(member_id)
+    with do.database.transaction() as session:
+        # Unlike a merge, a closing leaves the former member's record in the closed unit.
+        unit = session.get_one(Unit, CLOSED)
+        unit.open = False
+        unit.valid_from = closed_on
+        unit.version += 1
+    rejoined_on = closed_on + timedelta(days=10)
+    monkeypatch.setattr(clock, "today", lambda: rejoined_on)
+    do.merge_return(do.join(unit=OTHER, joined_on=rejoined_on), member_id)
+
+    do.void_departure(member_id)
+
+    assert do.history() == [(CLOSED, OTHER, closed_on)]
+
+
+def test_voided_return_of_an_imported_former_member_publishes_a_departure(do: Register) -> None:
+    member_id = do.join(unit=OTHER, left_on=LEFT, reason="unpaid")
+    duplicate_id = do.join(unit=OTHER, joined_on=LATER)
+    do.merge_return(duplicate_id, member_id)
+
+    do.void_merge(duplicate_id)
+
+    events = published_events(do.database)
+    assert [data["member_id"] for name, data in events if name == "member_left"] == [str(member_id)]
+    assert stored_member(do.database, member_id).left_on == LEFT

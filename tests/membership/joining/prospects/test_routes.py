@@ -268,25 +268,40 @@ def after_a_start(home: Path, ports: Any) -> Row:
 def test_daily_jobs_are_not_repeated_after_restart(tmp_path: Path) -> None:
     first = Client.start(tmp_path)
     try:
+        # This prospect consented in March 2024, so a daily job deletes them as too old.
         post_prospect(first)
-        kept = post_prospect(first, consent_at=f"{TODAY}T00:00:01Z")
-        born = [f"{TODAY.year - 20}-01-01", "1960-01-01"] * 12
-        members = [batch_item(f"Alva {n}", day, f"128{n // 2 % 6}") for n, day in enumerate(born)]
+        recent_prospect = post_prospect(first, consent_at=f"{TODAY}T00:00:01Z")
+        twenty_years_ago = f"{TODAY.year - 20}-01-01"
+        members = [
+            *two_members_in_each_of_six_branches("Ung", twenty_years_ago),
+            *two_members_in_each_of_six_branches("Gammal", "1960-01-01"),
+        ]
         assert first.post("/members/batch", {"items": members})[1]["created"] == 24
         assert first.stop() == 0
     finally:
         first.close()
 
-    seen = [after_a_start(tmp_path, first.ports) for _ in range(2)]
+    # The jobs run after the first of these starts. The second must add no event and no log line.
+    states_after_start = [after_a_start(tmp_path, first.ports) for _ in range(2)]
 
-    for found in seen:
-        assert found["prospects"] == [kept["id"]]
-        assert found["stopped"] == 0
-        (young,) = found["events"]
-        assert young["count"] == 12
-        assert young["on"] == TODAY.isoformat()
-        assert [data["unit"] for data in found["events"]] == ["SE"]
-        assert found["log"].count("segments_counted") == 1
+    for state in states_after_start:
+        assert state["prospects"] == [recent_prospect["id"]]
+        assert state["stopped"] == 0
+        # The only count to publish is of the twelve young members. It is for the whole party,
+        # because the district is too small to get its own.
+        (young_members_event,) = state["events"]
+        assert young_members_event["count"] == 12
+        assert young_members_event["on"] == TODAY.isoformat()
+        assert [data["unit"] for data in state["events"]] == ["SE"]
+        assert state["log"].count("segments_counted") == 1
+
+
+def two_members_in_each_of_six_branches(surname: str, birth_date: str) -> list[Row]:
+    return [
+        batch_item(f"{first_name} {surname} {branch}", birth_date, branch)
+        for branch in ("1280", "1281", "1282", "1283", "1284", "1285")
+        for first_name in ("Alva", "Bo")
+    ]
 
 
 def batch_item(name: str, birth_date: str, unit: str) -> Row:

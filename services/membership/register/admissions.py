@@ -1,9 +1,22 @@
 """Makes members of the people who sent the public form for joining.
 
+1. `apply_to_join` stores the form as an unconfirmed application, and has a code mailed.
+2. `confirm_form` runs when the applicant enters the code. They usually become a member at once.
+3. Otherwise the application waits until a registrar calls `approve`.
+
+A browser that has just confirmed the same e-mail address, for example to sign a petition, has a
+signed "proof" of that. The proof replaces the code, so steps 1 and 2 then happen in one request.
+
+`find_member` looks for a record with the applicant's e-mail address, among the members of a given
+unit. The `relation` of its result says what it found:
+
+- `member`: a current member with the same name, so the applicant has already joined.
+- `former_member`: a former member with the same name, who can rejoin.
+- `same_address`: probably somebody else, such as a relative.
+
 Lock order: call `lock_identities`, which prevents duplicate members, before locking an application.
 """
 
-from contextlib import suppress
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -59,11 +72,12 @@ def apply_to_join(
     if has_proof:
         lock_identities(session)
     application = submit_form(session, tree, vault, request, client, has_proof=has_proof)
+    # A mailbox gets only a few mails a day. Over that limit, `submit_form` mails nothing, stores no
+    # `mailbox_index`, and does not use the proof, so that nobody joins without being told.
     if has_proof and application.used_proof:
         confirm_form(session, tree, vault, application.id, request.token)
-    return JoiningResponse(
-        is_over_limit=application.mailbox_index is None, is_confirmed=application.used_proof
-    )
+    is_over_limit = application.mailbox_index is None
+    return JoiningResponse(is_over_limit=is_over_limit, is_confirmed=application.used_proof)
 
 
 def confirm_form(
@@ -80,24 +94,39 @@ def confirm_form(
     if application.status != "unconfirmed":
         return application
     if application.personal is None:
+        # The applicant has been erased since sending the form.
         raise wrong_code()
     invalidate_codes(session, application)
     application.token_digest = digest(token)
+    # The application keeps this status, unless one of the two cases below ends with "joined".
     application.set_status("waiting")
     remove_bounces_of_address(session, application.email_index, application.unit)
+    # The public form has no token, so `caller_unit()` is None, and the whole party is searched.
     known = find_member(session, tree, vault, application, caller_unit())
     if known and known.relation == "member":
         application.set_status("joined")
     elif not _needs_registrar(session, tree, vault, application):
-        # Somebody who was erased today cannot join until tomorrow, so the application waits. The
-        # chosen unit sees that wait, so only its own records may cause it.
-        with suppress(Erased):
-            is_new = _admit(session, tree, vault, application, application.unit, is_verified=False)
-            # A proof may have been left behind on a shared device, so it signs nobody in.
-            if is_new and not application.used_proof:
-                application.sign_in_index = application.email_index
-            application.set_status("joined")
+        _join_at_once(session, tree, vault, application)
     return application
+
+
+def _join_at_once(session: Session, tree: Tree, vault: Vault, application: Application) -> None:
+    """Make the applicant an unconfirmed member, whom the party has yet to verify.
+
+    If the chosen unit erased the same person today, they cannot join until tomorrow, and the
+    application is left waiting.
+    """
+    try:
+        is_new = _admit(
+            session, tree, vault, application, visible_unit=application.unit, is_verified=False
+        )
+    except Erased:
+        return
+    # Setting `sign_in_index` lets the browser that sent the form sign in once as the new member. A
+    # proof may have been left behind on a shared device, so only a mailed code earns that.
+    if is_new and not application.used_proof:
+        application.sign_in_index = application.email_index
+    application.set_status("joined")
 
 
 def _needs_registrar(session: Session, tree: Tree, vault: Vault, application: Application) -> bool:
@@ -116,11 +145,13 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
         raise Conflict(
             "application_declined", "The application was declined. Ask the person to apply again."
         )
-    known = find_member(session, tree, vault, application, caller_unit())
+    registrars_unit = caller_unit()
+    known = find_member(session, tree, vault, application, registrars_unit)
     if known is None or known.relation == "same_address":
-        _admit(session, tree, vault, application, caller_unit(), is_verified=True)
+        _admit(session, tree, vault, application, visible_unit=registrars_unit, is_verified=True)
     elif known.relation == "former_member":
         _readmit(session, tree, vault, application, known.member_id)
+    # In the remaining case, the applicant is already a member, and only the status changes.
     application.set_status("joined")
 
 
@@ -129,27 +160,30 @@ def _admit(
     tree: Tree,
     vault: Vault,
     application: Application,
-    visible_unit: str | None,
     *,
+    visible_unit: str | None,
     is_verified: bool,
 ) -> bool:
     """Register the applicant as a new member, and note existing members who may be duplicates.
 
-    Returns False if that was already done. Only a record in `visible_unit` can cause a refusal.
+    Returns False if that was already done. Raises Conflict if the person is already registered or
+    was erased, but only within `visible_unit` (None for the whole party), because a refusal would
+    reveal the record to that unit's officers.
     """
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
     source, recruiter = _origin(session, vault, details, prospects)
+    interests = [interest for prospect in prospects for interest in prospect.interests]
     request = MemberRequest(
         id=application.id,
         unit=application.unit,
         joined_on=clock.today(),
         source=source,
         prospect_id=prospects[0].id if prospects else None,
-        interests=[*dict.fromkeys(word for prospect in prospects for word in prospect.interests)],
+        interests=list(dict.fromkeys(interests)),
         **_personal_fields(application, details),
     )
-    likely = find_similar_names(session, tree, vault, application, ROOT)
+    likely_matches = find_similar_names(session, tree, vault, application, ROOT)
     [new] = prepare_new_memberships(session, vault, [request])
     member = new.member
     member.invited_by = recruiter
@@ -163,23 +197,32 @@ def _admit(
         return False
     store_new_memberships(session, vault, [new])
     record_change_without_notice(session, [member.id], "joining")
+    # The first prospect was linked through the request's `prospect_id`.
     link_prospects(session, prospects[1:], member)
-    store_matches(session, member.id, likely)
+    store_matches(session, member.id, likely_matches)
     return True
 
 
 def _origin(
     session: Session, vault: Vault, details: Details, prospects: list[Prospect]
 ) -> tuple[str, str | None]:
-    """Return the applicant's source, such as `digital`, and the member who recruited them."""
-    inviter = find_recruiter(session, vault, details["via"])
+    """Return the applicant's source, such as `digital`, and the member who recruited them.
+
+    `prospects` are the applicant's earlier records as a prospect, earliest first. The first one
+    gives the source. The recruiter is the owner of the first personal link that the applicant
+    followed, but later prospects from the public form are ignored. Otherwise Bo could take the
+    credit for Eva, who is already a prospect, by sending that form in her name from his own link.
+    """
+    link_owner = find_recruiter(session, vault, details["via"])
     if not prospects:
-        return "recruiter" if inviter else details["source"], inviter
-    # Ignore later prospects from the interest form, which a stranger could send by their own link.
-    trusted = [prospects[0], *(prospect for prospect in prospects if not prospect.from_public_form)]
-    return prospects[0].source, next(
-        filter(None, (prospect.invited_by for prospect in trusted)), inviter
-    )
+        source = "recruiter" if link_owner else details["source"]
+        return source, link_owner
+    first, *later = prospects
+    trusted = [first, *(prospect for prospect in later if not prospect.from_public_form)]
+    for prospect in trusted:
+        if prospect.invited_by:
+            return first.source, prospect.invited_by
+    return first.source, link_owner
 
 
 def _personal_fields(application: Application, details: Details) -> dict[str, Any]:
@@ -205,12 +248,16 @@ def _readmit(
     rejoin_member(session, tree, member, request)
     member.notice_version = application.notice_version
     if recruiter:
+        # `invited_by` is the owner of a personal link. `recruited_by` is a recruiter who was named
+        # for the earlier membership, and would take precedence.
         member.recruited_by = None
         member.invited_by = recruiter
     fields = _personal_fields(application, details)
     changes = filled_in_fields(fields, "phone", "language", "gender", "union")
-    known = vault.decrypt(member.personal)
-    if not known.get("personal_number") and includes(known["birth_date"], details["birth_date"]):
+    stored = vault.decrypt(member.personal)
+    # The form can make a stored "1980" more exact, as 6 May 1980, but cannot contradict it. A
+    # personal number already contains the exact date.
+    if not stored.get("personal_number") and includes(stored["birth_date"], details["birth_date"]):
         changes["birth_date"] = fields["birth_date"]
     update_member(session, member, MemberPatch(**changes), vault)
     link_prospects(session, prospects, member)

@@ -1,5 +1,9 @@
 """Finds members who may be duplicates, and records the pairs that prove to be different people.
 
+Two members form a pair if they have an equal detail, such as the same e-mail address, which their
+blind indexes show. Pairs with merely similar names are stored as `LikelyMatch` when somebody joins
+through the public form. A registrar merges a pair, or dismisses it as `DifferentMembers`.
+
 A pair is listed only for the units that contain both records, and has no other effect. Otherwise
 an officer could register an invented member to test who is a member of another unit.
 """
@@ -14,6 +18,7 @@ from sqlalchemy import (
     Row,
     Select,
     String,
+    Subquery,
     and_,
     delete,
     exists,
@@ -53,6 +58,7 @@ REASONS = (*INDEX_OF_REASON, "name_and_address", "name_and_branch")
 """The details that two possible duplicates can have in common."""
 
 EXPELLED = "exclusion"
+"""The `Member.departure_reason` of an expelled member."""
 
 
 class LikelyMatch(Base):
@@ -131,7 +137,7 @@ def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row
     columns `first` and `second` hold the two member ids. Each row also has one column per item in
     REASONS, which is nonzero if the members share that detail.
     """
-    statement = _open_pairs(tree, query)
+    statement = _select_pairs(tree, query)
     key = (statement.selected_columns.first, statement.selected_columns.second)
     return page_of_rows(session, statement, key, query, ascending=True)
 
@@ -143,46 +149,57 @@ def count_duplicates(session: Session, tree: Tree, query: PairsQuery) -> int:
     )
     if query.expelled and not session.scalar(select(exists().where(expelled_condition))):
         return 0
-    pairs = _open_pairs(tree, query).subquery()
+    pairs = _select_pairs(tree, query).subquery()
     return session.scalars(select(func.count()).select_from(pairs)).one()
 
 
 def describe_pairs(
     session: Session, vault: Vault | None, query: PairsQuery, rows: Collection[Row[Any]]
 ) -> list[PairResponse]:
-    """Build a response for each row of `list_duplicates`. Without `vault`, omit personal data."""
-    members = rows_by_id(session, Member, {one for row in rows for one in (row.first, row.second)})
+    """Build a response for each row of `list_duplicates`.
+
+    Pass the vault only if the caller has stated a purpose. Without it, personal data is left out.
+    """
+    member_ids = {member_id for row in rows for member_id in (row.first, row.second)}
+    members = rows_by_id(session, Member, member_ids)
+    asks_for_one_pair = query.first is not None and query.second is not None
     pairs = []
     for row in rows:
         both = members[row.first], members[row.second]
         names = UNSET
         records = UNSET
-        expelled = UNSET
         if vault:
             names = [vault.decrypt(member.personal).get("name", "") for member in both]
-        if vault and query.first and query.second:
-            records = [
-                from_attributes(
-                    ShownMemberResponse,
-                    describe_member(member),
-                    personal=describe_personal(vault, member),
-                    mail_opted_out=UNSET,
-                )
-                for member in both
-            ]
-        if any(member.status == "member" for member in both):
-            expelled = next((member.id for member in both if member.reason == EXPELLED), UNSET)
+            if asks_for_one_pair:
+                records = [_whole_record(vault, member) for member in both]
         pairs.append(
             PairResponse(
                 first=row.first,
                 second=row.second,
                 reasons=[reason for reason in REASONS if getattr(row, reason)],
-                expelled=expelled,
+                expelled=_expelled_id(*both) or UNSET,
                 names=names,
                 members=records,
             )
         )
     return pairs
+
+
+def _whole_record(vault: Vault, member: Member) -> ShownMemberResponse:
+    return from_attributes(
+        ShownMemberResponse,
+        describe_member(member),
+        personal=describe_personal(vault, member),
+        mail_opted_out=UNSET,
+    )
+
+
+def _expelled_id(first: Member, second: Member) -> UUID | None:
+    """Return the id of the pair's expelled member, if the other one is a current member."""
+    for member, other in ((first, second), (second, first)):
+        if member.departure_reason == EXPELLED and other.status == "member":
+            return member.id
+    return None
 
 
 def log_comparison(
@@ -197,63 +214,83 @@ def log_comparison(
 ) -> None:
     """Record in these members' access logs that they were listed as possible duplicates in `unit`.
 
-    The entry reveals that a similar record exists somewhere in `unit`. It is therefore shown only
-    to confirmed members who belong to that very unit, or to the same unit as the other member in
-    one of `pairs`.
+    Members read their own access logs, and the entry reveals that a similar record exists somewhere
+    in `unit`. Somebody could therefore join under Eva's name, and learn from the log whether Eva is
+    a member. So the entry is withheld from unconfirmed members, and also if it could be about a
+    record outside the member's own unit.
+
+    For example, the district lists a pair. If both are in Malmö, both see the entry. If one is in
+    Malmö and one in Lund, neither does. If Malmö makes the list, its own members always see it.
     """
     query = select(Member.id, Member.unit, Member.confirmed_at).where(Member.id.in_(members))
     rows = {row.id: row for row in session.execute(query)}
-    in_same_unit = {member_id for member_id, row in rows.items() if row.unit == unit}
+    in_listed_unit = {member_id for member_id, row in rows.items() if row.unit == unit}
+    paired_in_own_unit = set()
     for pair in pairs:
         if rows[pair.first].unit == rows[pair.second].unit:
-            in_same_unit |= {pair.first, pair.second}
-    told = {member_id for member_id in in_same_unit if rows[member_id].confirmed_at}
+            paired_in_own_unit |= {pair.first, pair.second}
+    may_be_told = in_listed_unit | paired_in_own_unit
+    told = {member_id for member_id in may_be_told if rows[member_id].confirmed_at}
     log_access(session, who=who, members=told, purpose=purpose, what=what)
     others = set(members) - told
     log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)
 
 
-def _open_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
+def _select_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
+    """Select one row for each pair that has not been dismissed, as `list_duplicates` describes.
+
+    For example, the matches (Eva, Bo, "email") and (Eva, Bo, "phone") become one row, in which the
+    columns `email` and `phone` are 1, and the other reasons' columns are 0.
+    """
+    matches = _select_matches(tree, query)
+    key = (matches.c.first, matches.c.second)
+    reasons = [func.count().filter(matches.c.reason == reason).label(reason) for reason in REASONS]
+    dismissed_condition = exists().where(
+        DifferentMembers.first == matches.c.first, DifferentMembers.second == matches.c.second
+    )
+    return select(*key, *reasons).where(~dismissed_condition).group_by(*key)
+
+
+def _select_matches(tree: Tree, query: PairsQuery) -> Subquery:
+    """Select (first, second, reason) for each detail that two members have in common."""
     first = aliased(Member)
     second = aliased(Member)
     ids = select(first.id.label("first"), second.id.label("second"))
-    sources: list[Select[Any]] = [
+    similar_names = (
         ids.add_columns(LikelyMatch.reason.label("reason"))
         .join_from(LikelyMatch, first, first.id == LikelyMatch.first)
         .join(second, second.id == LikelyMatch.second)
-    ]
-    for reason, name in INDEX_OF_REASON.items():
-        same_value_condition = and_(
-            getattr(first, name) == getattr(second, name), first.id < second.id
-        )
+    )
+    sources: list[Select[Any]] = [similar_names]
+    for reason, index_name in INDEX_OF_REASON.items():
+        first_index = getattr(first, index_name)
+        second_index = getattr(second, index_name)
+        same_value_condition = and_(first_index == second_index, first.id < second.id)
         sources.append(
             ids.add_columns(literal(reason).label("reason"))
             .join_from(first, second, same_value_condition)
-            .where(getattr(first, name).in_(_shared_values(tree, query, name)))
+            .where(first_index.in_(_shared_values(tree, query, index_name)))
         )
     conditions = _conditions(tree, query, first, second)
-    pairs = union_all(*(source.where(*conditions) for source in sources)).subquery()
-    key = (pairs.c.first, pairs.c.second)
-    reasons = [func.count().filter(pairs.c.reason == reason).label(reason) for reason in REASONS]
-    marked_different_condition = exists().where(
-        DifferentMembers.first == pairs.c.first, DifferentMembers.second == pairs.c.second
-    )
-    return select(*key, *reasons).where(~marked_different_condition).group_by(*key)
+    return union_all(*(source.where(*conditions) for source in sources)).subquery()
 
 
 def _shared_values(tree: Tree, query: PairsQuery, name: str) -> Select[Any]:
-    """Select the values of the blind index column `name` that a few members of the unit share."""
+    """Select the values of the blind index column `name` that a few members of the unit share.
+
+    A value with more than MAX_SHARING members is probably something like an office's phone number.
+    """
     index = getattr(Member, name)
     other = aliased(Member)
     values = select(index).where(
         index.is_not(None), subtree_condition(Member.unit, tree, query.unit)
     )
     # These two filters only save time, because they spare the grouping of the whole unit.
-    wanted = select(getattr(other, name))
+    other_values = select(getattr(other, name))
     if query.expelled:
-        values = values.where(index.in_(wanted.where(other.departure_reason == EXPELLED)))
+        values = values.where(index.in_(other_values.where(other.departure_reason == EXPELLED)))
     if query.first:
-        values = values.where(index.in_(wanted.where(other.id == query.first)))
+        values = values.where(index.in_(other_values.where(other.id == query.first)))
     return values.group_by(index).having(func.count().between(2, MAX_SHARING))
 
 
@@ -261,13 +298,16 @@ def _conditions(
     tree: Tree, query: PairsQuery, first: type[Member], second: type[Member]
 ) -> list[ColumnElement[bool]]:
     """Return the SQL conditions under which two members who share a detail are listed."""
-    one = first.personal_number_index
-    other = second.personal_number_index
-    conditions = [or_(one.is_(None), other.is_(None), one == other)]
-    for member, wanted in ((first, query.first), (second, query.second)):
+    first_number = first.personal_number_index
+    second_number = second.personal_number_index
+    # Two different personal numbers prove that the members are different people.
+    conditions = [
+        or_(first_number.is_(None), second_number.is_(None), first_number == second_number)
+    ]
+    for member, requested_id in ((first, query.first), (second, query.second)):
         conditions += [subtree_condition(member.unit, tree, query.unit), member.status != "merged"]
-        if wanted:
-            conditions.append(member.id == wanted)
+        if requested_id:
+            conditions.append(member.id == requested_id)
     if query.expelled:
         conditions += [
             or_(first.departure_reason == EXPELLED, second.departure_reason == EXPELLED),
@@ -297,7 +337,8 @@ def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 def erase_pairs(session: Session, member_id: UUID) -> None:
     session.execute(delete(LikelyMatch).where(_in_pair_condition(LikelyMatch, member_id)))
-    # An expelled member is still matched after erasure, so a dismissed pair must stay dismissed.
+    # Erasure keeps an expelled member's blind index of name and date of birth, so that a return is
+    # noticed. Their pairs are therefore still found, and the dismissed ones must stay dismissed.
     if session.get_one(Member, member_id).departure_reason != EXPELLED:
         session.execute(
             delete(DifferentMembers).where(_in_pair_condition(DifferentMembers, member_id))

@@ -1,4 +1,8 @@
-"""Lists the members or prospects whom a message is for, without decrypting anything."""
+"""Lists the members or prospects whom a message is for, without decrypting anything.
+
+The mail service asks for one page of ids at a time. A request names some units and a list, such as
+the `unpaid` members of Malmö, and can narrow that by role, interest or competence.
+"""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -33,7 +37,7 @@ from services.membership.register.lists.named_lists import (
 from services.membership.roles.models import HeldRole
 
 MAX_INDEXED_UNITS = 50
-"""Above this many units, scanning members by id is faster, so `unit + ""` disables the index."""
+"""Above this many units, scanning members by id is faster than using the index on `unit`."""
 
 
 def list_audience(
@@ -46,11 +50,11 @@ def list_audience(
         bounced_condition(person.id, person.email_index).label("bounced"),
     ).where(*_conditions(session, tree, request), *conditions)
     rows = session.execute(query.order_by(person.id).limit(AUDIENCE_PAGE_SIZE)).all()
-    # Look for merges last, so that one that commits during the query above is noticed too.
+    # If a requested unit has been merged into another, its members have moved there, so list the
+    # page again with that unit added. Check this last, to notice a merge during the query above.
     if successors := _find_successors(session, request):
-        return list_audience(
-            session, tree, replace(request, units=request.units + successors), *conditions
-        )
+        wider_request = replace(request, units=request.units + successors)
+        return list_audience(session, tree, wider_request, *conditions)
     return AudiencePage(
         reachable=[
             person_id for person_id, has_address, bounced in rows if has_address and not bounced
@@ -62,9 +66,12 @@ def list_audience(
 
 
 def _find_successors(session: Session, request: AudienceRequest) -> list[str]:
-    """Return the further units that the audience has moved to, because its units were merged."""
-    # A board ends with its unit, and `in_units_since` already includes those who have moved.
-    if request.member_list == "board" or request.in_units_since:
+    """Return the units that the request's units were merged into, unless it already has them."""
+    if request.member_list == "board":
+        # A merged unit's board is dissolved, and the successor's board are other people.
+        return []
+    if request.in_units_since:
+        # Such a request already finds the members who have been moved out of its units.
         return []
     latest_condition = (UnitVersion.unit == Unit.code) & (UnitVersion.version == Unit.version)
     merges = select(UnitVersion.merged_into).where(latest_condition, Unit.code.in_(request.units))
@@ -89,6 +96,10 @@ def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> Au
 
 
 def list_senders(session: Session, tree: Tree, member_id: UUID) -> Senders:
+    """Return the units whose mailings a member may read: the member's own, and those above it.
+
+    A former or unconfirmed member may read none.
+    """
     reader_condition = Member.current_condition() & Member.confirmed_at.is_not(None)
     unit = session.scalar(select(Member.unit).where(Member.id == member_id, reader_condition))
     return Senders(units=list(tree.path(unit)) if unit else [])
@@ -120,26 +131,34 @@ def _member_conditions(
     unit_condition = _in_units_condition(tree, request.units)
     if request.in_units_since is not None and ROOT not in request.units:
         unit_condition |= _in_units_since_condition(session, request.units, request.in_units_since)
+    if request.is_by_role:
+        # For mail to a board or to a role's holders, the role's unit counts, not the member's own.
+        unit_condition = true()
     conditions = [
         Member.current_condition(),
-        true() if request.is_by_role else unit_condition,
+        unit_condition,
         lists[request.member_list],
         interest_and_competence_condition(session, request.interest, request.competence),
     ]
     if request.role is not None:
-        below = {code for unit in request.units for code in tree.subtree(unit)} - {*request.units}
-        conditions.append(_holder_condition(HeldRole.role == request.role, below))
+        # A district's mail "to the treasurers" is for those of the units below it, not for its own.
+        subtrees = {code for unit in request.units for code in tree.subtree(unit)}
+        units_below = subtrees - set(request.units)
+        conditions.append(_holder_condition(HeldRole.role == request.role, units_below))
     if request.only_confirmed:
         conditions.append(Member.confirmed_at.is_not(None))
     if request.confirmed_by is not None:
-        conditions.append(Member.confirmed_at <= request.confirmed_by)
+        confirmation_deadline = request.confirmed_by
+        conditions.append(Member.confirmed_at <= confirmation_deadline)
     if request.draw_id is not None:
+        # The message is for one random sample of the member panel.
         drawn = select(SampledMember.member_id).where(SampledMember.draw_id == request.draw_id)
         conditions.append(Member.id.in_(drawn))
     return conditions
 
 
 def _on_board_condition(units: list[str]) -> ColumnElement[bool]:
+    """SQL condition: the member has a board role, or an elected office that is not a public one."""
     party_office_condition = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "party")
     return _holder_condition(HeldRole.role.in_(BOARD_ROLES) | party_office_condition, units)
 
@@ -156,7 +175,10 @@ def _in_units_condition(tree: Tree, units: list[str]) -> ColumnElement[bool]:
     if ROOT in units:
         return true()
     codes = {code for unit in units for code in tree.subtree(unit)}
-    return (Member.unit if len(codes) <= MAX_INDEXED_UNITS else Member.unit + "").in_(codes)
+    if len(codes) <= MAX_INDEXED_UNITS:
+        return Member.unit.in_(codes)
+    # Appending "" changes no value, but keeps the database from using the index on `unit`.
+    return (Member.unit + "").in_(codes)
 
 
 def _in_units_since_condition(
@@ -167,6 +189,17 @@ def _in_units_since_condition(
     A member can leave a unit by a transfer, or because their own unit gets another parent. A merge
     of two units does both.
     """
+    codes = _subtrees_since(session, units, since)
+    moved = select(Transfer.member_id).where(Transfer.from_unit.in_(codes), Transfer.on >= since)
+    return Member.unit.in_(codes) | Member.id.in_(moved)
+
+
+def _subtrees_since(session: Session, units: list[str], since: date) -> set[str]:
+    """Return the units, and every unit that has been below one of them from `since` on.
+
+    Each change of a unit, such as a new parent, adds a `UnitVersion`. This walks down the tree one
+    level at a time, through all versions except those that were replaced before `since`.
+    """
     later = aliased(UnitVersion)
     replaced_condition = exists().where(
         later.unit == UnitVersion.unit,
@@ -174,10 +207,11 @@ def _in_units_since_condition(
         later.valid_from < since,
     )
     codes = set(units)
-    new = set(units)
-    while new:
-        children = select(UnitVersion.unit).where(UnitVersion.parent.in_(new), ~replaced_condition)
-        new = set(session.scalars(children)) - codes
-        codes |= new
-    moved = select(Transfer.member_id).where(Transfer.from_unit.in_(codes), Transfer.on >= since)
-    return Member.unit.in_(codes) | Member.id.in_(moved)
+    level = set(units)
+    while level:
+        children = select(UnitVersion.unit).where(
+            UnitVersion.parent.in_(level), ~replaced_condition
+        )
+        level = set(session.scalars(children)) - codes
+        codes |= level
+    return codes

@@ -1,6 +1,18 @@
-"""Gathers the register's part of a unit's weekly tasks, such as calls due and vacant roles."""
+"""Gathers the register's part of a unit's weekly to-do list, such as calls due and vacant roles.
 
-from collections.abc import Iterable
+The mail service builds that list, and asks for the facts in one of three ways:
+
+- For a branch's own list, the request has only the `unit`.
+- For a district's or the party's own list, it has `skip_branch_work`. Work is then left out if an
+  officer further down can do it.
+- For an overview of what is overdue in each unit below, it has `children`. The response then
+  describes each child unit too, but leaves out the work that has no due date.
+
+A "chore" is a kind of work that people wait for, such as `call_newcomers`. It is counted as a
+`Group`: how many people wait, and since when the first has waited.
+"""
+
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -47,95 +59,152 @@ from services.membership.welcome.onboarding import OwedTraining
 PARTY_ROLE_CONDITION = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
 """SQL condition: the role has not ended, and is no public office, whose term the voters decide."""
 
+JUST_STARTED = timedelta(days=7)
+"""A unit has just started if it got its first members this recently."""
+
+NEW_NOMINATION = timedelta(days=30)
+
+GroupQuery = Select[str, int, Any]
+"""A query with one row for each unit: its code, a number of people, and their earliest date."""
+
+GroupsByUnit = dict[str, Group]
+
 
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
+    """Return what needs an officer's attention in the request's unit, and perhaps its children."""
     units = request.units(tree)
     vacancies = vacancies_of_units(session, units)
-    chores = _chores(session, tree, request)
-    willing = _by_unit(session, _willing(tree, request.unit)) if vacancies else {}
-    ends = select(HeldRole.unit, HeldRole.role, func.max(HeldRole.ended_on)).where(
-        HeldRole.unit.in_(vacancies), HeldRole.role.in_(REQUIRED_ROLES), ~HeldRole.voided
-    )
-    rows = session.execute(ends.group_by(HeldRole.unit, HeldRole.role))
-    ended_on = {(unit, role): day for unit, role, day in rows}
-    started = _units_with_members(session, tree, request.unit)
-    not_new = _units_with_members(session, tree, request.unit, clock.today() - timedelta(days=7))
-    expelled = PairsQuery(unit=request.unit, expelled=True)
-    like_expelled = 0 if request.children else count_duplicates(session, tree, expelled)
-    expired = _by_unit(session, _expired_terms(tree, request.unit))
+    chores = _count_chores(session, tree, request)
+    volunteers = _by_unit(session, _volunteers(tree, request.unit)) if vacancies else {}
+    role_ends = _latest_role_ends(session, vacancies)
+    with_members = _units_with_members(session, tree, request.unit)
+    established = _units_with_members(session, tree, request.unit, clock.today() - JUST_STARTED)
+    just_started = with_members - established
+    like_expelled = _count_matches_with_expelled(session, tree, request)
+    expired_terms = _by_unit(session, _expired_terms(tree, request.unit))
     items = []
     for unit in units:
-        below = tree.subtree(unit)
-        vacant = vacancies.get(unit, [])
-        sums = {kind: _sum(map(by_unit.get, below)) for kind, by_unit in chores.items()}
-        vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
+        subtree = tree.subtree(unit)
+        vacant_roles = vacancies.get(unit, [])
         items.append(
             PeopleFacts(
                 unit=unit,
-                chores={kind: group for kind, group in sums.items() if group},
-                willing=_sum(map(willing.get, below)),
+                chores=_sum_chores(chores, subtree),
+                willing=_sum_over(volunteers, subtree),
                 like_expelled=like_expelled,
-                vacancies=vacant,
-                vacated_on=vacated_on,
-                expired_terms=expired.get(unit),
-                expired_boards=[code for code in tree.children(unit) if code in expired],
-                without_members=[code for code in below if code not in started],
-                just_started=[code for code in below if code in started and code not in not_new],
+                vacancies=vacant_roles,
+                vacated_on=_vacated_on(role_ends, unit, vacant_roles),
+                expired_terms=expired_terms.get(unit),
+                expired_boards=[code for code in tree.children(unit) if code in expired_terms],
+                without_members=[code for code in subtree if code not in with_members],
+                just_started=[code for code in subtree if code in just_started],
             )
         )
-    people = _with_year_turn(session, tree, items)
+    people = _add_year_turn(session, tree, request.unit, PeopleOfUnits(items=items))
     if request.skip_branch_work:
-        passed_up = {kind: _branches(tree, by_unit) for kind, by_unit in chores.items()}
+        # The chores that remain have no officer below, so their branches pass them up to this unit.
+        passed_up = {kind: _branches_of(tree, by_unit) for kind, by_unit in chores.items()}
+        # Without `records_fees`, the yearly step of ending lapses is not listed. It would look done
+        # here, because the branches' lapsed members have been left out.
         people = replace(people, passed_up=passed_up, records_fees=False)
+    return replace(people, waiting=_count_waiting_records(session, tree, request))
+
+
+def _count_chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, GroupsByUnit]:
+    """Count the people who wait, by kind of chore and by the people's own unit."""
+    queries = _chores_with_due_dates(tree, request.unit)
+    if not request.children:
+        queries |= _chores_without_due_dates(tree, request.unit)
+    if request.skip_branch_work:
+        queries = _without_staffed_units(session, tree, request.unit, queries)
+    return {kind: _by_unit(session, query) for kind, query in queries.items()}
+
+
+def _without_staffed_units(
+    session: Session, tree: Tree, top_unit: str, queries: Mapping[str, GroupQuery]
+) -> dict[str, GroupQuery]:
+    """Limit each chore to the units in which no officer below `top_unit` is allowed to do it.
+
+    For example, a district is told to call Malmö's newcomers only if none of Malmö's officers may.
+    """
+    roles = select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION).distinct()
+    held_roles = session.execute(roles).all()
+    limited = {}
+    for kind, query in queries.items():
+        scope = SCOPES_OF_ACTIONS[kind]
+        staffed = {unit for unit, role in held_roles if scope in SCOPES_OF_ROLES[role]}
+        unstaffed = tree.subtree(top_unit, without=staffed)
+        unit_column = query.selected_columns[0]
+        limited[kind] = query.where(unit_column.in_(unstaffed))
+    return limited
+
+
+def _latest_role_ends(session: Session, units: Collection[str]) -> dict[tuple[str, str], Any]:
+    """Map (unit, role) to the day on which a holder last left that required role, or to None."""
+    query = select(HeldRole.unit, HeldRole.role, func.max(HeldRole.ended_on)).where(
+        HeldRole.unit.in_(units), HeldRole.role.in_(REQUIRED_ROLES), ~HeldRole.voided
+    )
+    rows = session.execute(query.group_by(HeldRole.unit, HeldRole.role))
+    return {(unit, role): day for unit, role, day in rows}
+
+
+def _vacated_on(
+    role_ends: Mapping[tuple[str, str], date | None], unit: str, vacant_roles: Iterable[str]
+) -> date | None:
+    """Return the latest day on which one of the roles became vacant, or None if none was held."""
+    days = [role_ends.get((unit, role)) for role in vacant_roles]
+    return max((day for day in days if day), default=None)
+
+
+def _count_matches_with_expelled(session: Session, tree: Tree, request: WeekRequest) -> int:
+    """Count the pairs of a current and an expelled member who may be the same person."""
+    if request.children:
+        return 0
+    return count_duplicates(session, tree, PairsQuery(unit=request.unit, expelled=True))
+
+
+def _count_waiting_records(session: Session, tree: Tree, request: WeekRequest) -> dict[str, int]:
     waiting = {"read_nominations": _count_nominations(session, request.unit)}
     if not request.children:
         waiting["merge_duplicates"] = count_duplicates(session, tree, PairsQuery(unit=request.unit))
-    return replace(people, waiting=waiting)
+    return waiting
 
 
-def _chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, dict[str, Group]]:
-    """Count the chores by kind and unit. Above the branches, count those nobody below can do."""
-    statements = _statements(tree, request)
-    if request.skip_branch_work:
-        held = session.execute(
-            select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION).distinct()
-        ).all()
-        for kind, query in statements.items():
-            scope = SCOPES_OF_ACTIONS[kind]
-            staffed = {unit for unit, role in held if scope in SCOPES_OF_ROLES[role]}
-            unstaffed = tree.subtree(request.unit, without=staffed)
-            statements[kind] = query.where(query.selected_columns.unit.in_(unstaffed))
-    return {kind: _by_unit(session, query) for kind, query in statements.items()}
-
-
-def _branches(tree: Tree, units: Iterable[str]) -> list[str]:
+def _branches_of(tree: Tree, units: Iterable[str]) -> list[str]:
     above = {code for unit in units for code in tree.path(unit)}
     return sorted(code for code in above if tree.check_known(code).kind == "branch")
 
 
 def _count_nominations(session: Session, unit: str) -> int:
-    """Nominations are kept for a year and cannot be ticked off, so only a new one lists them."""
+    """Count all the unit's nominations if one of them is new, and otherwise return 0.
+
+    Nominations cannot be marked as read, so they would otherwise stay on the list for a year.
+    """
     days = session.scalars(select_nominations(unit).with_only_columns(Nomination.made_on)).all()
-    return len(days) if days and max(days) > clock.today() - timedelta(days=30) else 0
+    has_new = any(day > clock.today() - NEW_NOMINATION for day in days)
+    return len(days) if has_new else 0
 
 
-def _with_year_turn(session: Session, tree: Tree, items: list[PeopleFacts]) -> PeopleOfUnits:
-    """Add what the first unit's yearly steps depend on, if it is the turn of the year."""
-    unit = items[0].unit
+def _add_year_turn(session: Session, tree: Tree, unit: str, people: PeopleOfUnits) -> PeopleOfUnits:
+    """Add whether the unit records fees, and when the first of its officers' terms ends.
+
+    This is done only from January to April, when the to-do list also has the yearly steps, such as
+    ending lapsed memberships and entering the new board.
+    """
     today = clock.today()
     if today > year_turn_ends_on(today):
-        return PeopleOfUnits(items=items)
+        return people
     first_end = select(func.min(HeldRole.mandate_until)).where(
         HeldRole.unit == unit, PARTY_ROLE_CONDITION
     )
-    return PeopleOfUnits(
-        items=items,
+    return replace(
+        people,
         records_fees=fees_recorded_on(session, tree, unit) is not None,
         first_term_ends_on=session.scalar(first_end),
     )
 
 
-def _expired_terms(tree: Tree, unit: str) -> Select[str, int, Any]:
+def _expired_terms(tree: Tree, unit: str) -> GroupQuery:
     """Select (unit, count, earliest last day) for the expired terms, except in public offices."""
     return (
         select(HeldRole.unit, func.count(), func.min(HeldRole.mandate_until))
@@ -148,6 +217,7 @@ def _expired_terms(tree: Tree, unit: str) -> Select[str, int, Any]:
 def _units_with_members(
     session: Session, tree: Tree, unit: str, before: date | None = None
 ) -> set[str]:
+    """Return the units with members in or below them. With `before`, those that had any then."""
     query = select(Unit.code).where(
         subtree_condition(Unit.code, tree, unit), with_members_condition(before)
     )
@@ -155,6 +225,7 @@ def _units_with_members(
 
 
 def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
+    """List who may get the weekly mail: branches' officers, and the leaders above the branches."""
     branch_overseer_condition = Unit.kind.in_(("party", "district")) & HeldRole.role.in_(LEADERS)
     query = (
         select(HeldRole.unit, HeldRole.member_id, HeldRole.role)
@@ -169,69 +240,87 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
     )
 
 
-def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:
-    """Return a query for (unit, count, earliest date) for each kind of chore.
+def _chores_with_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
+    """Return the queries for the chores that can be overdue, each with the date that decides it."""
+    newcomers = _count_members(tree, unit, Member.joined_on).where(
+        _on_call_list_condition(tree, unit, "newcomers")
+    )
+    return {
+        "call_newcomers": newcomers,
+        "call_prospects": _prospects_to_call(tree, unit),
+        "offer_course": _members_owed_education(tree, unit),
+    }
 
-    A request for child units is about what is overdue, so it gets only the chores that can be.
-    """
-    unit = request.unit
-    today = clock.today()
 
-    def on_list_condition(name: ListName) -> ColumnElement[bool]:
-        return Member.id.in_(select(list_statement(tree, unit, name).subquery().c.id))
-
+def _prospects_to_call(tree: Tree, unit: str) -> GroupQuery:
+    # `heard_on` is the day on which the prospect last showed interest. One who has been contacted
+    # since then is only due for a repeat call, and counts as waiting from today.
     unanswered_condition = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
-    # A prospect who is due for a repeat call is listed, but counts as waiting only from today.
-    heard_on = case((unanswered_condition, Prospect.heard_on), else_=today)
+    waiting_since = case((unanswered_condition, Prospect.heard_on), else_=clock.today())
+    return _count_by_unit(list_statement(tree, unit, "prospects"), Prospect.unit, waiting_since)
+
+
+def _members_owed_education(tree: Tree, unit: str) -> GroupQuery:
     owed_condition = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
-    dated = {
-        "call_newcomers": _members(tree, unit, Member.joined_on).where(
-            on_list_condition("newcomers")
-        ),
-        "call_prospects": _group(list_statement(tree, unit, "prospects"), Prospect.unit, heard_on),
-        "offer_course": _members(tree, unit, OwedTraining.due_on)
+    return (
+        _count_members(tree, unit, OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)
         .where(OwedTraining.kind == "member_education", owed_condition)
         .where(OwedTraining.kind.in_(PROGRAMME.obligations))
         # This redundant filter lets SQLite start with the few members who are owed training.
-        .where(Member.id.in_(select(OwedTraining.member_id).where(owed_condition).correlate(None))),
-    }
-    if request.children:
-        return dated
-    applications = select(Application).where(subtree_condition(Application.unit, tree, unit))
-    applications = applications.where(Application.status == "waiting")
-    return dated | {
-        "decide_applications": _group(applications, Application.unit, today),
-        "reinstate_members": _group(select_to_reinstate(tree, unit), Member.unit, today),
-        "call_members": _members(tree, unit, today).where(
-            on_list_condition("offers") | on_list_condition("fees")
-        ),
-        "remind_of_fee": _members(tree, unit, today).where(overdue_condition()),
-        "end_lapses": _members(tree, unit, today).where(lapsed_condition()),
-    }
-
-
-def _willing(tree: Tree, unit: str) -> Select[str, int, Any]:
-    return (
-        _members(tree, unit, TaskConsent.consent_at)
-        .join(TaskConsent, TaskConsent.member_id == Member.id)
-        .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)))
+        .where(Member.id.in_(select(OwedTraining.member_id).where(owed_condition).correlate(None)))
     )
 
 
-def _members(tree: Tree, unit: str, day: Any) -> Select[str, int, Any]:
+def _chores_without_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
+    """Return the queries for the chores that are never overdue, and so are all dated today."""
+    today = clock.today()
+    applications = select(Application).where(subtree_condition(Application.unit, tree, unit))
+    applications = applications.where(Application.status == "waiting")
+    members = _count_members(tree, unit, today)
+    # These two call lists have the members to call about a course, and about an unpaid fee.
+    course_call_condition = _on_call_list_condition(tree, unit, "offers")
+    fee_call_condition = _on_call_list_condition(tree, unit, "fees")
+    return {
+        "decide_applications": _count_by_unit(applications, Application.unit, today),
+        "reinstate_members": _count_by_unit(select_to_reinstate(tree, unit), Member.unit, today),
+        "call_members": members.where(course_call_condition | fee_call_condition),
+        "remind_of_fee": members.where(overdue_condition()),
+        "end_lapses": members.where(lapsed_condition()),
+    }
+
+
+def _on_call_list_condition(tree: Tree, unit: str, name: ListName) -> ColumnElement[bool]:
+    return Member.id.in_(select(list_statement(tree, unit, name).subquery().c.id))
+
+
+def _volunteers(tree: Tree, unit: str) -> GroupQuery:
+    """Count the members who have agreed to be asked about tasks. They might fill a vacant role."""
+    agreed = select(TaskConsent.member_id).where(TaskConsent.tasks)
+    return (
+        _count_members(tree, unit, TaskConsent.consent_at)
+        .join(TaskConsent, TaskConsent.member_id == Member.id)
+        .where(Member.id.in_(agreed))
+    )
+
+
+def _count_members(tree: Tree, unit: str, waiting_since: Any) -> GroupQuery:
     members = select().select_from(Member).where(subtree_condition(Member.unit, tree, unit))
-    return _group(members.where(Member.current_condition()), Member.unit, day)
+    return _count_by_unit(members.where(Member.current_condition()), Member.unit, waiting_since)
 
 
-def _group(query: Select[*tuple[Any, ...]], unit: Any, day: Any) -> Select[str, int, Any]:
-    return query.with_only_columns(unit, func.count(), func.min(day)).group_by(unit)
+def _count_by_unit(
+    query: Select[*tuple[Any, ...]], unit_column: Any, waiting_since: Any
+) -> GroupQuery:
+    """Count a query's rows for each unit. `waiting_since` is a date column, or one date for all."""
+    columns = (unit_column, func.count(), func.min(waiting_since))
+    return query.with_only_columns(*columns).group_by(unit_column)
 
 
-def _by_unit(session: Session, statement: Select[str, int, Any]) -> dict[str, Group]:
-    rows = session.execute(statement)
+def _by_unit(session: Session, query: GroupQuery) -> GroupsByUnit:
+    rows = session.execute(query)
     return {unit: Group(count=count, first_on=_day(first)) for unit, count, first in rows}
 
 
@@ -239,8 +328,15 @@ def _day(when: date) -> date:
     return clock.day_of(when) if isinstance(when, datetime) else when
 
 
-def _sum(groups: Iterable[Group | None]) -> Group | None:
-    parts = [group for group in groups if group]
-    if not parts:
+def _sum_chores(chores: Mapping[str, GroupsByUnit], units: Collection[str]) -> dict[str, Group]:
+    """Add up each kind of chore over the units, and leave out the kinds for which nobody waits."""
+    sums = {kind: _sum_over(by_unit, units) for kind, by_unit in chores.items()}
+    return {kind: group for kind, group in sums.items() if group}
+
+
+def _sum_over(by_unit: GroupsByUnit, units: Iterable[str]) -> Group | None:
+    groups = [by_unit[unit] for unit in units if unit in by_unit]
+    if not groups:
         return None
-    return Group(count=sum(p.count for p in parts), first_on=min(p.first_on for p in parts))
+    count = sum(group.count for group in groups)
+    return Group(count=count, first_on=min(group.first_on for group in groups))

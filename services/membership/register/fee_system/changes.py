@@ -1,6 +1,15 @@
 """Remembers members' old details until the party's fee system has the new values.
 
-An import from the fee system can then tell an outdated value from a real change.
+For example, a registrar changes Eva's city from Lund to Malmö, and an `UnsentChange` stores a hash
+of "Lund". If the fee system's next file still says Lund, the import recognises the outdated value,
+and keeps Malmö. The row's `status` follows the change:
+
+1. It is `new` at first, and `outgoing.py` lists it for the fee system.
+2. It is `sent` once an officer has downloaded that list. It is still listed.
+3. When a later file says Malmö, the row is deleted. If the file has Eva but no column for the city,
+   nothing can be checked, and the status becomes `assumed`. It is then no longer listed.
+
+Two values of `UnsentChange.field` are not fields of a member: FORMER_IDENTITY and RETIRED_NUMBERS.
 """
 
 from collections import defaultdict
@@ -28,8 +37,18 @@ PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
 """The fields whose value before a change is stored as plain text. Other old values are hashed."""
 
 FORMER_IDENTITY = "name_email_index"
+"""The `UnsentChange.field` whose `former` is the blind index of an old name and e-mail address.
+
+An import finds a member who has no member number by those two details. This row lets it find the
+member while the fee system's file still has the old ones.
+"""
+
 RETIRED_NUMBERS = "retired_numbers"
-"""The `UnsentChange.field` for a member number that went out of use in a merge."""
+"""The `UnsentChange.field` for a member number that went out of use in a merge.
+
+The row belongs to the member who remains. Its `former` is the duplicate's id, which is the key of
+the `RetiredNumber` that holds the number.
+"""
 
 Replaced = Mapping[str, Collection[str]]
 """Maps each of a member's fields to hashes of old values that the fee system may still have."""
@@ -67,10 +86,13 @@ class RetiredNumber(Base):
 
 
 def blind_index_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
-    """Return the value's keyed hash or, for PLAIN_FIELDS, the value itself as text."""
+    """Return the `UnsentChange.former` for a value: a keyed hash, or text for PLAIN_FIELDS."""
     if field in PLAIN_FIELDS:
         return str(value or "")
-    text = orjson.dumps((sorted(value) if isinstance(value, list) else value) or None).decode()
+    # The order of a list makes no difference, and all empty values have the same hash.
+    if isinstance(value, list):
+        value = sorted(value)
+    text = orjson.dumps(value or None).decode()
     return vault.index("unsent", f"{member_id}/{field}/{text}").hex()
 
 
@@ -102,10 +124,13 @@ def note_details(
         for name, value in before.items()
         if (value or None) != (after[name] or None)
     }
-    # Index the former name with the e-mail address only, since a phone number is unverified.
-    if not before["member_number"] and formers.keys() & {"name", "email"}:
+    # A member without a number is found by name and e-mail address, so remember the old pair. The
+    # old pair of name and phone number is not kept, because nobody verifies a phone number.
+    has_new_identity = "name" in formers or "email" in formers
+    if has_new_identity and not before["member_number"]:
         blind_index = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
-        formers |= {FORMER_IDENTITY: blind_index.hex()} if blind_index else {}
+        if blind_index:
+            formers[FORMER_IDENTITY] = blind_index.hex()
     _store(session, member_id, formers)
 
 
@@ -118,7 +143,8 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
         name: str(value or "") for name, value in before.items() if value != getattr(member, name)
     }
     if member.missing_since:
-        # The fee system has already dropped the member, so a later row for them is not outdated.
+        # The fee system's files no longer have the member, so it needs no word of the departure. If
+        # a later file has the member again, that is news, and not an outdated value.
         formers.pop("left_on", None)
     _store(session, member.id, formers)
 
@@ -126,24 +152,28 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
 def note_merge(
     session: Session, vault: Vault, member_id: UUID, into_id: UUID, retired_number: str | None
 ) -> None:
-    """Record the member numbers dropped when duplicates are merged, for the party's fee system."""
-    formers = _retired_ids(session, member_id)
+    """Record that the duplicate's member number, if it has one, is now out of use.
+
+    If A was merged into B, and B is now merged into C, then C gets the numbers of both A and B.
+    """
+    duplicate_ids = _earlier_duplicate_ids(session, member_id)
     if retired_number:
         content = vault.encrypt(RetiredNumberContent(member_number=retired_number))
         session.add(RetiredNumber(id=member_id, content=content))
-        formers.append(str(member_id))
-    for former in formers:
-        _store(session, into_id, {RETIRED_NUMBERS: former})
+        duplicate_ids.append(str(member_id))
+    for duplicate_id in duplicate_ids:
+        _store(session, into_id, {RETIRED_NUMBERS: duplicate_id})
 
 
 def void_noted_merge(session: Session, member_id: UUID, into_id: UUID) -> None:
-    formers = [str(member_id), *_retired_ids(session, member_id)]
+    duplicate_ids = [str(member_id), *_earlier_duplicate_ids(session, member_id)]
     of_target = delete(UnsentChange).filter_by(member_id=into_id, field=RETIRED_NUMBERS)
-    session.execute(of_target.where(UnsentChange.former.in_(formers)))
+    session.execute(of_target.where(UnsentChange.former.in_(duplicate_ids)))
     session.execute(delete(RetiredNumber).filter_by(id=member_id))
 
 
-def _retired_ids(session: Session, member_id: UUID) -> list[str]:
+def _earlier_duplicate_ids(session: Session, member_id: UUID) -> list[str]:
+    """Return the duplicates merged into this member whose numbers the fee system may still use."""
     query = select(UnsentChange.former).filter_by(member_id=member_id, field=RETIRED_NUMBERS)
     return list(session.scalars(query.where(UnsentChange.status != "assumed")))
 

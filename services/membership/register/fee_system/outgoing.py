@@ -1,4 +1,12 @@
-"""Lists the new members and changed details that the party's fee system does not have yet."""
+"""Lists the new members and changed details that the party's fee system does not have yet.
+
+Samtal does not call the fee system. An officer downloads this list, or the fee system fetches it.
+A member stays on it until an imported file from the fee system shows that the change has arrived.
+`changes.py` records each change as an `UnsentChange`.
+
+A caller who may export personal data gets ALL_FIELDS. A treasurer gets only TREASURERS_FIELDS,
+which lack `left_on`, and so sees neither former members nor reasons for leaving.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -23,7 +31,7 @@ from services.membership.member_details.contact_flags import WithMailOptOut, sho
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.fee_system.changes import (
     RETIRED_NUMBERS,
     UnsentChange,
@@ -92,12 +100,20 @@ def fields_for(scopes: Collection[str]) -> tuple[str, ...]:
     return ALL_FIELDS if EXPORT_SCOPE in scopes and PERSONAL_SCOPE in scopes else TREASURERS_FIELDS
 
 
+def _shows_departures(fields: Collection[str]) -> bool:
+    return "left_on" in fields
+
+
 def joiner_condition() -> ColumnElement[bool]:
-    """SQL condition: the member has no member number, and was never in an imported fee file."""
+    """SQL condition: the fee system has never heard of the member.
+
+    The member has no member number, and no imported fee file has listed them (`filed_on`).
+    """
     return Member.member_number_index.is_(None) & Member.filed_on.is_(None)
 
 
-def _listed_condition(fields: Collection[str], since: date | None) -> ColumnElement[bool]:
+def _pending_change_condition(fields: Collection[str], since: date | None) -> ColumnElement[bool]:
+    """SQL condition: the change is to one of `fields`, and is not assumed to have arrived."""
     recent_condition = UnsentChange.changed_on >= since if since else true()
     return UnsentChange.field.in_(fields) & (UnsentChange.status != "assumed") & recent_condition
 
@@ -105,14 +121,18 @@ def _listed_condition(fields: Collection[str], since: date | None) -> ColumnElem
 def _lacking_condition(
     tree: Tree, query: FeeSystemQuery, fields: Collection[str]
 ) -> ColumnElement[bool]:
-    statuses = ("member", "left") if "left_on" in fields else ("member",)
-    changed = select(UnsentChange.member_id).where(_listed_condition(fields, query.since))
+    """SQL condition: the fee system lacks the member, or lacks a change of their details."""
+    statuses = ("member", "left") if _shows_departures(fields) else ("member",)
+    new_member_condition = joiner_condition() & (Member.status == "member")
+    changed = select(UnsentChange.member_id).where(_pending_change_condition(fields, query.since))
+    # `missing_since` is set if the fee system has dropped the member, and so has nothing to update.
     changed_condition = Member.id.in_(changed) & Member.missing_since.is_(None)
     return (
         subtree_condition(Member.unit, tree, query.unit)
         & Member.status.in_(statuses)
+        # A pseudonymised member's real details are kept outside Samtal.
         & ~Member.has_code_name
-        & ((joiner_condition() & (Member.status == "member")) | changed_condition)
+        & (new_member_condition | changed_condition)
     )
 
 
@@ -131,7 +151,7 @@ def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 def send_changes(
     session: Session, tree: Tree, vault: Vault, query: FeeSystemQuery, scopes: Collection[str]
 ) -> Page[FeeSystemChange]:
-    """Return a page of changes for the external fee system, and mark them as sent.
+    """Return a page of changes for the fee system, and mark them as `sent`. They stay listed.
 
     `scopes` decides which fields are included. The caller must write the members' access logs.
     """
@@ -140,36 +160,54 @@ def send_changes(
     members = page(session, statement, (Member.id,), query, ascending=True)
     ids = [member.id for member in members.items]
     joiners = set(session.scalars(select(Member.id).where(Member.id.in_(ids), joiner_condition())))
-    sent_condition = UnsentChange.member_id.in_(ids) & _listed_condition(fields, query.since)
-    changed = defaultdict(set)
-    retired: dict[UUID, list[str]] = defaultdict(list)
+    sent_condition = UnsentChange.member_id.in_(ids) & _pending_change_condition(
+        fields, query.since
+    )
+    changed_fields = defaultdict(set)
+    retired_numbers: dict[UUID, list[str]] = defaultdict(list)
     for change in session.scalars(select(UnsentChange).where(sent_condition)):
-        changed[change.member_id].add(change.field)
+        changed_fields[change.member_id].add(change.field)
         if change.field == RETIRED_NUMBERS:
-            retired[change.member_id] += read_retired_numbers(session, vault, UUID(change.former))
+            # For this field, `former` is the id of the merged duplicate that had the number.
+            duplicate_id = UUID(change.former)
+            retired_numbers[change.member_id] += read_retired_numbers(session, vault, duplicate_id)
     session.execute(update(UnsentChange).where(sent_condition).values(status="sent"))
     opt_outs = show_opt_outs(session, ids)
     items = []
     for member in members.items:
         personal = vault.decrypt(member.personal)
-        stored = personal_values(personal)
-        values: dict[str, Any] = {name: getattr(member, name, stored.get(name)) for name in fields}
+        values = _current_values(member, personal, retired_numbers[member.id])
         change_of_member = FeeSystemChange(
             id=member.id,
             member_number=personal.get("member_number"),
             mail_opted_out=opt_outs[member.id],
             is_new=member.id in joiners and member.status == "member",
-            changed=[name for name in fields if name in changed[member.id]],
-            reason=member.departure_reason if "left_on" in fields else None,
-            **values | {"joined_on": member.joined, RETIRED_NUMBERS: sorted(retired[member.id])},
+            changed=[name for name in fields if name in changed_fields[member.id]],
+            reason=member.departure_reason if _shows_departures(fields) else None,
+            **{name: values[name] for name in fields},
         )
         items.append(change_of_member)
     return Page(items, members.next)
 
 
+def _current_values(
+    member: Member, personal: PersonalData, retired_numbers: Collection[str]
+) -> dict[str, Any]:
+    """Return the member's value for each of ALL_FIELDS, by name."""
+    return personal_values(personal) | {
+        "unit": member.unit,
+        "joined_on": member.joined,
+        "left_on": member.left_on,
+        "paid_until": member.paid_until,
+        RETIRED_NUMBERS: sorted(retired_numbers),
+    }
+
+
 def columns_of(fields: Sequence[str]) -> list[str]:
     """Return the columns of the Excel file of changes for the fee system."""
-    columns = ["change", "member_number", *fields, *(["reason"] if "left_on" in fields else [])]
+    columns = ["change", "member_number", *fields]
+    if _shows_departures(fields):
+        columns.append("reason")
     columns.insert(columns.index("unit"), "unit_name")
     if PROGRAMME.country.personal_number is None and "personal_number" in columns:
         columns.remove("personal_number")
@@ -177,6 +215,7 @@ def columns_of(fields: Sequence[str]) -> list[str]:
 
 
 def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[Any]:
+    """Return a change's cells in the Excel file, with codes and lists written out as text."""
     changed = ", ".join(HEADINGS[name] for name in change.changed)
     words = {
         "change": HEADINGS["joiner"] if change.is_new else changed,
@@ -185,4 +224,5 @@ def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[
         RETIRED_NUMBERS: ", ".join(change.retired_numbers),
         "id": str(change.id),
     }
-    return [(vars(change) | words)[name] for name in columns]
+    cells = vars(change) | words
+    return [cells[name] for name in columns]

@@ -70,14 +70,18 @@ def count_by_month(
     next_year = date(clock.today().year + 1, 1, 1)
     members = select(Member.id, Member.unit, last_paid_day().label("last_paid"))
     members = members.where(condition, unpaid_for_condition(next_year))
+    # MATERIALIZED makes the database compute `last_paid` once, although it is used several times.
     unpaid = members.cte().prefix_with("MATERIALIZED").c
-    unit = unit_on(unpaid.last_paid, unpaid).label("unit")
-    member = select(unit, unpaid.last_paid).subquery().c
+    unit_then = unit_on(unpaid.last_paid, unpaid).label("unit")
+    member = select(unit_then, unpaid.last_paid).subquery().c
     day = member.last_paid
     groups = (member.unit, extract("year", day).cast(Integer), extract("month", day).cast(Integer))
-    lapsed = func.count().filter(member.last_paid < lapsed_before())
-    rows = session.execute(select(*groups, func.count(), lapsed).group_by(*groups))
-    return {(row[0], date(row[1], row[2], 1)): (row[3], row[4]) for row in rows}
+    lapsed_count = func.count().filter(member.last_paid < lapsed_before())
+    rows = session.execute(select(*groups, func.count(), lapsed_count).group_by(*groups))
+    return {
+        (unit, date(year, month, 1)): (unrenewed, lapsed)
+        for unit, year, month, unrenewed, lapsed in rows
+    }
 
 
 def _count_lapsed_moves(session: Session) -> Counter[tuple[str, date]]:

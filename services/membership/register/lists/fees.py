@@ -168,6 +168,7 @@ def _list_conditions() -> dict[str, ColumnElement[bool]]:
         "unknown": liable_condition & ~paid_condition() & ~fee_owed_condition(),
         "paid": liable_condition & paid_condition(),
         "exempt": current_condition & Member.is_fee_exempt,
+        # The only former members who are listed at all are those who were ended as unpaid.
         "to_reinstate": ~current_condition & paid_condition(),
         "ended": ~current_condition & ~paid_condition(),
         "missing": current_condition & Member.missing_since.is_not(None),

@@ -168,7 +168,10 @@ class FoundListedMembers:
 
 
 def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
-    """Map list names, such as `unpaid`, to SQL conditions, which do not exclude former members."""
+    """Map list names, such as `unpaid`, to SQL conditions.
+
+    The caller must add the condition that the person is a current member.
+    """
     today = clock.today()
     return {
         "all": true(),
@@ -266,6 +269,7 @@ def _name_keys(
     session: Session, vault: Vault, *conditions: ColumnElement[bool]
 ) -> list[tuple[str, UUID]]:
     rows = session.execute(select(Member.id, Member.personal).where(*conditions)).all()
+    # Decrypting many names is slow, and `in_chunks` lets other requests run between the chunks.
     return [
         (name_key(vault.decrypt(personal).get("name") or ""), member_id)
         for chunk in in_chunks(rows, NAMES_PER_CHUNK)
@@ -283,8 +287,9 @@ def _key_of_cursor(
     """
     if HEX_ID.match(cursor):
         seen_condition = subtree_condition(Member.unit, tree, unit)
-        for key in _name_keys(session, vault, Member.id == UUID(cursor), seen_condition):
-            return key
+        keys = _name_keys(session, vault, Member.id == UUID(cursor), seen_condition)
+        if keys:
+            return keys[0]
     raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
 
 
@@ -324,6 +329,7 @@ def describe_members(
 
 def _next_step() -> Case[str | None]:
     """Build SQL for a member's next step: paying the fee, or else an onboarding step."""
+    # For each obligation that a programme can have: (the step is still to do, the step's name).
     owed = {
         "welcome_call": ((Member.joined_precision == "day") & ~talked_condition(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),

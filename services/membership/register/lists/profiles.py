@@ -1,4 +1,8 @@
-"""Builds the profile of a member or prospect, with only the fields that the caller may see."""
+"""Builds the profile of a member or prospect, with only the fields that the caller may see.
+
+`read_names` looks up many people's names at once. Both read through a `MemberView`, which writes
+to the access log of each person whose details it returns.
+"""
 
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
@@ -140,7 +144,8 @@ def describe_member_profile(
     has_contacts = CONTACTS_SCOPE in caller.scopes
     mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
     may_see_opt_out = has_contacts and not member.has_code_name
-    opt_out = mail_opt_out_times(view.session, [member.id]).get(member.id)
+    opted_out_at = mail_opt_out_times(view.session, [member.id]).get(member.id)
+    opted_out_on = opted_out_at.astimezone(TIME_ZONE).date() if opted_out_at else None
     held_roles = [
         from_attributes(ProfileRole, held_role)
         for held_role in _held_roles(view.session, member.id)
@@ -157,12 +162,12 @@ def describe_member_profile(
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
         reason=member.reason if has_contacts else None,
+        # This field cannot be null, so it is false for a caller without the scope.
         is_fee_exempt=has_contacts and member.is_fee_exempt and member.status == "member",
         paid_until=member.paid_until if has_contacts else None,
-        mail_opt_out_on=opt_out.astimezone(TIME_ZONE).date()
-        if opt_out and may_see_opt_out
-        else None,
-        to_call=_read_contacts(view, tree, caller, member),
+        mail_opt_out_on=opted_out_on if may_see_opt_out else None,
+        to_call=_log_read_and_get_call_details(view, tree, caller, member),
+        # The view is `whole` if the caller has the scope `membership:personal`.
         personal=details if view.whole else None,
     )
 
@@ -179,28 +184,31 @@ def describe_prospect_profile(
         revision=prospect_revision(prospect),
         name=decrypt_prospect(vault, prospect)["name"],
         member_id=prospect.member_id if is_seen else None,
-        to_call=_read_contacts(view, tree, caller, prospect),
-        # Despite the schema, this is null if the prospect joined and was then erased.
-        consent_at=prospect.consent_at,
+        to_call=_log_read_and_get_call_details(view, tree, caller, prospect),
     )
 
 
-def _read_contacts(
+def _log_read_and_get_call_details(
     view: MemberView, tree: Tree, caller: Caller, person: Member | Prospect
 ) -> PersonToCall | None:
-    """Log the access, and return the details for phoning the person, if the caller may see them."""
+    """Log the profile's reading, and return the details for phoning if the caller may see them.
+
+    The two go together because `describe_people` writes the log entry itself.
+    """
     if CONTACTS_SCOPE not in caller.scopes:
         view.log([person.id], "read")
         return None
     people = describe_people(view, tree, person.unit, [person.id], "read")
-    # API clients choose ids, so a prospect and a member can have the same id.
-    is_member = isinstance(person, Member)
-    return next(
-        (candidate for candidate in people if (candidate.member is not None) == is_member), None
-    )
+    # API clients choose ids, so `people` can have both a prospect and a member with this id.
+    if isinstance(person, Member):
+        same_kind = [candidate for candidate in people if candidate.member is not None]
+    else:
+        same_kind = [candidate for candidate in people if candidate.member is None]
+    return same_kind[0] if same_kind else None
 
 
 def _held_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
+    """Return the member's current roles and then the ended ones, each group newest first."""
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     order = (HeldRole.ended_on.is_not(None), HeldRole.started_on.desc(), HeldRole.id)
     return session.scalars(query.order_by(*order)).all()
@@ -209,6 +217,7 @@ def _held_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
 def _named(
     view: MemberView, tree: Tree, caller: Caller, member_id: UUID | None
 ) -> RelatedMember | None:
+    """Return a mentor's or recruiter's name, or None if they are outside the caller's units."""
     if member_id is None:
         return None
     contact = view.contacts([member_id], lambda unit: caller.can_access(tree, unit))[member_id]
@@ -230,18 +239,25 @@ def read_names(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))
     )
     prospects = [prospect for prospect in view.session.scalars(query) if can_access(prospect.unit)]
-    names: dict[UUID, object] = {
+    names: dict[UUID, str | None] = {
         prospect.id: decrypt_prospect(vault, prospect)["name"]
         for prospect in prospects
         if not prospect.member_id
     }
     view.log(list(names), "list")
-    member_ids = {member_id: member_id for member_id in request.members}
-    member_ids |= {prospect.id: prospect.member_id for prospect in prospects if prospect.member_id}
-    members = {
-        **view.names(set(member_ids.values()) - seated, can_access),
+    # A prospect who has joined is given the member's name, under the prospect's id.
+    joined = {prospect.id: prospect.member_id for prospect in prospects if prospect.member_id}
+    member_ids = (set(request.members) - joined.keys()) | set(joined.values())
+    member_names = {
+        **view.names(member_ids - seated, can_access),
         **view.names(seated, lambda _: True),
     }
-    names |= {key: members[member_id] for key, member_id in member_ids.items()}
-    people = [NamedPerson(id=id_, name=n) for id_, n in names.items() if isinstance(n, str)]
+    for requested_id in [*request.members, *joined]:
+        names[requested_id] = member_names[joined.get(requested_id, requested_id)]
+    # A name is None if the person is erased, and UNSET if they are unknown or in another unit.
+    people = [
+        NamedPerson(id=person_id, name=name)
+        for person_id, name in names.items()
+        if isinstance(name, str)
+    ]
     return NamesResponse(items=sorted(people, key=lambda person: person.id))

@@ -117,6 +117,7 @@ def _number_condition(
     """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous.
 
     A merged duplicate's number finds the remaining record, unless a searched member has it now.
+    For example, "7" finds member 007, unless another member has the number 7 or 07.
     """
     exact = vault.index("member_number", number)
     spellings = [
@@ -133,6 +134,7 @@ def _number_condition(
         if tree.within(holder.unit, unit):
             ids = own_ids if holder is member else remaining_ids
             ids[spelling].append(holder.id)
+    # For a spelling that is in both, the members who have the number now win.
     holder_ids = remaining_ids | own_ids
     chosen = next(iter(holder_ids)) if len(holder_ids) == 1 else exact
     return Member.id.in_(holder_ids.get(chosen, []))

@@ -1,4 +1,12 @@
-"""Lists who was or will be a member of a unit on a given day, for a meeting that votes."""
+"""Lists who was or will be a member of a unit on a given day, for a meeting that votes.
+
+A departure that is recorded late does not change the roll of a meeting that has been held. For
+example, Eva votes in June, and in July her departure is recorded for April. She stays on June's
+roll, because `unlisted_on`, the day on which her departure was recorded, is after the meeting.
+
+`Member` holds each person's latest membership. Somebody who has left and rejoined since the meeting
+is found through `PastMembership` instead.
+"""
 
 from dataclasses import dataclass, field
 from datetime import date
@@ -7,6 +15,7 @@ from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
+    Row,
     Select,
     SQLColumnExpression,
     case,
@@ -74,33 +83,21 @@ def read_roll(
     """Return the voting roll of a unit and its descendants. The caller must audit the export."""
     day = query.day
     today = clock.today()
-    first, last = (clock.add_months(today, sign * MAX_MONTHS_AWAY) for sign in (-1, 1))
-    if not first <= day <= last:
+    earliest = clock.add_months(today, -MAX_MONTHS_AWAY)
+    latest = clock.add_months(today, MAX_MONTHS_AWAY)
+    if not earliest <= day <= latest:
         raise invalid("day", f"Use a day within {MAX_MONTHS_AWAY} months of today.")
-    on_day = union_all(_latest_memberships(day), _earlier_memberships(session, day)).subquery()
-    statement = (
-        select(on_day, Member.unit, Member.status, Member.confirmed_at, Member.personal)
-        .join(Member, Member.id == on_day.c.id)
-        .where(on_day.c.home.in_(tree.subtree(query.unit)), Member.status != "merged")
-        # Pseudonymising leaves an erased record without `left_on`. Skip it, because the same
-        # person is listed through a second record, which has their code name.
-        .where((Member.status != "erased") | Member.left_on.is_not(None))
-    )
-    rows = session.execute(statement.limit(MAX_EXPORTED_MEMBERS + 1)).all()
-    if len(rows) > MAX_EXPORTED_MEMBERS:
-        text = f"A roll has at most {MAX_EXPORTED_MEMBERS:,} members. Choose a smaller unit."
-        raise invalid("unit", text)
-    # A member whose earlier membership overlaps the latest, because of inexact dates, counts once.
-    members = {row.id: row for row in rows}.values()
-    named = [row for row in members if row.status != "erased" and can_access(row.unit)]
+    members = _read_members_on(session, tree, query.unit, day)
+    named = [row for row in members if row.status != "erased" and can_access(row.current_unit)]
     voters = []
+    # Decrypting many names is slow, and `in_chunks` lets other requests run between the chunks.
     for chunk in in_chunks(named, NAMES_PER_CHUNK):
         for row in chunk:
             voter = Voter(
                 id=row.id,
                 name=vault.decrypt(row.personal)["name"],
-                unit=row.home,
-                has_paid=row.paid_until and row.paid_until >= day,
+                unit=row.unit_on_day,
+                has_paid=None if row.paid_until is None else row.paid_until >= day,
                 paid_until=row.paid_until,
                 is_fee_exempt=row.is_fee_exempt,
                 is_confirmed=row.confirmed_at is not None,
@@ -110,13 +107,36 @@ def read_roll(
     return VotingRoll(day=day, voters=ordered, unnamed=len(members) - len(named))
 
 
+def _read_members_on(
+    session: Session, tree: Tree, unit: str, day: date
+) -> list[Row[*tuple[Any, ...]]]:
+    """Return one row for each person who was a member in or below `unit` on `day`."""
+    on_day = union_all(_latest_memberships(day), _earlier_memberships(session, day)).subquery()
+    current_unit = Member.unit.label("current_unit")
+    statement = (
+        select(on_day, current_unit, Member.status, Member.confirmed_at, Member.personal)
+        .join(Member, Member.id == on_day.c.id)
+        .where(on_day.c.unit_on_day.in_(tree.subtree(unit)), Member.status != "merged")
+        # Pseudonymising leaves an erased record without `left_on`. Skip it, because the same
+        # person is listed through a second record, which has their code name.
+        .where((Member.status != "erased") | Member.left_on.is_not(None))
+    )
+    rows = session.execute(statement.limit(MAX_EXPORTED_MEMBERS + 1)).all()
+    if len(rows) > MAX_EXPORTED_MEMBERS:
+        text = f"A roll has at most {MAX_EXPORTED_MEMBERS:,} members. Choose a smaller unit."
+        raise invalid("unit", text)
+    # A member whose earlier membership overlaps the latest, because of inexact dates, counts once.
+    rows_by_member = {row.id: row for row in rows}
+    return list(rows_by_member.values())
+
+
 def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
     """Select (member id, unit on `day`, paid until, exempt) for latest memberships on `day`."""
-    unit_on_day = unit_on(day).label("home")
-    backdated_condition = Member.left_on.is_not(None) & (Member.unlisted_on > day)
+    unit_on_day = unit_on(day).label("unit_on_day")
+    recorded_later_condition = Member.left_on.is_not(None) & (Member.unlisted_on > day)
     return select(Member.id, unit_on_day, Member.paid_until, Member.is_fee_exempt).where(
         Member.joined_on <= day,
-        or_(Member.left_on.is_(None), Member.left_on > day, backdated_condition),
+        or_(Member.left_on.is_(None), Member.left_on > day, recorded_later_condition),
     )
 
 
@@ -124,14 +144,17 @@ def _earlier_memberships(session: Session, day: date) -> Select[UUID, str, Any, 
     """Select the memberships of people who have since rejoined. Their fees are no longer known."""
     past = PastMembership
     own_transfer_condition = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
+    # The member's first move after `day` shows where they were on that day. If they made none, they
+    # were in the unit in which the membership ended.
     unit_on_day = func.coalesce(
         _unit_left_after(day, own_transfer_condition), _unit_since_leaving(session, day)
     )
-    backdated_condition = (past.unlisted_on > day) & (Member.joined_on > day)
+    # If the person had rejoined by `day`, the later membership puts them on the roll instead.
+    recorded_later_condition = (past.unlisted_on > day) & (Member.joined_on > day)
     return select(past.member_id, unit_on_day, null(), past.is_fee_exempt).where(
         past.member_id == Member.id,
         past.joined_on <= day,
-        (past.left_on > day) | backdated_condition,
+        (past.left_on > day) | recorded_later_condition,
     )
 
 
@@ -140,6 +163,9 @@ def _unit_since_leaving(session: Session, day: date) -> SQLColumnExpression[str]
 
     For example, Eva moves from A to B in May, and votes there in June. In July, her departure is
     recorded for April, and in August she rejoins. She left A, but stays on B's roll for June.
+
+    Her rejoining archived the move to B as JSON, in `later_transfers`. Such cases are rare, so they
+    are worked out in Python, and each becomes one branch of an SQL CASE.
     """
     backdated = select(PastMembership).where(
         PastMembership.left_on < day,
@@ -149,6 +175,7 @@ def _unit_since_leaving(session: Session, day: date) -> SQLColumnExpression[str]
     moved = []
     for past in session.scalars(backdated):
         if transfers := archived_transfers(past, until=day):
+            # A past membership's key is the member's id and a serial `number`.
             same_member_condition = PastMembership.member_id == past.member_id
             same_row_condition = same_member_condition & (PastMembership.number == past.number)
             moved.append((same_row_condition, transfers[-1].to_unit))
@@ -156,6 +183,6 @@ def _unit_since_leaving(session: Session, day: date) -> SQLColumnExpression[str]
 
 
 def _unit_left_after(day: date, own_transfer_condition: ColumnElement[bool]) -> ColumnElement[str]:
-    """SQL expression: the unit left in the first transfer after `day` that matches `is_own`."""
+    """SQL expression: the unit left in the first transfer after `day`, or NULL."""
     moves = select(Transfer.from_unit).where(own_transfer_condition, Transfer.on > day)
     return moves.order_by(Transfer.on, Transfer.id).limit(1).scalar_subquery()

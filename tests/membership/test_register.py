@@ -44,11 +44,8 @@ from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import new_memberships
-from services.membership.register.corrections import (
-    CorrectionRequest,
-    correct_membership,
-    void_departure,
-)
+from services.membership.register.corrections import CorrectionRequest, correct_membership
+from services.membership.register.departure_undo import void_departure
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,

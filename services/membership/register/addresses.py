@@ -1,12 +1,22 @@
-"""Records the changes that affect who can sign in as a member, such as a new e-mail address.
+"""Records the changes that could let somebody else sign in as a member.
 
-A notice, which cannot be cancelled, is mailed to the former address. Merging two members, or
-undoing a merge, counts as a change of both members' e-mail addresses.
+Whoever controls a member's e-mail address can take over their account. So if a registrar changes
+Eva's address, `record_change` does two things:
+
+- It stores an `AddressChange`, from which `address_check.py` warns a chair who later appoints Eva.
+- It publishes `address_changed`, so that a notice, which cannot be cancelled, is mailed to her
+  former address.
+
+A merge of two members, its undoing, and a new number for single sign-on are treated in the same
+way. Lesser changes are only stored. The `cause` of an `AddressChange` says which kind it is.
+
+The tables `MembershipNotice` and `AddressRequest` are here because a change of address updates
+them too, and because they are deleted and erased together with the changes.
 """
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Annotated, Literal, TypedDict, get_args
 from uuid import UUID, uuid4
 
@@ -17,30 +27,32 @@ from infra.contracts.mail_requests import MembershipChange
 from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.domain.mailed_codes import MailedCode
-from infra.domain.organisation.units import load_tree
 from infra.events import outbox
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.retention import RETENTION
 from infra.programme.tree import ROOT
 from infra.security import context
-from infra.validation.fields import HEX_ID, ChoiceField
+from infra.validation.fields import ChoiceField
 from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData, Vault
-from services.membership.member_details.views import Names
-from services.membership.register.duplicates import merged_ids_of
-from services.membership.roles.holders import APPOINT_SCOPE, OFFICER_CONDITION, is_shared
+from services.membership.roles.holders import APPOINT_SCOPE, OFFICER_CONDITION
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
+"""The `AddressChange.cause` values for which the e-mail address counts as changed."""
+
 NumberCause = Literal["number_added", "number_changed"]
 """The `AddressChange.cause` values for a change of the number used in single sign-on."""
 
 NoNoticeCause = Literal["registration", "joining", "details"]
-"""The `AddressChange.cause` values for changes that are recorded but not mailed to the member."""
+"""The `AddressChange.cause` values for changes that are recorded but not mailed to the member.
+
+They mean that the record was created by a caller or through the public form, or that other details
+of who the member is were changed.
+"""
 
 UNSHARED = "unshared"
 """The `AddressChange.cause` that says another member used to share an officer's e-mail address."""
@@ -50,10 +62,10 @@ AUDIT_KIND_OF_CAUSE = {
     "merge_void": "merge_voided",
     **dict.fromkeys(get_args(NumberCause), "number_changed"),
 }
+"""The audit log's name for each cause. It calls an edit or an import `address_changed`."""
 
-WARNING_PERIOD = timedelta(days=90)
-
-APPOINTING = "Appointing to a role"
+NOBODY_TO_NOTIFY: PersonalData = {}
+"""The `former_details` for a change about which no notice is mailed."""
 
 
 class FormerAddressData(TypedDict):
@@ -75,6 +87,7 @@ class AddressChange(Base):
     __tablename__ = "address_change"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
+    # None if the member has been erased, and the row is kept only for mailing the notice.
     member_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
     at: Mapped[datetime] = mapped_column(UtcDateTime)
     who: Mapped[str | None] = mapped_column(Text)
@@ -115,43 +128,6 @@ class AddressRequest(MailedCode):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecordWarning:
-    """Warns a chair, before appointing a member, that somebody changed the member's record.
-
-    The change could be an attempt to take over the account. Only changes in the last 90 days count,
-    and only those by people who may not themselves appoint officers in the chair's unit.
-    """
-
-    cause: Annotated[
-        str, ChoiceField(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))
-    ]
-    at: datetime
-    by_name: str | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class AddressResponse:
-    """A member's e-mail address and who last set it, to be checked before inviting an officer.
-
-    `is_shared` is true if another member whom the caller can see has the same address. `was_shared`
-    is true if another member used to have it, and so may still read the mailbox. `set_in` is
-    `registration`, and `set_at` null, if the address has never changed. `set_by` is the `member`,
-    another `person`, or a `system` such as the operator. `set_by_name` is null for a system or an
-    erased person.
-    """
-
-    email: str | None
-    is_shared: bool
-    was_shared: bool
-    has_bounced: bool
-    set_in: Annotated[str, ChoiceField("registration", *get_args(Cause))]
-    set_at: datetime | None
-    set_by: Annotated[str, ChoiceField("member", "person", "system")]
-    set_by_name: str | None
-    warnings: list[RecordWarning]
-
-
-@dataclass(frozen=True, kw_only=True)
 class AddressChanged(MembershipEvent, subject="member/{member_id}"):
     """A member's e-mail address was added, replaced or removed after the registration.
 
@@ -179,27 +155,36 @@ def record_change(
     session: Session,
     vault: Vault,
     member: Member,
-    notified: PersonalData,
+    former_details: PersonalData,
     cause: Cause | NumberCause,
     *,
     keeps_address: bool = False,
 ) -> None:
     """Record that a member's e-mail address or single sign-on number changed, and mail a notice.
 
-    The notice goes to the e-mail address in `notified`. A person who changes somebody else's record
-    must have confirmed their identity recently. `keeps_address` is for the target of a merge.
+    The notice goes to the e-mail address in `former_details`, if there is one. `keeps_address` is
+    true for the remaining member of a merge, if the merge leaves their e-mail address unchanged.
+
+    Unless members change their own e-mail address, the change is written to the audit log, and is
+    refused if the caller is a person who has not confirmed their identity recently.
     """
-    about = context.current()
+    current = context.current()
+    is_by_member = current.caller == str(member.id)
+    is_own_address_change = is_by_member and cause in ("edit", "import")
     change = _new_change(member.id, cause)
-    if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
-        if about.person is not None:
-            about.person.require_recent_auth()
+    if not is_own_address_change:
+        if current.person is not None:
+            current.person.require_recent_auth()
         record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
-    change.former = _keep_address(session, vault, member, notified)
+    if email := former_details.get("email"):
+        language = former_details.get("language")
+        former = FormerAddressData(email=email, language=language, unit=member.unit)
+        change.former = vault.encrypt(former)
+        _redirect_earlier_notices(session, member, change.former)
     session.add(change)
     # Cancel pending requests, which could give the account back to the former address's owner.
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
-    is_own_edit = cause == "edit" and about.caller == str(member.id)
+    is_own_edit = is_by_member and cause == "edit"
     outbox.append(
         session,
         AddressChanged(
@@ -212,17 +197,13 @@ def record_change(
     )
 
 
-def _keep_address(
-    session: Session, vault: Vault, member: Member, personal: PersonalData
-) -> bytes | None:
-    """Encrypt an e-mail address that the member may lose, and send their earlier notices there."""
-    if not (email := personal.get("email")):
-        return None
-    former = FormerAddressData(email=email, language=personal.get("language"), unit=member.unit)
-    address = vault.encrypt(former)
+def _redirect_earlier_notices(session: Session, member: Member, former_address: bytes) -> None:
+    """Address the member's existing membership notices to the e-mail address that they are losing.
+
+    Otherwise an officer could end a membership, and divert the notice by changing the address.
+    """
     notices = update(MembershipNotice).filter_by(member_id=member.id, address=None)
-    session.execute(notices.values(address=address))
-    return address
+    session.execute(notices.values(address=former_address))
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
@@ -249,13 +230,16 @@ def record_merge(
 ) -> None:
     """Record a merge, or its undoing, like an e-mail change: it affects who can sign in.
 
+    `member` is the duplicate, and `target` the member who remains.
     `keeps_address` says whether the target has the same e-mail address before and afterwards.
     """
-    own = vault.decrypt(member.personal)
-    other = vault.decrypt(target.personal)
-    record_change(session, vault, member, own, cause)
-    notified: PersonalData = {} if address_of(own) == address_of(other) else other
-    record_change(session, vault, target, notified, cause, keeps_address=keeps_address)
+    member_details = vault.decrypt(member.personal)
+    target_details = vault.decrypt(target.personal)
+    record_change(session, vault, member, member_details, cause)
+    if address_of(member_details) == address_of(target_details):
+        # The first notice already goes to this e-mail address.
+        target_details = NOBODY_TO_NOTIFY
+    record_change(session, vault, target, target_details, cause, keeps_address=keeps_address)
     who = context.current().caller or "service:membership"
     ids = [member.id, target.id]
     log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][cause], what="patch")
@@ -290,18 +274,22 @@ def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
 
     The operator and party-wide systems count as the party's chair, and the public form as nobody.
     """
-    about = context.current()
     if cause == "joining":
         return None
-    if about.person is None and about.unit in (None, ROOT):
+    current = context.current()
+    is_system = current.person is None
+    is_limited_to_unit = current.unit not in (None, ROOT)
+    if is_system and not is_limited_to_unit:
         return ROOT
-    return about.unit if APPOINT_SCOPE in about.scopes else None
+    return current.unit if APPOINT_SCOPE in current.scopes else None
 
 
 def delete_old_addresses(session: Session) -> None:
+    """Delete old notices, requests and former e-mail addresses. Who made each change is kept."""
     oldest = clock.now() - RETENTION.former_addresses
     session.execute(delete(MembershipNotice).where(MembershipNotice.at < oldest))
     expired_condition = AddressChange.former.is_not(None) & (AddressChange.at < oldest)
+    # An erased member's row was kept only for its notice, so all of it is deleted.
     session.execute(delete(AddressChange).where(expired_condition).filter_by(member_id=None))
     session.execute(update(AddressChange).where(expired_condition).values(former=None))
     old_condition = AddressRequest.sent_at < clock.now() - RETENTION.forms
@@ -344,67 +332,8 @@ def erase_address_changes(session: Session, member_id: UUID) -> None:
     """
     notice_condition = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
     notices = update(AddressChange).where(notice_condition).filter_by(member_id=member_id)
+    # Detach these rows from the member, so that the last statement below does not delete them.
     session.execute(notices.values(member_id=None))
     session.execute(delete(MembershipNotice).filter_by(member_id=member_id))
     session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
     session.execute(delete(AddressChange).where(AddressChange.member_id == member_id))
-
-
-def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
-    """Return the member's e-mail address and who set it, and record this in the access log."""
-    own_change_condition = AddressChange.member_id.in_(merged_ids_of(session, member.id))
-    query = (
-        select(AddressChange)
-        .where(own_change_condition)
-        .order_by(AddressChange.at, AddressChange.id)
-    )
-    changes = session.scalars(query).all()
-    change = next(
-        (candidate for candidate in reversed(changes) if candidate.cause in get_args(Cause)), None
-    )
-    since = changes[changes.index(change) :] if change else changes
-    subject = (change.who if change else member.registered_by) or ""
-    author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
-    read = {member.id}
-    name = None
-    if author is not None and author.personal:
-        read.add(author.id)
-        name = vault.decrypt(author.personal)["name"]
-    log_access(session, who=who, members=read, purpose=APPOINTING, what="read")
-    return AddressResponse(
-        email=vault.decrypt(member.personal).get("email"),
-        is_shared=is_shared(session, member.id),
-        was_shared=any(recent_change.cause == UNSHARED for recent_change in since),
-        has_bounced=is_flagged(session, member),
-        set_in=change.cause if change else "registration",
-        set_at=change.at if change else None,
-        set_by="system" if author is None else "member" if author.id == member.id else "person",
-        set_by_name=name,
-        warnings=_warnings(
-            session,
-            vault,
-            [address_change for address_change in changes if address_change.cause != UNSHARED],
-        ),
-    )
-
-
-def _warnings(
-    session: Session, vault: Vault, changes: Collection[AddressChange]
-) -> list[RecordWarning]:
-    """Warn of recent changes by people who may not appoint officers in the caller's unit."""
-    own_and_higher_units = load_tree(session).path(context.current().unit or ROOT)
-    latest = {
-        (
-            change.cause,
-            UUID(change.who) if change.who and HEX_ID.match(change.who) else None,
-        ): change.at
-        for change in changes
-        if change.at > clock.now() - WARNING_PERIOD
-        and change.appoints_in not in own_and_higher_units
-        and (change.cause, change.who) != ("edit", str(change.member_id))
-    }
-    names = Names(session, vault, (author_id for _, author_id in latest))
-    return [
-        RecordWarning(cause=cause, at=at, by_name=names.of_actor(author_id))
-        for (cause, author_id), at in latest.items()
-    ]

@@ -1,10 +1,17 @@
-"""Undoes mistaken departures from the party, and corrects the details of memberships."""
+"""Corrects the unit, day or source of a member's joining, and the day or reason of leaving.
+
+For example, Eva was registered in Lund from 1 May, but in fact joined Malmö on 1 April. Only the
+latest membership can be corrected. The transfers, roles and prospect that depend on the wrong
+values are corrected with it.
+
+Each change is made inside `republishing_history`. That block tells subscribers to void the
+member's memberships as they were before it, and publishes them again as they are after it.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
-from uuid import UUID
 
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
@@ -24,21 +31,16 @@ from services.membership.member_details.identities import check_not_backdated_in
 from services.membership.member_details.member import (
     HOME_KINDS,
     Member,
-    PastMembership,
     Transfer,
     check_born_first,
 )
-from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import (
-    MemberResponse,
     Revised,
     changed_fields,
     check_any_field,
     check_not_erased_or_merged,
 )
 from services.membership.member_details.transfers import (
-    archived_transfers,
-    follow_unit_merges,
     is_unit_merge,
     transfers_since_joining,
     update_moved_on,
@@ -46,11 +48,9 @@ from services.membership.member_details.transfers import (
 from services.membership.member_details.vault import PersonalData
 from services.membership.register.late_ends import restore_ends
 from services.membership.register.memberships import (
-    DepartureRequest,
-    end_membership,
     end_roles_and_mentorships,
 )
-from services.membership.register.published_history import past_memberships, republishing_history
+from services.membership.register.published_history import republishing_history
 from services.membership.roles.held_roles import (
     Refusals,
     correcting_role,
@@ -62,7 +62,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training
 
-COLUMNS = {
+ATTRIBUTE_OF_FIELD = {
     "unit": "joined_unit",
     "joined_on": "joined",
     "source": "source",
@@ -74,28 +74,7 @@ COLUMNS = {
 START_FIELDS = frozenset({"unit", "joined_on", "source"})
 """The fields that only a caller with access to the unit that the member joined may correct."""
 
-
-@dataclass(frozen=True, kw_only=True)
-class VoidDepartureRequest(Revised):
-    """A request to undo a member's departure from the party.
-
-    `left_on` must match the stored date on which the member left.
-    """
-
-    left_on: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class EndedResponse:
-    """A role or mentorship that could not be reopened when a member's departure was undone."""
-
-    id: UUID
-    reason: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class RestoredMemberResponse(MemberResponse):
-    not_restored: list[EndedResponse]
+DEPARTURE_FIELDS = frozenset({"left_on", "reason"})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -120,164 +99,53 @@ class CorrectionRequest(Revised):
         check_any_field(self)
 
 
-def void_departure(
-    session: Session, tree: Tree, member: Member, left_on: date, require_access: RequireUnit
-) -> Refusals:
-    """Undo the member's departure from the party on `left_on`.
-
-    The roles and mentorships that ended with the departure are reopened. Returns an error message,
-    by id, for each one that could not be reopened.
-
-    If the member has since rejoined, the old and new memberships are combined. The caller then
-    needs access to the units of both.
-
-    The caller must hold the row lock on the member.
-    """
-    check_not_erased_or_merged(member)
-    if member.status == "left":
-        if member.left_on != left_on:
-            raise invalid("left_on", "Use the day on which the member last left.")
-        member.check_home(tree)
-    elif member.previous_left_on != left_on:
-        # The departure has already been voided.
-        return {}
-    check_may_change(session, member, moves_roles=True, left_on=left_on)
-    joined = member.joined
-    with republishing_history(session, member):
-        if member.status == "left":
-            member.status = "member"
-            member.left_on = None
-            member.departure_reason = None
-        else:
-            _combine_memberships(session, tree, member, require_access)
-        if member.unpublished_until == left_on:
-            member.unpublished_until = None
-    if member.joined != joined:
-        update_days_since_joined(session, member)
-    return _resume_roles_and_mentorships(session, tree, member, left_on)
-
-
-def void_rejoin(session: Session, member: Member) -> None:
-    """Make a member a former member again, as when a merge is undone. Lock them first."""
-    past = past_memberships(session, member)
-    earlier = past[-1]
-    today = clock.today()
-    if not member.is_published(earlier.left_on) and earlier.left_on < today:
-        member.is_fee_exempt = False
-        # Subscribers need a departure, and the earlier one has no event. It is voided below.
-        end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
-    end_roles_and_mentorships(session, member.id, today)
-    with republishing_history(session, member):
-        _delete_transfers_after(session, earlier)
-        restored = archived_transfers(earlier)
-        session.add_all(restored)
-        _restore_start(session, member, past)
-        member.status = "left"
-        member.unit = restored[-1].to_unit if restored else earlier.left_unit
-        member.left_on = earlier.left_on
-        member.departure_reason = earlier.reason
-        member.unlisted_on = earlier.unlisted_on
-        member.is_fee_exempt = earlier.is_fee_exempt
-        follow_unit_merges(session, member)
-        update_moved_on(session, member)
-
-
-def _restore_start(session: Session, member: Member, past: Sequence[PastMembership]) -> None:
-    """Delete the last of the `past` memberships, and give its start to the member's latest one."""
-    *before, earlier = past
-    member.joined_unit = earlier.unit
-    member.joined = earlier.joined
-    member.source = earlier.source
-    member.previous_left_on = before[-1].left_on if before else None
-    session.delete(earlier)
-
-
-def _delete_transfers_after(session: Session, earlier: PastMembership) -> list[Transfer]:
-    """Delete and return the transfers made since a membership ended, even on its last day."""
-    own = select(Transfer).filter_by(member_id=earlier.member_id).order_by(Transfer.on, Transfer.id)
-    moves = session.scalars(own.where(Transfer.on >= first_day(earlier.joined))).all()
-    # The membership's own transfers form a chain from its first unit to the one that it ended in.
-    units = [earlier.unit]
-    for move in moves:
-        if move.on > earlier.left_on or move.from_unit != units[-1]:
-            break
-        units.append(move.to_unit)
-    ends = (count for count, unit in enumerate(units) if unit == earlier.left_unit)
-    kept = moves[: max(ends, default=len(moves))]
-    deleted = []
-    for move in moves:
-        if move.on > earlier.left_on or (move.on == earlier.left_on and move not in kept):
-            session.delete(move)
-            deleted.append(move)
-    return deleted
-
-
 def correct_membership(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest, personal: PersonalData
 ) -> None:
     """Correct a locked member's latest membership. `personal` has their date of birth."""
     check_not_erased_or_merged(member)
-    joined = member.joined if changes.joined_on is UNSET else changes.joined_on
-    changes = replace(changes, joined_on=updated(member.joined, joined))
-    wrong = {
+    changes = replace(changes, joined_on=_corrected_joining_date(member, changes))
+    wrong_fields = {
         name
         for name, value in changed_fields(changes).items()
-        if getattr(member, COLUMNS[name]) != value
+        if getattr(member, ATTRIBUTE_OF_FIELD[name]) != value
     }
-    if wrong:
+    if wrong_fields:
+        # An officer's record may be changed only by that officer, or by those who appoint them.
         check_may_change(session, member)
-    if "joined_on" in wrong:
+    if "joined_on" in wrong_fields:
         born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
         check_born_first("joined_on", born, changes.joined_on)
         check_not_backdated_into_erasure(session, tree, member, changes.joined_on)
-    if wrong & START_FIELDS:
+    if wrong_fields & START_FIELDS:
         member.check_no_code_name()
         _correct_membership_start(session, tree, member, changes)
-    if wrong & {"left_on", "reason"}:
+    if wrong_fields & DEPARTURE_FIELDS:
         _correct_departure(session, tree, member, changes)
 
 
-def _resume_roles_and_mentorships(
+def _corrected_joining_date(member: Member, changes: CorrectionRequest) -> PartialDate | None:
+    """Return the joining date to store. For example, "2024" leaves a stored 6 May 2024 unchanged.
+
+    `member.joined` is the date as far as it is known, which may be only a year or a month.
+    `member.joined_on` is the earliest day that this can mean.
+    """
+    requested = member.joined if changes.joined_on is UNSET else changes.joined_on
+    return updated(member.joined, requested)
+
+
+def resume_roles_and_mentorships(
     session: Session, tree: Tree, member: Member, left_on: date
 ) -> Refusals:
-    held_roles = resume_roles(session, tree, member.id, member.unit, left_on)
+    """Reopen the roles and mentorships that the member's departure on `left_on` ended.
+
+    Returns the reason, by id, for each that stays ended, such as a role that has a new holder.
+    """
+    role_refusals = resume_roles(session, tree, member.id, member.unit, left_on)
+    # A departure that was recorded late may also have shortened roles that had already ended.
     restore_ends(session, member.id, left_on)
-    return held_roles | resume_mentorships(session, member.id, left_on)
-
-
-def _combine_memberships(
-    session: Session, tree: Tree, member: Member, require_access: RequireUnit
-) -> None:
-    """Combine the member's two latest memberships into one."""
-    past = past_memberships(session, member)
-    earlier = past[-1]
-    for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
-        require_access(unit)
-    if earlier.later_transfers or earlier.left_unit != member.joined_unit:
-        _connect_memberships(session, tree, member, earlier)
-    member.is_fee_exempt |= earlier.is_fee_exempt
-    _restore_start(session, member, past)
-    update_moved_on(session, member)
-
-
-def _connect_memberships(
-    session: Session, tree: Tree, member: Member, earlier: PastMembership
-) -> None:
-    """Store the transfers from the unit that the member left to the unit that they rejoined."""
-    day = member.joined_on
-    restored = archived_transfers(earlier, until=day)
-    moves = [(move.from_unit, move.to_unit, move.on) for move in restored]
-    last_unit = tree.check_known(restored[-1].to_unit if restored else earlier.left_unit)
-    if not last_unit.open and earlier.left_on <= last_unit.valid_from < day:
-        # A unit has no members after it has closed.
-        day = last_unit.valid_from
-    if last_unit.code != member.joined_unit:
-        moves.append((last_unit.code, member.joined_unit, day))
-    # The later transfers are stored again, because ids give the order within a day.
-    later = _delete_transfers_after(session, earlier)
-    moves += [(move.from_unit, move.to_unit, move.on) for move in later]
-    for from_unit, to_unit, on in moves:
-        session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=to_unit, on=on))
+    mentorship_refusals = resume_mentorships(session, member.id, left_on)
+    return role_refusals | mentorship_refusals
 
 
 def _correct_departure(
@@ -288,42 +156,55 @@ def _correct_departure(
             "left_on" if changes.left_on else "reason",
             "The member has not left. Leave this field out.",
         )
-    before = member.left_on
-    left_on = changes.left_on or member.left_on
+    old_left_on = member.left_on
+    left_on = changes.left_on or old_left_on
     member.check_departure_day(left_on)
     with republishing_history(session, member):
-        if left_on != before:
-            # Move the end of the roles too. Only a current member's roles can be resumed.
-            member.status = "member"
-            session.flush()
-            _resume_roles_and_mentorships(session, tree, member, before)
-            end_roles_and_mentorships(session, member.id, left_on)
-        member.status = "left"
+        if left_on != old_left_on:
+            _move_role_and_mentorship_ends(session, tree, member, old_left_on, left_on)
         member.left_on = left_on
         member.departure_reason = changes.reason or member.departure_reason
-        if member.unpublished_until == before:
+        # A membership that was imported after it had ended has no events. `unpublished_until` marks
+        # it by its last day, and must follow that day so that the membership stays unpublished.
+        if member.unpublished_until == old_left_on:
             member.unpublished_until = left_on
+
+
+def _move_role_and_mentorship_ends(
+    session: Session, tree: Tree, member: Member, old_left_on: date, left_on: date
+) -> None:
+    """Reopen what ended with a former member's departure, and end it again on the corrected day.
+
+    A role or mentorship that cannot be reopened keeps its old last day.
+    """
+    # Only a current member's roles can be reopened, so the status is changed for these steps.
+    member.status = "member"
+    session.flush()
+    resume_roles_and_mentorships(session, tree, member, old_left_on)
+    end_roles_and_mentorships(session, member.id, left_on)
+    member.status = "left"
 
 
 def _correct_membership_start(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest
 ) -> None:
-    before = member.joined_on
+    old_joined_on = member.joined_on
     joined_on = first_day(changes.joined_on)
     transfers = transfers_since_joining(session, member)
-    if joined_on != before:
+    if joined_on != old_joined_on:
         _check_joined_on(session, member, joined_on, transfers)
     with republishing_history(session, member):
         if changes.unit and changes.unit != member.joined_unit:
-            _correct_unit(session, tree, member, changes.unit, transfers)
+            _correct_joined_unit(session, tree, member, changes.unit, transfers)
         member.joined = changes.joined_on
         member.source = changes.source or member.source
-        if joined_on != before:
-            of_member = update(Prospect).where(
-                Prospect.member_id == member.id, Prospect.joined_on == before
+        if joined_on != old_joined_on:
+            # The member's prospect and the training that they are owed refer to the old day.
+            own_prospects = update(Prospect).where(
+                Prospect.member_id == member.id, Prospect.joined_on == old_joined_on
             )
-            session.execute(of_member.values(joined_on=joined_on))
-            erase_owed_training(session, member.id, before)
+            session.execute(own_prospects.values(joined_on=joined_on))
+            erase_owed_training(session, member.id, old_joined_on)
     update_days_since_joined(session, member)
 
 
@@ -358,30 +239,53 @@ def update_days_since_joined(session: Session, member: Member) -> None:
                 held_role.days_since_joined = days
 
 
-def _correct_unit(
+def _correct_joined_unit(
     session: Session, tree: Tree, member: Member, unit: str, transfers: Sequence[Transfer]
 ) -> None:
+    """Make `unit` the unit that the member joined. `transfers` are their moves since, oldest first.
+
+    For example, Eva was registered in A, but in fact joined B:
+
+    - If she has never moved, she now belongs to B.
+    - If she moved from A to C, that becomes a move from B to C.
+    - If she moved from A to B, that move is deleted.
+    """
     check_open_unit(tree, unit, HOME_KINDS)
-    if (transfers[0].from_unit if transfers else member.unit) != member.joined_unit:
-        raise Conflict(
-            "unit_not_correctable",
-            "The member left, rejoined and moved on one day. The unit must stay.",
-        )
+    _check_transfers_are_complete(member, transfers)
     member.joined_unit = unit
-    # The member never belonged to the wrong unit, and so took no part in its merge.
+    # If the wrong unit was merged into another, that did not really move the member.
     while transfers and is_unit_merge(session, transfers[0]):
         session.delete(transfers[0])
         transfers = transfers[1:]
     if not transfers:
         member.unit = unit
-        held_roles = lock_open_roles(session, member.id)
-        if not all(tree.within(unit, held_role.unit) for held_role in held_roles):
-            raise Conflict(
-                "member_has_roles_in_unit",
-                "The member has roles in the wrong unit. Ask a chair to end or void them.",
-            )
+        _check_no_roles_left_behind(session, tree, member)
     elif transfers[0].to_unit != unit:
         transfers[0].from_unit = unit
     else:
         session.delete(transfers[0])
         update_moved_on(session, member)
+
+
+def _check_transfers_are_complete(member: Member, transfers: Sequence[Transfer]) -> None:
+    """Raise Conflict if `transfers` do not start from the unit that the member joined.
+
+    This happens if the member left, rejoined and moved on the same day. A transfer on the last day
+    of a membership is taken to belong to that membership, so it is missing from `transfers`.
+    """
+    first_unit = transfers[0].from_unit if transfers else member.unit
+    if first_unit != member.joined_unit:
+        raise Conflict(
+            "unit_not_correctable",
+            "The member left, rejoined and moved on one day. The unit must stay.",
+        )
+
+
+def _check_no_roles_left_behind(session: Session, tree: Tree, member: Member) -> None:
+    """Raise Conflict unless all the member's open roles are in their unit or above it."""
+    held_roles = lock_open_roles(session, member.id)
+    if not all(tree.within(member.unit, held_role.unit) for held_role in held_roles):
+        raise Conflict(
+            "member_has_roles_in_unit",
+            "The member has roles in the wrong unit. Ask a chair to end or void them.",
+        )

@@ -1,3 +1,15 @@
+"""The routes that register members, change their memberships and details, and merge duplicates.
+
+A route with the parameter `member: Member` gets the member whom the path names, after the caller's
+access has been checked, and locked if the route writes.
+
+`needs_recent_passkey=False` means only that the route as a whole does not ask an officer to confirm
+their identity. Some of its changes, such as a merge or a new e-mail address, still do.
+
+A `Duplicate` error reveals that a person is registered, so `EntrypointsBase` writes it to that
+member's access log. It states `self.refusal_purpose` as the purpose, which a route can set.
+"""
+
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any
@@ -41,14 +53,18 @@ from services.membership.member_details.schemas import (
     describe_member,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.register import corrections, duplicates, merges, movers, union_contacts
-from services.membership.register.addresses import (
-    AddressResponse,
-    delete_old_addresses,
-    read_address,
+from services.membership.register import (
+    corrections,
+    departure_undo,
+    duplicates,
+    merges,
+    movers,
+    union_contacts,
 )
-from services.membership.register.corrections import (
-    CorrectionRequest,
+from services.membership.register.address_check import AddressResponse, read_address
+from services.membership.register.addresses import delete_old_addresses
+from services.membership.register.corrections import CorrectionRequest
+from services.membership.register.departure_undo import (
     EndedResponse,
     RestoredMemberResponse,
     VoidDepartureRequest,
@@ -95,6 +111,8 @@ class RegisterEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
         """Register a person who joins the party."""
+        # A registrar or an integration with `membership:write` may also enter old memberships.
+        # Other callers may only register people who have just joined.
         if "membership:write" not in self.caller.scopes:
             if body.personal_number is not None:
                 # Otherwise a caller could probe personal numbers to find out who is a member.
@@ -104,6 +122,7 @@ class RegisterEntrypoints(EntrypointsBase):
             created = join(session, tree, body, vault, partial(self.caller.can_access, tree))
         except Duplicate as duplicate:
             if PERSONAL_SCOPE in self.caller.scopes:
+                # `more` holds additional fields for the error response.
                 duplicate.more["member_id"] = duplicate.member_id
             raise
         member = created.value
@@ -122,25 +141,30 @@ class RegisterEntrypoints(EntrypointsBase):
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.is_demo and self.caller.subject != DEMO_CALLER:
             raise Forbidden("The demo takes no lists of people. Start an empty installation.")
+        # `store_items` validates the items, and passes them to `_join_part` in small parts.
+        return store_items(
+            MemberRequest, body.items, partial(self._join_part, vault), self.event_wait
+        )
 
-        def store(part: LoadedItems[MemberRequest]) -> list[CreateResult[Member]]:
-            with self.database.transaction() as session:
-                tree = self.unit_tree(session, lock=True)
-                part.check(lambda item: self.caller.require_access(tree, item.unit))
-                can_access = partial(self.caller.can_access, tree)
-                outcomes = join_all(session, tree, part.valid_items, vault, can_access)
-                units = {
-                    outcome.value.unit for outcome in outcomes if outcome.value and outcome.created
-                }
-                record_effects(session, [(None, None, unit) for unit in units])
-            problems = [outcome.problem for outcome in outcomes]
-            self.log_duplicates(
-                [problem for problem in problems if isinstance(problem, Duplicate)],
-                self.refusal_purpose,
-            )
-            return outcomes
-
-        return store_items(MemberRequest, body.items, store, self.event_wait)
+    def _join_part(
+        self, vault: Vault, part: LoadedItems[MemberRequest]
+    ) -> list[CreateResult[Member]]:
+        """Register one part of a batch in its own transaction, and return each person's outcome."""
+        with self.database.transaction() as session:
+            tree = self.unit_tree(session, lock=True)
+            # This removes the people outside the caller's units from `part.valid_items`.
+            part.check(lambda request: self.caller.require_access(tree, request.unit))
+            can_access = partial(self.caller.can_access, tree)
+            outcomes = join_all(session, tree, part.valid_items, vault, can_access)
+            units = {
+                outcome.value.unit for outcome in outcomes if outcome.value and outcome.created
+            }
+            # Each unit that got a member gets one entry in the change log, which names no record.
+            record_effects(session, [(None, None, unit) for unit in units])
+        problems = [outcome.problem for outcome in outcomes]
+        duplicate_errors = [problem for problem in problems if isinstance(problem, Duplicate)]
+        self.log_duplicates(duplicate_errors, self.refusal_purpose)
+        return outcomes
 
     @http(
         "POST",
@@ -175,7 +199,9 @@ class RegisterEntrypoints(EntrypointsBase):
         """Undo a member's mistaken departure, and reopen their roles and mentorships."""
         check_revision(member, body.revision)
         require_access = partial(self.caller.require_access, tree)
-        refusals = corrections.void_departure(session, tree, member, body.left_on, require_access)
+        refusals = departure_undo.void_departure(
+            session, tree, member, body.left_on, require_access
+        )
         ended = [EndedResponse(id=record_id, reason=why) for record_id, why in refusals.items()]
         return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
 
@@ -206,6 +232,8 @@ class RegisterEntrypoints(EntrypointsBase):
             self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)
         corrections.correct_membership(session, tree, member, body, vault.decrypt(member.personal))
+        # Moving a member or changing a departure needs a recent passkey. Only the correction shows
+        # whether it does either, so check afterwards. A refusal rolls the correction back.
         if before != (member.unit, member.left_on, member.departure_reason):
             self.caller.require_recent_auth()
         return describe_member(member)
@@ -283,7 +311,8 @@ class RegisterEntrypoints(EntrypointsBase):
             purpose = headers.purpose
             if purpose is None:
                 raise invalid("X-Purpose", "Send this header with the reason for the change.")
-        # Lock here and not in `Member.before_lock`, or every write would wait for imports.
+        # New details can make the member a duplicate, so this route needs `lock_identities`. That
+        # lock must be taken before the member's, which is why the route loads the member itself.
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
         check_revision(member, body.revision)
@@ -291,7 +320,8 @@ class RegisterEntrypoints(EntrypointsBase):
         if purpose is not None:
             who = self.caller.subject
             log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
-        # This reveals the reason for leaving, so only the sender of a payment learns it.
+        # `awaits_reinstatement` shows that the membership was ended as unpaid. The reason for
+        # leaving is private, so only a caller who has just recorded a payment is told.
         awaits = bool(body.paid_until) and member.awaits_reinstatement
         return ChangedMemberResponse(**vars(describe_member(member)), awaits_reinstatement=awaits)
 
@@ -315,16 +345,19 @@ class RegisterEntrypoints(EntrypointsBase):
         # The search reads the whole unit, so it runs read-only in order not to block writers.
         with self.database.read_only() as session:
             page = duplicates.list_duplicates(session, tree, query)
-            total = None if query.cursor else len(page.items)
-            if total and page.next:
+            if query.cursor:
+                total = None  # Only the first page has the total.
+            elif page.next:
                 total = duplicates.count_duplicates(session, tree, query)
-            shown = vault if headers.purpose else None
-            pairs = duplicates.describe_pairs(session, shown, query, page.items)
+            else:
+                total = len(page.items)
+            vault_for_names = vault if headers.purpose else None
+            pairs = duplicates.describe_pairs(session, vault_for_names, query, page.items)
         with self.database.transaction() as session:
             duplicates.log_comparison(
                 session,
                 who=self.caller.subject,
-                members={one for pair in pairs for one in (pair.first, pair.second)},
+                members={member_id for pair in pairs for member_id in (pair.first, pair.second)},
                 pairs=pairs,
                 unit=query.unit,
                 purpose=headers.purpose or COMPARING,
@@ -381,6 +414,7 @@ class RegisterEntrypoints(EntrypointsBase):
         tree = self.unit_tree(session, lock=body.rejoins)
         require_access = partial(self.caller.require_access, tree)
         if body.rejoins:
+            # `into` is a former member who has come back under a new record, and now rejoins.
             member = merges.merge_as_rejoin(session, tree, vault, member_id, body, require_access)
         else:
             revisions = (body.revision, body.into_revision)

@@ -34,7 +34,8 @@ from services.membership.member_details.member import Member, latest, merged_val
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.addresses import address_of, record_merge
-from services.membership.register.corrections import update_days_since_joined, void_rejoin
+from services.membership.register.corrections import update_days_since_joined
+from services.membership.register.departure_undo import void_rejoin
 from services.membership.register.duplicates import mark_different, merged_ids_of
 from services.membership.register.fee_system.changes import note_update, void_noted_merge
 from services.membership.register.merges import (

@@ -16,11 +16,8 @@ from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberPatch, RevisedMemberPatch, revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.corrections import (
-    CorrectionRequest,
-    correct_membership,
-    void_departure,
-)
+from services.membership.register.corrections import CorrectionRequest, correct_membership
+from services.membership.register.departure_undo import void_departure
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members

@@ -16,13 +16,13 @@ from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.register.correspondence.audience import list_audience
-from services.membership.register.correspondence.recipients import (
+from services.membership.register.correspondence.contact_updates import (
     BounceData,
     CallChoiceData,
     apply_bounces,
     apply_call_choices,
-    get_recipients,
 )
+from services.membership.register.correspondence.recipients import get_recipients
 from tests.conftest import System
 from tests.support.answer_links import database_of
 from tests.support.process import DATA_KEY

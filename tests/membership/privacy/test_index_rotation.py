@@ -25,11 +25,11 @@ from services.membership.member_details.vault import BlindKey, Vault, Vaults
 from services.membership.panel.tokens import new_token, signed_unit
 from services.membership.privacy import index_rotation
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.correspondence.recipients import (
+from services.membership.register.correspondence.contact_updates import (
     WithdrawalData,
-    address_id,
     apply_withdrawals,
 )
+from services.membership.register.correspondence.recipients import address_id
 from services.membership.register.fee_system import changes
 from tests.membership.factories.members import (
     JOINED,

@@ -14,11 +14,8 @@ from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.corrections import (
-    CorrectionRequest,
-    correct_membership,
-    void_departure,
-)
+from services.membership.register.corrections import CorrectionRequest, correct_membership
+from services.membership.register.departure_undo import void_departure
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.welcome.mentorships import lock_open_mentorships

@@ -5,7 +5,7 @@ from infra.database.queries import get_row
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.corrections import void_departure
+from services.membership.register.departure_undo import void_departure
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,

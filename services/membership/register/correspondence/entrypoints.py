@@ -1,3 +1,8 @@
+"""The calls with which mail finds its recipients and access signs members in, and their events.
+
+`self.authorise_unit` refuses a caller who lacks access to the unit, and returns the unit tree.
+"""
+
 from functools import cache, partial
 from typing import Annotated
 
@@ -60,8 +65,7 @@ from services.membership.register.correspondence.audience import (
     list_audience,
     list_senders,
 )
-from services.membership.register.correspondence.debtors import list_debtors
-from services.membership.register.correspondence.recipients import (
+from services.membership.register.correspondence.contact_updates import (
     BounceData,
     CallChoiceData,
     ConfirmedAddress,
@@ -72,10 +76,10 @@ from services.membership.register.correspondence.recipients import (
     apply_mailing_choices,
     apply_withdrawals,
     clear_confirmed_bounces,
-    find_owners,
-    get_identities,
-    get_recipients,
 )
+from services.membership.register.correspondence.debtors import list_debtors
+from services.membership.register.correspondence.recipients import get_recipients
+from services.membership.register.correspondence.sign_in import find_owners, get_identities
 from services.membership.register.correspondence.special_mails import (
     LOGGED_RECORD_TYPES,
     UnitContacts,
@@ -131,7 +135,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     def internal_get_special_mails(self, body: SpecialMailsRequest) -> SpecialMails:
         """Read the e-mail addresses and codes of records such as applications, to mail them."""
         vault = self.open_vault()
-        # Anybody can cause mail to a form, which therefore must not take SQLite's write lock.
+        # Anybody can have a code mailed by sending a public form. Those reads are not logged, and
+        # run read-only, so that a flood of forms cannot hold SQLite's write lock.
         is_logged = body.record_type in LOGGED_RECORD_TYPES
         with self.database.transaction() if is_logged else self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)

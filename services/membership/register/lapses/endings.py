@@ -1,11 +1,19 @@
 """Ends all of a unit's lapsed memberships when an officer asks for it, and can undo that.
 
-The request only notes whom it concerns. A job then ends the memberships in small batches, so that
-tens of thousands block nobody, and a restart loses nothing. Every change calls `lock_identities`.
+1. `start_ending` stores the request as a `LapseEnding` with the status `ending`, and lists the
+   members whom it concerns, as one `EndedLapse` row each. No membership ends yet.
+2. A job calls `advance_endings`, which ends a small batch at a time, so that tens of thousands
+   block nobody and a restart loses nothing. When none remain, the status becomes `ended`.
+3. Within 30 days, `undo_ending` can set the status to `undoing`. The same job then restores the
+   memberships, and sets `undone`.
+
+All three steps hold `lock_identities`, so they never run at the same time. `reinstate` restores a
+single membership, when the person pays after all.
 """
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import Annotated, Literal
@@ -42,7 +50,7 @@ from services.membership.member_details.fee_status import (
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.corrections import void_departure
+from services.membership.register.departure_undo import void_departure
 from services.membership.register.lapses.counts import count_by_month
 from services.membership.register.lists.fees import count_fees
 from services.membership.register.memberships import DepartureRequest, end_membership
@@ -141,12 +149,14 @@ class LapsesPreview:
 
 
 def _endable_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
+    """SQL condition: the member is in or below the unit, has lapsed, and holds no role."""
     return subtree_condition(Member.unit, tree, unit) & lapsed_condition() & ~ROLE_HOLDER_CONDITION
 
 
 def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:
+    """Count the matching members who have lapsed, by the year of their last paid day."""
     years = Counter[int]()
-    for (_, month), (_, lapsed) in count_by_month(session, condition).items():
+    for (_unit, month), (_unrenewed, lapsed) in count_by_month(session, condition).items():
         years[month.year] += lapsed
     return years
 
@@ -157,9 +167,11 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     never_paid = _count_to_end(
         session, _endable_condition(tree, unit) & ~payment_recorded_condition()
     )
-    fees = count_fees(session, tree, unit, ())
+    # The scopes affect only a count that is not used here.
+    fees = count_fees(session, tree, unit, scopes=())
     recorded_on = fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
+    # A member is told by mail, unless they have no e-mail address or stopped paying long ago.
     mailed_condition = WITH_ADDRESS_CONDITION & ~old_lapse_condition(last_paid_day())
     return LapsesPreview(
         lapse_months=PROGRAMME.fees.lapse_months,
@@ -202,67 +214,103 @@ def start_ending(session: Session, tree: Tree, request: EndingRequest) -> Create
         session, new, check=check, is_replay=lambda stored: matches_request(stored, request)
     )
     if created.is_new:
-        ending = created.value
-        members = select(Member.id).where(endable_condition)
-        session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(members)))
-        rows = members.add_columns(literal(ending.id, Uuid))
-        session.execute(insert(EndedLapse).from_select(["member_id", "ending_id"], rows))
-        record(session, "lapses_ended", ending.unit, [None])
+        _list_members(session, created.value, endable_condition)
+        # The audit entry is about the whole unit, so it has None in place of a member's id.
+        record(session, "lapses_ended", created.value.unit, [None])
     return created
 
 
+def _list_members(
+    session: Session, ending: LapseEnding, endable_condition: ColumnElement[bool]
+) -> None:
+    """Store an `EndedLapse` for each member whose membership the job is to end.
+
+    A member can have only one such row. This ending therefore takes over the members for whom
+    another is still waiting, such as their district's, and that ending then ends fewer.
+    """
+    members = select(Member.id).where(endable_condition)
+    session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(members)))
+    rows = members.add_columns(literal(ending.id, Uuid))
+    session.execute(insert(EndedLapse).from_select(["member_id", "ending_id"], rows))
+
+
 def undo_ending(session: Session, ending: LapseEnding) -> None:
-    """Stop the ending, and let the job restore the memberships that it ended. Lock it first."""
+    """Stop the ending, and let the job restore the memberships that it ended.
+
+    The caller must hold `lock_identities` and the row lock on `ending`.
+    """
     if ending.status in ("ending", "ended"):
         ending.status = "undoing" if ending.ended else "undone"
+        # Forget the members whom the job has not reached yet.
         session.execute(delete(EndedLapse).filter_by(ending_id=ending.id, left_on=None))
         record(session, "lapses_restored", ending.unit, [None])
 
 
 def find_running(session: Session) -> LapseEnding | None:
-    """Return the oldest ending for which the job still has work to do.
-
-    An ending whose remaining members are all skipped stays unfinished, and lets later endings pass.
-    """
+    """Return the oldest ending for which the job still has work to do."""
     query = select(LapseEnding).where(_RUNNING_CONDITION).order_by(LapseEnding.started_at)
     if job_has_failed_records():
-        remaining_condition = exists().where(
-            EndedLapse.ending_id == LapseEnding.id,
-            (LapseEnding.status == "undoing") | EndedLapse.left_on.is_(None),
-        )
-        query = query.where(
-            ~remaining_condition
-            | remaining_condition.where(not_skipped_condition(EndedLapse.member_id))
-        )
+        query = query.where(_not_stuck_condition())
     return take_first(session, query, id_column=LapseEnding.id)
+
+
+def _not_stuck_condition() -> ColumnElement[bool]:
+    """SQL condition: the job can either process one of the ending's members, or finish the ending.
+
+    If a member makes the job fail, `take_batch` skips that member for a while. An ending with only
+    such members left is stuck. It must not be marked as finished, nor hold up later endings.
+    """
+    has_remaining_condition = exists().where(
+        EndedLapse.ending_id == LapseEnding.id,
+        (LapseEnding.status == "undoing") | EndedLapse.left_on.is_(None),
+    )
+    has_unskipped_condition = has_remaining_condition.where(
+        not_skipped_condition(EndedLapse.member_id)
+    )
+    return ~has_remaining_condition | has_unskipped_condition
 
 
 def advance_endings(session: Session, tree: Tree) -> bool:
     """End or restore a batch of memberships. Return False if there was no batch to process."""
     lock_identities(session)
-    if (ending := find_running(session)) is None:
+    ending = find_running(session)
+    if ending is None:
         return False
     is_ending = ending.status == "ending"
-    if session.get_bind().dialect.name == "postgresql":
-        # Until the new rows are analysed, a bitmap scan looks cheap, but it reads all that wait.
-        session.execute(text("SET LOCAL enable_bitmapscan = off"))
-    query = select(EndedLapse).filter_by(ending_id=ending.id).limit(BATCH_MEMBERS)
-    rows = take_batch(
-        session,
-        query.filter_by(left_on=None) if is_ending else query,
-        id_column=EndedLapse.member_id,
-    )
+    rows = _take_next_rows(session, ending)
     if not rows:
         ending.status = "ended" if is_ending else "undone"
         return False
-    by_member = {row.member_id: row for row in rows}
-    members = select(Member).where(Member.id.in_(by_member))
-    locked = session.scalars(members.order_by(Member.id).with_for_update()).all()
-    operation = "end_lapses" if is_ending else "undo_ended_lapses"
-    order = select(ChangeEntry).filter_by(operation=operation, record=str(ending.id))
-    with on_behalf_of(session, operation, session.scalar(order)):
-        (_end if is_ending else _restore)(session, tree, ending, locked, by_member)
+    query = select(Member).where(Member.id.in_(rows))
+    members = session.scalars(query.order_by(Member.id).with_for_update()).all()
+    if is_ending:
+        with _logged_for_requester(session, ending, route_name="end_lapses"):
+            _end(session, tree, ending, members, rows)
+    else:
+        with _logged_for_requester(session, ending, route_name="undo_ended_lapses"):
+            _restore(session, tree, ending, members, rows)
     return True
+
+
+def _take_next_rows(session: Session, ending: LapseEnding) -> dict[UUID, EndedLapse]:
+    """Return the next batch of the ending's rows, by member id."""
+    if session.get_bind().dialect.name == "postgresql":
+        # PostgreSQL has no statistics yet for rows that were just inserted. It may then choose a
+        # bitmap scan, which reads all the ending's remaining rows in order to return one batch.
+        session.execute(text("SET LOCAL enable_bitmapscan = off"))
+    query = select(EndedLapse).filter_by(ending_id=ending.id).limit(BATCH_MEMBERS)
+    if ending.status == "ending":
+        query = query.filter_by(left_on=None)
+    rows = take_batch(session, query, id_column=EndedLapse.member_id)
+    return {row.member_id: row for row in rows}
+
+
+def _logged_for_requester(
+    session: Session, ending: LapseEnding, route_name: str
+) -> AbstractContextManager[None]:
+    """Make the change log name the officer who called the route, and not the job, as the author."""
+    request_entry = select(ChangeEntry).filter_by(operation=route_name, record=str(ending.id))
+    return on_behalf_of(session, route_name, session.scalar(request_entry))
 
 
 def _end(
@@ -272,16 +320,15 @@ def _end(
     members: Sequence[Member],
     rows: Mapping[UUID, EndedLapse],
 ) -> None:
+    """End each membership on its last paid day, unless the member no longer counts as lapsed."""
     # The members are locked, so this check sees every payment that has arrived since the preview.
     query = select(Member.id, last_paid_day())
-    days = dict(
-        session.execute(
-            query.where(Member.id.in_(rows), _endable_condition(tree, ending.unit))
-        ).all()
-    )
+    query = query.where(Member.id.in_(rows), _endable_condition(tree, ending.unit))
+    last_paid_days = dict(session.execute(query).all())
     for member in members:
         row = rows[member.id]
-        if (day := days.get(member.id)) is None:
+        day = last_paid_days.get(member.id)
+        if day is None:
             session.delete(row)
             continue
         if day == member.previous_left_on:
@@ -299,6 +346,7 @@ def _restore(
     members: Sequence[Member],
     rows: Mapping[UUID, EndedLapse],
 ) -> None:
+    """Void each departure, unless it has been changed since, or the member's unit has closed."""
     for member in members:
         row = rows[member.id]
         left_on = row.left_on
@@ -313,7 +361,8 @@ def reinstate(session: Session, tree: Tree, member: Member) -> None:
     """Void the departure of a locked member who has paid after all. A repeat changes nothing."""
     if member.status == "member":
         return
-    if not (member.awaits_reinstatement and (left_on := member.left_on)):
+    left_on = member.left_on
+    if left_on is None or not member.awaits_reinstatement:
         raise Conflict(
             "not_awaiting_reinstatement",
             "The membership must have ended as unpaid, and a payment must cover today. "
@@ -327,7 +376,8 @@ def reinstate(session: Session, tree: Tree, member: Member) -> None:
 def delete_old_endings(session: Session) -> None:
     """Delete the endings that can no longer be undone, with their lists of members."""
     old_condition = ~_RUNNING_CONDITION & (LapseEnding.started_at < clock.now() - UNDO_PERIOD)
-    if ids := session.scalars(select(LapseEnding.id).where(old_condition).with_for_update()).all():
+    ids = session.scalars(select(LapseEnding.id).where(old_condition).with_for_update()).all()
+    if ids:
         session.execute(delete(EndedLapse).where(EndedLapse.ending_id.in_(ids)))
         session.execute(delete(LapseEnding).where(LapseEnding.id.in_(ids)))
 

@@ -23,11 +23,11 @@ from services.membership.joining.prospects.use_cases import change_prospect, reg
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_prospect
-from services.membership.register.correspondence.recipients import (
+from services.membership.register.correspondence.contact_updates import (
     WithdrawalData,
-    address_id,
     apply_withdrawals,
 )
+from services.membership.register.correspondence.recipients import address_id
 from tests.membership.factories.prospects import prospect_request
 from tests.membership.joining.applicants import (
     ASA,

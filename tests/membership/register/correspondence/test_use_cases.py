@@ -24,7 +24,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.register.correspondence.recipients import (
+from services.membership.register.correspondence.contact_updates import (
     ConfirmedAddress,
     clear_confirmed_bounces,
 )

@@ -1,0 +1,253 @@
+"""Voids a member's mistaken departure from the party, or their mistaken return to it.
+
+`Member` holds a person's latest membership, and each earlier one is a `PastMembership`. Suppose
+that Eva left on 1 March and rejoined on 1 June. `void_departure` then gives her one unbroken
+membership, whereas `void_rejoin` makes her a former member who left on 1 March.
+
+Both must also repair her transfers. A departure can be recorded late, so that some transfers are
+dated after it. When the person rejoins, those are archived in `PastMembership.later_transfers`, to
+keep them apart from the new membership's transfers. Voiding brings them back.
+
+Each change is made inside `republishing_history`. That block tells subscribers to void the
+member's memberships as they were before it, and publishes them again as they are after it.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.core.errors import invalid
+from infra.localisation import clock
+from infra.programme.tree import Tree
+from infra.validation.partial_dates import first_day
+from services.membership.member_details.member import (
+    Member,
+    PastMembership,
+    Transfer,
+)
+from services.membership.member_details.permissions import RequireUnit
+from services.membership.member_details.schemas import (
+    MemberResponse,
+    Revised,
+    check_not_erased_or_merged,
+)
+from services.membership.member_details.transfers import (
+    archived_transfers,
+    follow_unit_merges,
+    update_moved_on,
+)
+from services.membership.register.corrections import (
+    resume_roles_and_mentorships,
+    update_days_since_joined,
+)
+from services.membership.register.memberships import (
+    DepartureRequest,
+    end_membership,
+    end_roles_and_mentorships,
+)
+from services.membership.register.published_history import past_memberships, republishing_history
+from services.membership.roles.held_roles import (
+    Refusals,
+)
+from services.membership.roles.holders import check_may_change
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoidDepartureRequest(Revised):
+    """A request to undo a member's departure from the party.
+
+    `left_on` must match the stored date on which the member left.
+    """
+
+    left_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndedResponse:
+    """A role or mentorship that could not be reopened when a member's departure was undone."""
+
+    id: UUID
+    reason: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RestoredMemberResponse(MemberResponse):
+    not_restored: list[EndedResponse]
+
+
+def void_departure(
+    session: Session, tree: Tree, member: Member, left_on: date, require_access: RequireUnit
+) -> Refusals:
+    """Undo the member's departure from the party on `left_on`.
+
+    The roles and mentorships that ended with the departure are reopened. Returns an error message,
+    by id, for each one that could not be reopened.
+
+    If the member has since rejoined, the old and new memberships are combined. The caller then
+    needs access to the units of both.
+
+    The caller must hold the row lock on the member.
+    """
+    check_not_erased_or_merged(member)
+    is_former_member = member.status == "left"
+    if is_former_member:
+        if member.left_on != left_on:
+            raise invalid("left_on", "Use the day on which the member last left.")
+        member.check_home(tree)
+    elif member.previous_left_on != left_on:
+        # A voided departure leaves no trace, so take this for a repeat of a request that succeeded.
+        return {}
+    # Reopening a role is like appointing to it, so the caller must be allowed to do that.
+    check_may_change(session, member, moves_roles=True, left_on=left_on)
+    old_joined = member.joined
+    with republishing_history(session, member):
+        if is_former_member:
+            member.status = "member"
+            member.left_on = None
+            member.departure_reason = None
+        else:
+            _combine_memberships(session, tree, member, require_access)
+        # A membership that was imported after it had ended has no events, and `unpublished_until`
+        # marks it by its last day. It is now current, so it must be published.
+        if member.unpublished_until == left_on:
+            member.unpublished_until = None
+    if member.joined != old_joined:
+        update_days_since_joined(session, member)
+    return resume_roles_and_mentorships(session, tree, member, left_on)
+
+
+def _combine_memberships(
+    session: Session, tree: Tree, member: Member, require_access: RequireUnit
+) -> None:
+    """Combine the member's two latest memberships into one."""
+    past = past_memberships(session, member)
+    earlier = past[-1]
+    for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
+        require_access(unit)
+    if earlier.later_transfers or earlier.left_unit != member.joined_unit:
+        _connect_memberships(session, tree, member, earlier)
+    member.is_fee_exempt |= earlier.is_fee_exempt
+    _restore_earlier_start(session, member, past)
+    update_moved_on(session, member)
+
+
+def _connect_memberships(
+    session: Session, tree: Tree, member: Member, earlier: PastMembership
+) -> None:
+    """Store the transfers from the unit that the member left to the unit that they rejoined.
+
+    For example, Eva left A on 1 March and rejoined in B on 1 June. Her unbroken membership needs a
+    transfer from A to B on 1 June. If A closed on 1 May, the transfer is dated 1 May instead,
+    because a closed unit has no members.
+    """
+    archived = archived_transfers(earlier, until=member.joined_on)
+    moves = [(move.from_unit, move.to_unit, move.on) for move in archived]
+    last_unit = tree.check_known(archived[-1].to_unit if archived else earlier.left_unit)
+    moved_on = member.joined_on
+    if not last_unit.open:
+        closed_on = last_unit.valid_from
+        if earlier.left_on <= closed_on < member.joined_on:
+            moved_on = closed_on
+    if last_unit.code != member.joined_unit:
+        moves.append((last_unit.code, member.joined_unit, moved_on))
+    # Transfers on the same day are ordered by id. The new membership's transfers must come last, so
+    # they are deleted and stored again.
+    since_rejoining = _delete_transfers_after(session, earlier)
+    moves += [(move.from_unit, move.to_unit, move.on) for move in since_rejoining]
+    for from_unit, to_unit, on in moves:
+        session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=to_unit, on=on))
+
+
+def void_rejoin(session: Session, member: Member) -> None:
+    """Delete a locked member's current membership, so that they are a former member again.
+
+    A returning member may get a second record. Merging it into their old record can make that
+    record rejoin, and undoing such a merge calls this function.
+    """
+    past = past_memberships(session, member)
+    earlier = past[-1]
+    today = clock.today()
+    if not member.is_published(earlier.left_on):
+        _publish_temporary_departure(session, member, earlier, today)
+    end_roles_and_mentorships(session, member.id, today)
+    with republishing_history(session, member):
+        _delete_transfers_after(session, earlier)
+        archived = archived_transfers(earlier)
+        session.add_all(archived)
+        _restore_earlier_start(session, member, past)
+        member.status = "left"
+        member.unit = archived[-1].to_unit if archived else earlier.left_unit
+        member.left_on = earlier.left_on
+        member.departure_reason = earlier.reason
+        member.unlisted_on = earlier.unlisted_on
+        member.is_fee_exempt = earlier.is_fee_exempt
+        follow_unit_merges(session, member)
+        update_moved_on(session, member)
+
+
+def _publish_temporary_departure(
+    session: Session, member: Member, earlier: PastMembership, today: date
+) -> None:
+    """End the current membership today, only so that subscribers get a `member_left` event.
+
+    They get none for `earlier` if it was imported after it had ended, because such a membership is
+    never published. `void_rejoin` then voids the current membership, including this departure.
+    """
+    # Two of a person's memberships cannot end on the same day.
+    if earlier.left_on < today:
+        # The reason may be "unpaid", which `end_membership` refuses for an exempt member.
+        member.is_fee_exempt = False
+        end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
+
+
+def _restore_earlier_start(
+    session: Session, member: Member, past: Sequence[PastMembership]
+) -> None:
+    """Delete the last of the `past` memberships, and give its start to the member's latest one."""
+    *before, earlier = past
+    member.joined_unit = earlier.unit
+    member.joined = earlier.joined
+    member.source = earlier.source
+    member.previous_left_on = before[-1].left_on if before else None
+    session.delete(earlier)
+
+
+def _delete_transfers_after(session: Session, earlier: PastMembership) -> list[Transfer]:
+    """Delete and return the transfers that were made after the membership `earlier` ended.
+
+    Dates alone cannot decide this. For example, on 5 May Eva moves from A to B, leaves, rejoins in
+    B, and moves on to C. Her earlier membership ended in B, so only the move to C is deleted.
+    """
+    query = select(Transfer).filter_by(member_id=earlier.member_id)
+    query = query.where(Transfer.on >= first_day(earlier.joined))
+    transfers = session.scalars(query.order_by(Transfer.on, Transfer.id)).all()
+    before_leaving = _transfers_to_last_unit(earlier, transfers)
+    deleted = []
+    for transfer in transfers:
+        is_later_that_day = transfer.on == earlier.left_on and transfer not in before_leaving
+        if transfer.on > earlier.left_on or is_later_that_day:
+            session.delete(transfer)
+            deleted.append(transfer)
+    return deleted
+
+
+def _transfers_to_last_unit(
+    earlier: PastMembership, transfers: Sequence[Transfer]
+) -> Sequence[Transfer]:
+    """Follow the transfers from the unit that `earlier` began in to the unit that it ended in.
+
+    Returns the transfers up to the last arrival there, or all of them if they never lead there.
+    """
+    unit = earlier.unit
+    route = [] if unit == earlier.left_unit else transfers
+    for count, transfer in enumerate(transfers, start=1):
+        if transfer.on > earlier.left_on or transfer.from_unit != unit:
+            break
+        unit = transfer.to_unit
+        if unit == earlier.left_unit:
+            route = transfers[:count]
+    return route

@@ -60,7 +60,8 @@ class LogDeduplicator:
         """Pass the line through, or raise DropEvent if it is a repeat."""
         if method in ("info", "debug") or line["event"] in STATE_EVENTS:
             return line
-        if "times" in line:
+        is_summary_of_repeats = "times" in line
+        if is_summary_of_repeats:
             return line
         fields = tuple((name, line[name]) for name in KEY_FIELDS if name in line)
         key = (method, line["event"], (*fields, ("fault", _raised_at(line.get("exc_info")))))
@@ -68,6 +69,7 @@ class LogDeduplicator:
         if repeats is None:
             self._repeats[key] = Repeats()
             return line
+        # A line with the plural field traces particular events, so only its traceback is dropped.
         if "correlation_ids" in line:
             line.pop("exc_info", None)
             return line

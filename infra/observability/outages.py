@@ -1,10 +1,25 @@
-"""Logs each outage of a service's dependency: its start, a line every minute, and its end."""
+"""Logs each outage of a service's dependency: its start, a line every minute, and its end.
+
+Code that uses a dependency, such as the broker, calls its `failed` or `succeeded` after each try.
+It passes a *reporter*, which is any object that identifies the work, such as a loop or a route.
+
+The first failure starts an outage. Not every success ends it, because some work can succeed while
+other work still fails. For example, somebody locks a table that only one job uses:
+
+    10:00:00  The job fails.      `outage_started` is logged, and the outage awaits the job.
+    10:00:01  A request succeeds. Nothing is logged, because the job is still awaited.
+    10:00:30  The job succeeds.   `outage_ended` is logged.
+
+`Recovery` lists which success a failure needs. The outage ends at the first success after which
+none of its failures needs more.
+"""
 
 import math
 import re
 import time
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass
+from enum import Enum, auto
 from functools import cache
 from threading import Lock
 
@@ -23,7 +38,7 @@ log = structlog.get_logger(__name__)
 REMINDER_INTERVAL_SECONDS = 60.0
 
 SETTLE_SECONDS = 2.0
-"""The time without failures after which an outage can be considered over.
+"""For how long after a failure the success of other work does not end the outage.
 
 Under overload, failures and successes alternate. They must count as one outage.
 """
@@ -34,6 +49,9 @@ EXPIRY_SECONDS = 55.0
 A request may never be repeated, and some jobs run only once a day.
 """
 
+RECENT_FAILURE_SECONDS = EXPIRY_SECONDS
+"""For how long after its latest failure `list_current` includes an outage."""
+
 LASTING_SECONDS = 15.0
 """The time that an outage's failures must span before it is worth an alarm."""
 
@@ -42,6 +60,17 @@ STARTING_SECONDS = 60.0
 
 STARTING_REMEDY = "None yet, because it may still be starting."
 UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which looks for the cause of `error`."
+
+
+class Recovery(Enum):
+    """Which success shows that a failure is over. That of the failed reporter always does."""
+
+    SAME_WORK = auto()
+    """No other success does."""
+    SAME_WORK_OR_EXPIRY = auto()
+    """After EXPIRY_SECONDS, the outage stops waiting for that work, and any success does."""
+    ANY_WORK = auto()
+    """After SETTLE_SECONDS, any success does."""
 
 
 @dataclass(frozen=True)
@@ -79,16 +108,20 @@ class Dependency:
         self._otherwise = otherwise
         self._fields = {"service": service, "down": name}
         self._lock = Lock()
-        self._awaited: dict[Hashable, float] = {}
-        """The reporters whose work must succeed, and until when the outage waits for each."""
-        self._settling: dict[Hashable, float] = {}
-        """The reporters whose failure any other work's success clears, and from what time."""
+        # All times are values of `time.monotonic()`.
+        self._awaited_until: dict[Hashable, float] = {}
+        """For each failed reporter whose own success is needed, when we stop waiting for it."""
+        self._settling_until: dict[Hashable, float] = {}
+        """For each reporter with an ANY_WORK failure, when its SETTLE_SECONDS are over."""
         self._diagnosis: dict[str, str] = {}
-        self._logged_remedies: set[str] = set()
+        """The latest failure's `error` and `remedy`."""
+        self._known_remedies: set[str] = set()
+        """The remedies that would tell the operator nothing new about this outage."""
         self._started_at = 0.0
-        self._failed_at = 0.0
+        self._last_failed_at = 0.0
         self._remind_at = 0.0
-        self._back_at: float | None = None
+        self._recovered_at: float | None = None
+        """When work succeeded again, with no reporter awaited. None if a failure has followed."""
 
     @property
     def is_down(self) -> bool:
@@ -97,7 +130,6 @@ class Dependency:
     def failed(self, error: Exception, reporter: Hashable = None) -> None:
         """Record a failure, and log the start of an outage if none is in progress.
 
-        `reporter` identifies the work, such as a retry loop. The outage lasts until it succeeds.
         A deadlock is logged separately, because a database that detects one is running.
         """
         if isinstance(getattr(error, "orig", None), DeadlockDetected):
@@ -105,88 +137,106 @@ class Dependency:
                 "transaction_deadlocked", service=self._fields["service"], error=summary(error)
             )
             return
-        if self._is_explained():
+        if self._is_cause_down():
             return
         with self._lock:
             now = time.monotonic()
-            self._failed_at = now
             remedy = self._remedy_for(error)
             self._diagnosis = {"remedy": remedy, "error": _describe(error)}
-            self._back_at = None
-            if seconds := self._seconds_to_await(error, reporter):
-                self._awaited[reporter] = now + seconds
-            else:
-                self._settling[reporter] = now + SETTLE_SECONDS
+            self._remember_failure(self._recovery_from(error, reporter), reporter, now)
             if not self.is_down:
-                _down.add(self)
-                self._started_at = now
-                self._remind_at = now + REMINDER_INTERVAL_SECONDS
-                self._logged_remedies = {self._otherwise, STARTING_REMEDY}
-                self._log_start()
-            elif remedy not in self._logged_remedies:
+                self._start_outage(now)
+            elif remedy not in self._known_remedies:
                 # The first error is often just a lost connection, and a later one shows why.
                 self._log_reminder(now)
-            self._logged_remedies.add(remedy)
+            self._known_remedies.add(remedy)
 
     def succeeded(self, reporter: Hashable = None) -> None:
-        """Record a success. The outage ends once no work is awaited and failures have ceased."""
+        """Record a success, and end the outage unless another reporter's failure keeps it open."""
         with self._lock:
             if reporter is not None:
-                self._awaited.pop(reporter, None)
-                self._settling.pop(reporter, None)
+                self._awaited_until.pop(reporter, None)
+                self._settling_until.pop(reporter, None)
             now = time.monotonic()
-            if not self.is_down or any(now < until for until in self._awaited.values()):
+            is_work_awaited = any(now < until for until in self._awaited_until.values())
+            if not self.is_down or is_work_awaited:
                 return
-            self._back_at = self._back_at or now
-            if any(now < until for until in self._settling.values()):
-                return
-            _down.remove(self)
-            seconds = round(self._back_at - self._started_at, 1)
-            if self._awaited:
-                self._awaited.clear()
-                log.info("outage_expired", **self._fields, seconds=seconds)
-            else:
-                remedy = "None. Waiting work continues by itself."
-                log.info("outage_ended", **self._fields, remedy=remedy, seconds=seconds)
+            if self._recovered_at is None:
+                self._recovered_at = now
+            is_settling = any(now < until for until in self._settling_until.values())
+            if not is_settling:
+                self._end_outage(seconds=round(self._recovered_at - self._started_at, 1))
 
     def succeeded_if_awaited(self, reporter: Hashable) -> None:
-        """Record a success only if `reporter` had failed, as it might not use this dependency."""
-        if reporter in self._awaited:
+        """Record a success only if the outage awaits `reporter`.
+
+        This is for work that may not have used the dependency at all. For example, a route that
+        runs no query says nothing about the database.
+        """
+        if reporter in self._awaited_until:
             self.succeeded(reporter)
 
     def describe_for(self, service: str) -> Outage | None:
         """Describe the outage if it is this service's, and work has failed recently.
 
-        An outage that no work has met since may be over, although no success has shown that.
+        If nothing has failed for a while, the dependency may be back although nothing has used it.
         """
         now = time.monotonic()
-        if self._fields["service"] != service or now - self._failed_at >= EXPIRY_SECONDS:
+        has_failed_recently = now - self._last_failed_at < RECENT_FAILURE_SECONDS
+        if self._fields["service"] != service or not has_failed_recently:
             return None
         return Outage(
             self._fields["down"],
             **self._diagnosis,
             seconds=int(now - self._started_at),
-            is_lasting=self._failed_at - self._started_at >= LASTING_SECONDS,
+            is_lasting=self._last_failed_at - self._started_at >= LASTING_SECONDS,
         )
 
     def remind(self) -> None:
         with self._lock:
             now = time.monotonic()
-            if self.is_down and now >= self._remind_at and not self._is_explained():
+            if self.is_down and now >= self._remind_at and not self._is_cause_down():
                 self._log_reminder(now)
 
-    def _log_start(self) -> None:
+    def _remember_failure(self, recovery: Recovery, reporter: Hashable, now: float) -> None:
+        self._last_failed_at = now
+        self._recovered_at = None
+        match recovery:
+            case Recovery.SAME_WORK:
+                self._awaited_until[reporter] = math.inf
+            case Recovery.SAME_WORK_OR_EXPIRY:
+                self._awaited_until[reporter] = now + EXPIRY_SECONDS
+            case Recovery.ANY_WORK:
+                self._settling_until[reporter] = now + SETTLE_SECONDS
+
+    def _start_outage(self, now: float) -> None:
+        _down.add(self)
+        self._started_at = now
+        self._remind_at = now + REMINDER_INTERVAL_SECONDS
+        # These two remedies name no cause, so they never deserve an extra line in the log.
+        self._known_remedies = {self._otherwise, STARTING_REMEDY}
         if self._diagnosis["remedy"] == STARTING_REMEDY:
             log.info("outage_started", **self._fields, **self._diagnosis)
         else:
             log.warning("outage_started", **self._fields, **self._diagnosis)
+
+    def _end_outage(self, seconds: float) -> None:
+        _down.remove(self)
+        # A reporter that is still listed has not succeeded. We only stopped waiting for it.
+        has_expired = bool(self._awaited_until)
+        self._awaited_until.clear()
+        if has_expired:
+            log.info("outage_expired", **self._fields, seconds=seconds)
+        else:
+            remedy = "None. Waiting work continues by itself."
+            log.info("outage_ended", **self._fields, remedy=remedy, seconds=seconds)
 
     def _log_reminder(self, now: float) -> None:
         self._remind_at = now + REMINDER_INTERVAL_SECONDS
         seconds = round(now - self._started_at, 1)
         log.warning("outage_continued", **self._fields, **self._diagnosis, seconds=seconds)
 
-    def _is_explained(self) -> bool:
+    def _is_cause_down(self) -> bool:
         return any(cause.is_down for cause in self._causes)
 
     def _remedy_for(self, error: Exception) -> str:
@@ -194,8 +244,9 @@ class Dependency:
             return self._otherwise
         return STARTING_REMEDY if _startup.is_recent else self._if_stopped
 
-    def _seconds_to_await(self, _error: Exception, reporter: Hashable) -> float:
-        return 0 if reporter is None else math.inf
+    def _recovery_from(self, _error: Exception, reporter: Hashable) -> Recovery:
+        # Without a reporter, we could not recognise the same work when it succeeds.
+        return Recovery.ANY_WORK if reporter is None else Recovery.SAME_WORK
 
 
 class DatabaseDependency(Dependency):
@@ -214,10 +265,10 @@ class DatabaseDependency(Dependency):
             return "The database file is read-only. Check its permissions and its disk."
         return super()._remedy_for(error)
 
-    def _seconds_to_await(self, error: Exception, _reporter: Hashable) -> float:
+    def _recovery_from(self, error: Exception, _reporter: Hashable) -> Recovery:
         # If it was the connection that failed, any work that succeeds shows that it is back.
         is_unreachable = STOPPED.search(repr(error)) or DISCONNECTED.search(repr(error))
-        return 0 if is_unreachable else EXPIRY_SECONDS
+        return Recovery.ANY_WORK if is_unreachable else Recovery.SAME_WORK_OR_EXPIRY
 
 
 @dataclass
@@ -287,14 +338,18 @@ def is_any_down() -> bool:
 
 
 def list_current(service: str, shortage: Shortage | None = None) -> list[Outage]:
-    """List a service's outages. Its database's `shortage` counts even if no work fails now."""
+    """List a service's outages.
+
+    `shortage` is set if its database has run out of disk space. That counts as the database's
+    outage, even if no work is failing now.
+    """
     current = [outage for dependency in list(_down) if (outage := dependency.describe_for(service))]
     if shortage is None:
         return current
     seconds = int(time.monotonic() - shortage.since)
     remedy = "Give the database more disk space. The next stored change ends this outage."
-    lack = Outage("database", shortage.error, remedy, seconds, is_lasting=True)
-    return [lack, *(other_outage for other_outage in current if other_outage.down != lack.down)]
+    disk_full = Outage("database", shortage.error, remedy, seconds, is_lasting=True)
+    return [disk_full, *(outage for outage in current if outage.down != "database")]
 
 
 def log_reminders() -> None:
@@ -304,9 +359,8 @@ def log_reminders() -> None:
 
 
 def _remedy(name: str, container: str) -> str:
-    how = (
-        f" with `{start_command(container)}`" if is_compose() and not is_external(container) else ""
-    )
+    can_start_container = is_compose() and not is_external(container)
+    how = f" with `{start_command(container)}`" if can_start_container else ""
     return f"Start {name}{how}. If it is running, run `samtal doctor`."
 
 

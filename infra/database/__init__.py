@@ -9,7 +9,6 @@ from infra.database.bulk import (
     increment_all,
     insert_all,
     insert_ignore,
-    repeatable_read,
     update_all,
     upsert_all,
 )
@@ -21,6 +20,7 @@ from infra.database.engine import (
     UNCHANGED,
     Database,
     is_outage,
+    repeatable_read,
 )
 from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
 from infra.database.results import Created, Updated

@@ -1,4 +1,11 @@
-"""Bulk insert, increment, upsert and update statements, and snapshot reads."""
+"""Inserts, increments, upserts and updates many rows with one statement.
+
+Each row is a dict by column name, or an instance of the model. SQLite runs the statement once for
+each row, whereas PostgreSQL gets the rows as one JSON parameter, which the statement unpacks.
+
+These statements bypass the ORM. Each function therefore tells `changes.py` which rows it writes
+(`note_written`), so that events such as `member_changed` are still published for them.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
@@ -16,7 +23,6 @@ from sqlalchemy import (
     inspect,
     or_,
     select,
-    text,
     update,
 )
 from sqlalchemy.dialects import postgresql, sqlite
@@ -82,7 +88,8 @@ def upsert_all(
 ) -> None:
     """Insert the rows. On a primary key conflict, update the columns in `overwrite` instead.
 
-    The columns in `stamps`, such as the time of the change, are overwritten only if others differ.
+    A stored row that already has these values is left alone. The columns in `stamps`, such as
+    `changed_at`, are updated too, but only if a column in `overwrite` gets a new value.
     """
     _upsert_all(session, model, rows, tuple(overwrite), stamps, add=False)
 
@@ -92,7 +99,8 @@ def update_all(
 ) -> None:
     """Update `columns` of existing rows by primary key. Missing rows are skipped.
 
-    In a watched table, every row counts as changed (see `changes.py`), unless `watched` is false.
+    Every row is reported to `changes.py` as changed, even if it had these values before. Pass
+    `watched=False` if readers see no difference, as when a value is only encrypted with a new key.
     """
     if not rows:
         return
@@ -109,12 +117,17 @@ def update_all(
 
 
 def flush_all(session: Session, model: type[Base], changed: Iterable[Base], *columns: str) -> None:
-    """Write `columns` of these locked rows in one statement. A flush sends one for each row."""
+    """Save `columns` of these modified instances, whose rows the caller has locked.
+
+    This takes one statement, whereas `session.flush()` would send an UPDATE for each instance.
+    """
     rows = []
     for record in changed:
-        rows.append({name: getattr(record, name) for name in (*_keys(model), *columns)})
+        row = {name: getattr(record, name) for name in (*_keys(model), *columns)}
+        rows.append(row)
+        # Tell the ORM that the values are saved. Otherwise its next flush would write them again.
         for name in columns:
-            set_committed_value(record, name, rows[-1][name])
+            set_committed_value(record, name, row[name])
     update_all(session, model, rows, *columns)
 
 
@@ -129,6 +142,7 @@ def _upsert_all(
 ) -> None:
     if rows:
         ordered = _prepare(session, model, rows)
+        # We cannot tell which rows will be inserted and which updated, so each is noted as both.
         note_written(session, model, ordered)
         note_written(session, model, ordered, columns)
         statement = _upsert(model, tuple(ordered[0]), columns, stamps, add, _is_postgresql(session))
@@ -139,16 +153,28 @@ def _upsert_all(
 def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
     """Flush the session, and sort the rows by primary key so that all writers lock in one order."""
     session.flush()
-    # Convert model instances to dicts, using every column that is set on any instance.
-    names_set = {name for row in rows if isinstance(row, Base) for name in vars(row)}
-    # A column's name can be a subclass of str, which orjson refuses as a key.
-    columns = inspect(model).columns.items()
-    names = {key: str(table_column.name) for key, table_column in columns if key in names_set}
-    mappings = [
-        {name: getattr(row, key) for key, name in names.items()} if isinstance(row, Base) else row
-        for row in rows
-    ]
-    return sorted(mappings, key=itemgetter(*_keys(model)))
+    return sorted(_as_dicts(model, rows), key=itemgetter(*_keys(model)))
+
+
+def _as_dicts(model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
+    """Convert the model instances among `rows` to dicts.
+
+    One statement needs the same columns in all rows. An attribute that is set on any instance is
+    therefore sent for all of them, and is NULL where it is not set.
+    """
+    used_attributes = {name for row in rows if isinstance(row, Base) for name in vars(row)}
+    column_names_by_attribute = {
+        # A column's name can be a subclass of str, which orjson refuses as a key.
+        attribute: str(table_column.name)
+        for attribute, table_column in inspect(model).columns.items()
+        if attribute in used_attributes
+    }
+
+    def as_dict(instance: Base) -> Row:
+        names = column_names_by_attribute.items()
+        return {column_name: getattr(instance, attribute) for attribute, column_name in names}
+
+    return [as_dict(row) if isinstance(row, Base) else row for row in rows]
 
 
 def _batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
@@ -161,10 +187,11 @@ def _batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
         return
     for start in range(0, len(rows), STATEMENT_ROWS):
         batch = rows[start : start + STATEMENT_ROWS]
-        yield {"rows": orjson.dumps(batch, default=_hex).decode()}
+        yield {"rows": orjson.dumps(batch, default=_bytea_literal).decode()}
 
 
-def _hex(value: Any) -> str:
+def _bytea_literal(value: Any) -> str:
+    """Encode bytes, which JSON lacks, in the text form of PostgreSQL's type `bytea`."""
     return f"\\x{bytes(value).hex()}"
 
 
@@ -201,16 +228,17 @@ def _upsert(
 ) -> Any:
     table = _table(model)
     insert = _insert(model, names, is_postgresql)
-    values = {
-        name: table.c[name] + insert.excluded[name] if add else insert.excluded[name]
-        for name in columns + stamps
-    }
-    # A repeat must not count as a change. PostgreSQL can compare JSON only as text.
-    changed_conditions = [
-        table.c[n].cast(Text).is_distinct_from(values[n].cast(Text)) for n in columns
-    ]
-    where = None if add else or_(*changed_conditions)
-    return insert.on_conflict_do_update(index_elements=_keys(model), set_=values, where=where)
+    values = {name: insert.excluded[name] for name in columns + stamps}
+    if add:
+        sums = {name: table.c[name] + value for name, value in values.items()}
+        return insert.on_conflict_do_update(index_elements=_keys(model), set_=sums)
+    # Update only the rows that differ. Compare as text, because PostgreSQL cannot compare JSON.
+    differs_condition = or_(
+        *(table.c[name].cast(Text).is_distinct_from(values[name].cast(Text)) for name in columns)
+    )
+    return insert.on_conflict_do_update(
+        index_elements=_keys(model), set_=values, where=differs_condition
+    )
 
 
 @cache
@@ -235,15 +263,6 @@ def _keys(model: type[Base]) -> list[str]:
 
 def _table(model: type[Base]) -> Table:
     return cast("Table", inspect(model).local_table)
-
-
-def repeatable_read(session: Session) -> None:
-    """Make the transaction read from a single snapshot.
-
-    Call this before any other statement. SQLite always reads from a snapshot.
-    """
-    if _is_postgresql(session):
-        session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"))
 
 
 def _is_postgresql(session: Session) -> bool:

@@ -1,6 +1,15 @@
 """Records who changed what, in the transaction that makes the change. No values are recorded.
 
-`@http` records requests. A job that works on an officer's order uses `on_behalf_of`.
+For example, an officer cancels an activity:
+
+1. `@http` describes the request as an `Action`, with the route's name, the caller, the unit and the
+   activity's id. It then runs the route inside `recording(action)`.
+2. When a transaction begins, `_watch_writes` starts to collect its writing statements.
+3. Before the commit, `_record_action` stores the action as a `ChangeEntry`, provided that one of
+   those statements affected a row. A repeated request that changes nothing thus leaves no entry.
+
+Some changes need more detailed entries, such as one for each membership that an import ends. The
+service adds those with `record_effects`.
 """
 
 from collections.abc import Iterable, Iterator
@@ -21,17 +30,27 @@ from infra.database.engine import WriteSession
 from infra.localisation import clock
 
 LOGS_READS = "logs_reads"
-"""The `Table.info` key for a table that reading writes to, so that its rows are no changes."""
+"""Set this key in the `Table.info` of a table that logs reads, such as the access log.
 
-_WRITES = "write_cursors"
+A request that writes only to such tables has changed nothing, so it gets no entry.
+"""
+
+PERSON_WITHOUT_ROLES = ""
+"""The `who_roles` of a person whose roles are not recorded."""
+
+SYSTEM_ROLES = None
+"""The `who_roles` of a system. This is how a row tells a system from a person."""
+
+_WRITE_CURSORS = "write_cursors"
+"""The `session.info` key for the database cursors of the transaction's writing statements."""
 
 
 class ActorMixin:
     """Mixin for rows that record who performed an action.
 
     `who` and `who_unit` are the subject and the unit of the access token. For a person, `who` is
-    the member id, and `who_roles` has the token's roles, separated by spaces. For a system it is
-    None.
+    the member id, and `who_roles` is the token's roles, separated by spaces, or
+    PERSON_WITHOUT_ROLES. For a system, `who` is its name, and `who_roles` is SYSTEM_ROLES.
     """
 
     who: Mapped[str] = mapped_column(Text)
@@ -41,7 +60,7 @@ class ActorMixin:
     @property
     def actor_id(self) -> UUID | None:
         """The member who acted, or None if a system did."""
-        return None if self.who_roles is None else UUID(self.who)
+        return None if self.who_roles == SYSTEM_ROLES else UUID(self.who)
 
 
 class ChangeEntry(ActorMixin, Base):
@@ -59,12 +78,17 @@ class ChangeEntry(ActorMixin, Base):
     effect: Mapped[str | None] = mapped_column(Text)
     unit: Mapped[str] = mapped_column(Text)
     record: Mapped[str | None] = mapped_column(Text)
+    # Routine entries are deleted sooner. They come from routes with change_log_retention="short".
     is_routine: Mapped[bool]
 
 
 @dataclass
 class Action:
-    """An operation in progress. It gets one entry, however many transactions it commits."""
+    """A request or job in progress, with the values for its `ChangeEntry`.
+
+    `@http` fills in `unit` and `record` from the request, or else from the route's result. The
+    entry gets the action's `id`, so it is stored only once even if several transactions commit.
+    """
 
     operation: str
     who: str
@@ -72,6 +96,7 @@ class Action:
     is_person: bool
     is_routine: bool = False
     needs_entry: bool = True
+    """False if the action is recorded only by the entries from `record_effects`."""
     unit: str | None = None
     record: str | None = None
     id: UUID = field(default_factory=new_id)
@@ -85,7 +110,7 @@ class Action:
             "record": self.record,
             "is_routine": self.is_routine,
             "who": self.who,
-            "who_roles": "" if self.is_person else None,
+            "who_roles": PERSON_WITHOUT_ROLES if self.is_person else SYSTEM_ROLES,
             "who_unit": self.who_unit,
         }
 
@@ -104,27 +129,37 @@ def recording(action: Action | None) -> Iterator[None]:
 
 
 @contextmanager
-def on_behalf_of(session: Session, operation: str, order: ActorMixin | None) -> Iterator[None]:
-    """Record each membership that the block ends, moves or restores under the author of `order`.
+def on_behalf_of(session: Session, operation: str, request: ActorMixin | None) -> Iterator[None]:
+    """In a job, attribute the block's `record_effects` to the officer who asked for the work.
 
-    `operation` names the route that took the order. If the author is unknown, Samtal is named.
+    `request` is a row that says who asked, such as an uploaded import, and `operation` names the
+    route that they called. Without such a row, the membership service is named as the author.
     """
-    who = order.who if order else "service:membership"
-    unit = order.who_unit if order else None
+    who = request.who if request else "service:membership"
+    unit = request.who_unit if request else None
+    is_person = request is not None and request.actor_id is not None
+    # Membership calls `record_effects` whenever the session flushes. The two flushes ensure that
+    # the action gets exactly the changes that were made in the block.
     session.flush()
-    with recording(Action(operation, who, unit, bool(order and order.actor_id), needs_entry=False)):
+    with recording(Action(operation, who, unit, is_person, needs_entry=False)):
         yield
         session.flush()
 
 
 def record_effects(session: Session, effects: Iterable[tuple[str | None, str | None, str]]) -> None:
-    """Add a lasting entry for each (record, effect, unit), if an action is being recorded."""
-    if (action := _ACTION.get()) is None:
+    """Add an entry for each (record, effect, unit), if an action is being recorded.
+
+    The entries have the action's operation and author, and are never routine.
+    """
+    action = _ACTION.get()
+    if action is None:
         return
     entries = []
     for record, effect, unit in effects:
         about = {"record": record, "effect": effect, "unit": unit, "is_routine": False}
         entries.append({**action.as_entry(), **about, "id": new_id()})
+        # The action's own entry would repeat this one with less detail. That also holds if neither
+        # names a record, as when a batch request adds an entry for each of its units.
         if record == action.record:
             action.needs_entry = False
     insert_all(session, ChangeEntry, entries)
@@ -132,11 +167,13 @@ def record_effects(session: Session, effects: Iterable[tuple[str | None, str | N
 
 @event.listens_for(WriteSession, "after_begin")
 def _watch_writes(session: Session, _transaction: object, connection: Connection) -> None:
-    if _ACTION.get() is None or _WRITES in session.info:
+    """Collect the cursor of every INSERT, UPDATE and DELETE in the transaction."""
+    is_already_watched = _WRITE_CURSORS in session.info
+    if _ACTION.get() is None or is_already_watched:
         return
-    # The cursors are kept, because SQLite counts a statement's rows only once they are fetched.
+    # Keep the cursors and not their row counts, which SQLite knows only once the rows are fetched.
     cursors: list[object] = []
-    session.info[_WRITES] = cursors
+    session.info[_WRITE_CURSORS] = cursors
 
     @event.listens_for(connection, "after_cursor_execute", named=True)
     def keep_cursor(cursor: object, context: Any, **_: object) -> None:
@@ -146,8 +183,10 @@ def _watch_writes(session: Session, _transaction: object, connection: Connection
 
 @event.listens_for(WriteSession, "before_commit")
 def _record_action(session: Session) -> None:
-    if (action := _ACTION.get()) is None or session.in_nested_transaction():
+    action = _ACTION.get()
+    if action is None or session.in_nested_transaction():
         return
     session.flush()
-    if action.needs_entry and any(cursor.rowcount for cursor in session.info.get(_WRITES, ())):
+    cursors = session.info.get(_WRITE_CURSORS, ())
+    if action.needs_entry and any(cursor.rowcount for cursor in cursors):
         insert_ignore(session, ChangeEntry, [action.as_entry()])

@@ -1,7 +1,12 @@
-"""Notes which records a transaction changes, so that no use case has to remember to say so.
+"""Collects the ids of the records that a transaction changes.
 
-Rows are written by a flush, by `session.execute` with a model's statement, or by the functions in
-`bulk.py`, and all three are watched. Raw SQL and statements on a `Table` or connection are not.
+Other systems keep copies of some *resources*, such as members and activities. Before the commit,
+`infra/events/changed_records.py` publishes an event such as `activity_changed` for each id that was
+collected here, so no use case has to do that. (Who made a change is recorded by `change_log.py`.)
+
+`track_changes` declares which tables and columns to watch. Rows are written by a flush, by
+`session.execute` with a model's statement, or by the functions in `bulk.py`, and all three are
+watched. Raw SQL and statements on a `Table` or connection are not.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -10,21 +15,26 @@ from operator import itemgetter
 from typing import Any, cast
 from uuid import UUID
 
-from sqlalchemy import Result, Update, event, inspect, select, true
-from sqlalchemy.orm import InstrumentedAttribute, ORMExecuteState, Session
+from sqlalchemy import ColumnElement, Result, RowMapping, Update, event, inspect, select, true
+from sqlalchemy.orm import InstrumentedAttribute, Mapper, ORMExecuteState, Session
 
 from infra.database.columns import Base
 from infra.database.engine import WriteSession
 
 CHANGED = "records_changed"
-"""The `session.info` key for a list of (savepoint, model, ids of its changed records)."""
+"""The `session.info` key for a list of (savepoint, resource, ids of its changed records).
+
+When a savepoint is rolled back, `infra/events/outbox.py` removes its items from the list.
+"""
 
 UNWATCHED = {"watched": False}
-"""Execution options that save a query, for a frequent statement that sets no watched column."""
+"""Execution options for a statement that sets no watched column. They save the extra query."""
 
 
 @dataclass(frozen=True)
 class _Watch:
+    """The arguments of one call of `track_changes`."""
+
     resource: type[Base]
     key: str
     columns: frozenset[str]
@@ -32,18 +42,24 @@ class _Watch:
 
 
 _WATCHES: dict[object, list[_Watch]] = {}
+"""The watches on each model's table."""
 
 
 def track_changes(
     resource: type[Base], key: InstrumentedAttribute[UUID], *columns: str, inserts: bool = True
 ) -> None:
-    """Note a record of `resource` whenever a row is added, deleted, or changed in `columns`.
+    """Watch the table of the column `key`, which holds the id of a `resource`.
 
-    The rows are those of `key`'s table, and `key` holds the record's id. That is the resource's own
-    table, or one from which the resource's fields are derived, such as a session's enrolments.
+    For example, the API shows how many have signed up for an activity, so campaign declares:
+
+        track_changes(Activity, Signup.activity_id, "status")
+
+    An activity then counts as changed when one of its sign-ups is added or deleted, or gets another
+    status. With `inserts=False`, an added row does not count. To watch the resource's own table,
+    pass its id column, such as `Activity.id`.
     """
-    watched = _Watch(resource, key.key, frozenset(columns), inserts)
-    _WATCHES.setdefault(key.class_, []).append(watched)
+    watch = _Watch(resource, key.key, frozenset(columns), inserts)
+    _WATCHES.setdefault(key.class_, []).append(watch)
 
 
 def note_changed(session: Session, resource: type[Base], ids: Iterable[UUID]) -> None:
@@ -60,10 +76,11 @@ def note_written(
     columns: Collection[str] | None = None,
 ) -> None:
     """Note rows whose `columns` were overwritten. Without `columns`, the rows are new."""
-    for watched in _WATCHES.get(model, ()):
-        rows = list(rows)
-        if watched.inserts if columns is None else watched.columns.intersection(columns):
-            note_changed(session, watched.resource, (row[watched.key] for row in rows))
+    for watch in _WATCHES.get(model, ()):
+        rows = list(rows)  # An iterator would be used up by the first watch.
+        is_change = watch.inserts if columns is None else not watch.columns.isdisjoint(columns)
+        if is_change:
+            note_changed(session, watch.resource, (row[watch.key] for row in rows))
 
 
 @event.listens_for(WriteSession, "after_flush")
@@ -71,12 +88,18 @@ def _note_flushed(session: Session, _context: object) -> None:
     new = session.new
     deleted = session.deleted
     for row in (*new, *session.dirty, *deleted):
-        for watched in _WATCHES.get(type(row), ()):
-            if watched.inserts if row in new else row in deleted or _differs(row, watched.columns):
-                note_changed(session, watched.resource, [getattr(row, watched.key)])
+        for watch in _WATCHES.get(type(row), ()):
+            if row in new:
+                is_change = watch.inserts
+            elif row in deleted:
+                is_change = True
+            else:
+                is_change = _has_new_value(row, watch.columns)
+            if is_change:
+                note_changed(session, watch.resource, [getattr(row, watch.key)])
 
 
-def _differs(row: Base, columns: frozenset[str]) -> bool:
+def _has_new_value(row: Base, columns: frozenset[str]) -> bool:
     state = inspect(row)
     assigned = columns - state.unmodified_intersection(columns)
     return any(state.attrs[name].history.has_changes() for name in assigned)
@@ -84,35 +107,55 @@ def _differs(row: Base, columns: frozenset[str]) -> bool:
 
 @event.listens_for(WriteSession, "do_orm_execute")
 def _note_executed(state: ORMExecuteState) -> Result[Any] | None:
-    """Run a statement that writes to a watched table, and note the rows that it really changes.
+    """Take over a `session.execute` that writes to a watched table, and note the changed rows.
 
-    The result gets the watched columns after those that the statement returns, and no `rowcount`.
+    The statement runs with the watched columns added to its RETURNING clause. Its caller therefore
+    gets extra columns at the end of each row, and no `rowcount`. For all other statements, this
+    returns None, which makes SQLAlchemy run them as usual.
     """
     mapper = state.bind_mapper
     is_watched = not state.is_select and state.execution_options.get("watched", True)
     if not is_watched or mapper is None or mapper.class_ not in _WATCHES:
         return None
     statement = cast("Update", state.statement)
-    keys = [column.name for column in mapper.primary_key]
-    names = {
-        name for watch in _WATCHES[mapper.class_] for name in (*keys, watch.key, *watch.columns)
-    }
-    columns = [
-        column if column.name == name else column.label(name)
+    columns = _columns_to_return(mapper)
+    primary_key_of = itemgetter(*(column.name for column in mapper.primary_key))
+    old_rows = {}
+    if state.is_update:
+        locked_rows = _lock_rows_to_update(state.session, statement, columns.values())
+        old_rows = {primary_key_of(row): row for row in locked_rows}
+    # A frozen result can be read twice: first here, and then by the caller.
+    frozen_result = state.invoke_statement(statement.returning(*columns.values())).freeze()
+    for row in frozen_result().mappings():
+        old_row = old_rows.get(primary_key_of(row))
+        if state.is_insert:
+            note_written(state.session, mapper.class_, [row])
+        elif old_row is None:
+            # The row was deleted, or we lack its old values. All its columns count as changed.
+            note_written(state.session, mapper.class_, [row], columns.keys())
+        else:
+            changed = [name for name in columns if old_row[name] != row[name]]
+            note_written(state.session, mapper.class_, [row], changed)
+    return frozen_result()
+
+
+def _columns_to_return(mapper: Mapper[Any]) -> dict[str, ColumnElement[Any]]:
+    """Return the primary key and the columns that the model's watches need, by attribute name."""
+    names = {column.name for column in mapper.primary_key}
+    for watch in _WATCHES[mapper.class_]:
+        names |= {watch.key, *watch.columns}
+    return {
+        name: column if column.name == name else column.label(name)
         for name, column in mapper.columns.items()
         if name in names
-    ]
-    key_of = itemgetter(*keys)
-    before = {}
-    if state.is_update:
-        condition = true() if statement.whereclause is None else statement.whereclause
-        # This is the lock that the update takes anyway.
-        query = select(*columns).where(condition).with_for_update(key_share=True)
-        state.session.flush()
-        before = {key_of(row): row for row in state.session.connection().execute(query).mappings()}
-    result = state.invoke_statement(statement.returning(*columns)).freeze()
-    for row in result().mappings():
-        old = before.get(key_of(row))
-        changed = [name for name in names if old is None or old[name] != row[name]]
-        note_written(state.session, mapper.class_, [row], None if state.is_insert else changed)
-    return result()
+    }
+
+
+def _lock_rows_to_update(
+    session: Session, statement: Update, columns: Iterable[ColumnElement[Any]]
+) -> Iterable[RowMapping]:
+    """Read the rows that `statement` is about to update, with the lock that it takes anyway."""
+    condition = true() if statement.whereclause is None else statement.whereclause
+    query = select(*columns).where(condition).with_for_update(key_share=True)
+    session.flush()
+    return session.connection().execute(query).mappings()

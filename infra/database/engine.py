@@ -1,4 +1,9 @@
-"""Connections and transactions on SQLite and PostgreSQL."""
+"""Connections and transactions on SQLite and PostgreSQL.
+
+Each service has one `Database`. Code writes in `with database.transaction() as session`, and reads
+in `with database.read_only() as session`. `is_outage` tells whether an error is the database's
+fault, so that the work should wait, or the fault of the work itself.
+"""
 
 import json
 import os
@@ -22,16 +27,27 @@ from sqlalchemy.pool import QueuePool
 from infra.database.fair_semaphore import FairSemaphore
 
 DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
-"""Errors after which work waits for the database, unless it can be split (see `is_outage`).
+"""The errors that can mean that the database is unavailable. `is_outage` checks more closely.
 
 The work can be retried, but if the connection was lost during a commit, it may already be stored.
 """
 
-OUTAGE_SQLSTATES = ("08", "25006", "28", "40", "530", "531", "532", "533", "55P03", "57P", "58")
+OUTAGE_SQLSTATES = (
+    "08",  # The connection failed.
+    "25006",  # The server is read-only.
+    "28",  # The server refused the user or password.
+    "40",  # A deadlock, or another conflict with a concurrent transaction.
+    "530",  # The server is out of resources.
+    "531",  # The disk is full.
+    "532",  # The server is out of memory.
+    "533",  # There are too many connections.
+    "55P03",  # A lock was not released in time.
+    "57P",  # The server is stopping or starting.
+    "58",  # The server's operating system reported an error.
+)
 """How PostgreSQL's error codes begin if the work is not to blame.
 
-The server is unreachable, read-only, out of resources or stopping, or another transaction is in the
-way. An exceeded limit and a statement that timed out are not among them.
+An exceeded limit and a statement that timed out are left out, because less work might succeed.
 """
 
 CANCELLED_SQLSTATE = "57014"
@@ -43,13 +59,24 @@ WAITING_FOR_ROW = re.compile(r"^while .* tuple", re.MULTILINE)
 HAS_WRITTEN_QUERY = text("SELECT pg_current_xact_id_if_assigned() IS NOT NULL")
 
 BACKGROUND = "background"
-"""The `session.info` key that marks a background transaction, such as publishing events."""
+"""Set this key in `session.info` to leave a transaction out of `Database.commits`.
+
+Event delivery sets it, so that a steady flow of events does not keep emptying the goal board's
+cache, which watches that number.
+"""
 
 UNCHANGED = "unchanged"
-"""The `session.info` key for a transaction that found no work. Any other counts as a write."""
+"""Set this key in `session.info` if a transaction found no work, or only saved a loop's progress.
+
+Any other transaction keeps the background loops polling often (see `Database.should_poll`).
+"""
 
 OPENING = "opening"
-"""The `session.info` key for a random id of the `Database` object that began a transaction."""
+"""The `session.info` key for a random id, which is new each time that the database is opened.
+
+A SQLite file may have been replaced by a backup while it was closed, so the event feed begins a new
+epoch whenever it sees a new id.
+"""
 
 ACTIVE_SECONDS = 15.0
 """For how long after a write the background loops keep polling at their own intervals."""
@@ -102,11 +129,24 @@ def is_outage(error: Exception) -> bool:
     cause = getattr(error, "orig", None)
     code = getattr(cause, "pgcode", None)
     if cause and code == CANCELLED_SQLSTATE:
-        # The second in line for a row waits for two locks, so its statement can time out first.
+        # `lock_timeout` applies to each wait separately. If several statements queue for one row,
+        # a statement waits first for its turn and then for the row. It can thus be cancelled as too
+        # slow before either wait times out, although another transaction is to blame.
         return bool(WAITING_FOR_ROW.search(cause.diag.context or ""))
     if code:
         return str(code).startswith(OUTAGE_SQLSTATES)
+    # What remains is a lost connection, a wait for the pool, or an error from SQLite. Of these,
+    # only SQLITE_ERROR, which stands for a faulty statement, is the work's fault.
     return getattr(cause, "sqlite_errorname", None) != "SQLITE_ERROR"
+
+
+def repeatable_read(session: Session) -> None:
+    """Make the transaction read from a single snapshot.
+
+    Call this before any other statement. SQLite always reads from a snapshot.
+    """
+    if session.get_bind().dialect.name == "postgresql":
+        session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"))
 
 
 class Shortage(NamedTuple):
@@ -117,6 +157,8 @@ class Shortage(NamedTuple):
 
 
 class WriteSession(Session):
+    """The session of `Database.transaction`. Listeners that track writes attach to this class."""
+
     def __deepcopy__(self, _memo: object) -> "WriteSession":
         # nameko copies a worker's arguments before it redacts them, and handlers get a session.
         return self
@@ -158,18 +200,11 @@ class Database:
         ):
             with session.begin():
                 yield session
-                has_recovered = self.shortage is not None and _has_written(session)
-            if has_recovered:
+                has_disk_space_again = self.shortage is not None and _has_written(session)
+            if has_disk_space_again:
                 self.shortage = None
-            self.commits += not session.info.get(BACKGROUND)
-            if not session.info.get(UNCHANGED):
-                self.written_at = time.monotonic()
-            callbacks = [
-                callback
-                for key, registered in self._after_commit.items()
-                if session.info.get(key)
-                for callback in registered
-            ]
+            self._note_commit(session)
+            callbacks = self._callbacks_for(session)
         for callback in callbacks:
             callback()
 
@@ -210,6 +245,20 @@ class Database:
     def close(self) -> None:
         self.engine.dispose()
 
+    def _note_commit(self, session: Session) -> None:
+        if not session.info.get(BACKGROUND):
+            self.commits += 1
+        if not session.info.get(UNCHANGED):
+            self.written_at = time.monotonic()
+
+    def _callbacks_for(self, session: Session) -> list[Callable[[], None]]:
+        """Return the `after_commit` callbacks whose keys this session has set."""
+        callbacks = []
+        for key, registered in self._after_commit.items():
+            if session.info.get(key):
+                callbacks += registered
+        return callbacks
+
     def _note_shortage(self, context: ExceptionContext) -> None:
         error = context.original_exception
         if getattr(error, "pgcode", None) == DISK_FULL_SQLSTATE and self.shortage is None:
@@ -233,7 +282,8 @@ def _engine(url: str, service: str) -> Engine:
         connect_args={
             "connect_timeout": 3,
             "application_name": f"samtal-{service}",
-            "options": "",  # PgBouncer refuses this parameter, so `configure` applies it.
+            # Override the URL's `options`, which PgBouncer refuses. `configure` sets them instead.
+            "options": "",
         },
     )
     settings = url_options(url) | SESSION_SETTINGS

@@ -1,4 +1,14 @@
-"""Idempotent creation with client-chosen ids: a repeated request changes nothing."""
+"""Idempotent creation with client-chosen ids: a repeated request changes nothing.
+
+A client that got no answer sends its request again, with the same id. That is a *replay*, and it
+gets the stored object. Any other request with that id gets a Conflict. `create_one` does this for
+one request, and `create_all` for a batch.
+
+Both ask an `is_replay` function whether the stored object came from an identical request:
+
+- If the request's values are stored as they are and stay so, compare them with `matches_request`.
+- If they can be edited later, store the request's `digest` in the row, and compare that.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, fields
@@ -24,7 +34,7 @@ class Replayable(Base):
     Only that caller can replay the create request. Any other caller that uses the same id gets a
     Conflict.
 
-    `sender` is a hash of the caller's identity. It is None for rows created outside a request.
+    `sender` is a hash of that caller's identity. It is None for rows created outside a request.
     """
 
     __abstract__ = True
@@ -41,7 +51,7 @@ def _digest_of_sender(sender: str | None) -> bytes | None:
 
 
 def was_created_by_caller(row: object) -> bool:
-    """Whether the current caller created the row. Also True if no creator is recorded."""
+    """Whether the current caller created the row. Also True if the row records no caller."""
     sender = getattr(row, "sender", None)
     return sender is None or sender == _digest_of_sender(context.current().sender)
 
@@ -122,8 +132,10 @@ def matches_request(
 ) -> bool:
     """Whether every field of the request equals the row's current value.
 
-    The fields in `without` are not compared, nor those in `if_sent` that are None in the request.
-    `expected` has further values that the row must have, which override the request's.
+    The fields in `without` are not compared. Those in `if_sent` are compared only if the request
+    has a value, because the service otherwise fills them in, as with `if_sent=["assigned_at"]`.
+    `expected` has further values that the row must have, such as `area_id=area.id` from the path.
+    They override the request's values.
     """
     omitted = [name for name in if_sent if getattr(request, name, None) is None]
     names = compared_fields(request, without=[*without, *omitted])
@@ -182,32 +194,54 @@ def create_all(
     `stored(ids)` loads the existing objects.
 
     `is_replay(item, request)` returns True if an identical request created the item.
+
+    If an id occurs several times in the batch, only its first valid request is inserted. For
+    example, (id 1, "a"), (id 1, "a") and (id 1, "b") give "created", "exists" and a Conflict.
     """
     problems = [_find_problem(check, request) for request in requests]
-    valid: dict[UUID, Request] = {}
+    first_valid: dict[UUID, Request] = {}
     for request, problem in zip(requests, problems, strict=True):
         if problem is None:
-            valid.setdefault(request.id, request)
-    inserted = insert(list(valid.values()))
-    refused = {key: outcome for key, outcome in inserted.items() if isinstance(outcome, Problem)}
-    values = {key: outcome for key, outcome in inserted.items() if not isinstance(outcome, Problem)}
-    new = set(values)
-    if uninserted_ids := {request.id for request in requests} - new:
-        values |= stored(uninserted_ids)
+            first_valid.setdefault(request.id, request)
+
+    created, refusals = _split_outcomes(insert(list(first_valid.values())))
+    other_ids = {request.id for request in requests} - created.keys()
+    items = dict(created)
+    if other_ids:
+        items |= stored(other_ids)
 
     results: list[CreateResult[Item]] = []
+    answered_as_created: set[UUID] = set()
     for request, problem in zip(requests, problems, strict=True):
         key = request.id
-        value = values.get(request.id)
-        if problem is None and key in new:
-            new.remove(key)
-            results.append(CreateResult(key, value, created=True))
-        elif value is not None and was_created_by_caller(value) and is_replay(value, request):
-            results.append(CreateResult(key, value))
+        item = items.get(key)
+        if problem is None and key in created and key not in answered_as_created:
+            answered_as_created.add(key)
+            result = CreateResult(key, item, created=True)
+        elif item is not None and was_created_by_caller(item) and is_replay(item, request):
+            # A replay succeeds even if `check` refuses it now, because it was valid the first time.
+            result = CreateResult(key, item)
+        elif problem is not None:
+            result = CreateResult(key, problem=problem)
+        elif key in refusals and request == first_valid[key]:
+            result = CreateResult(key, problem=refusals[key])
         else:
-            reason = problem or (refused.get(key) if request == valid[key] else None)
-            results.append(CreateResult(key, problem=reason or Conflict("id_in_use", ID_IN_USE)))
+            result = CreateResult(key, problem=Conflict("id_in_use", ID_IN_USE))
+        results.append(result)
     return results
+
+
+def _split_outcomes(
+    outcomes: Mapping[UUID, Item | Problem],
+) -> tuple[dict[UUID, Item], dict[UUID, Problem]]:
+    created: dict[UUID, Item] = {}
+    refusals: dict[UUID, Problem] = {}
+    for key, outcome in outcomes.items():
+        if isinstance(outcome, Problem):
+            refusals[key] = outcome
+        else:
+            created[key] = outcome
+    return created, refusals
 
 
 def _find_problem(check: Callable[[Request], None], request: Request) -> Problem | None:

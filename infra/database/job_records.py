@@ -3,6 +3,16 @@
 A job gets its records from `take_batch` or `skip_failed_records`, which note what it has in hand.
 If the job then raises, its transaction is rolled back as usual, and it is called again with half as
 many records. A record that fails alone is skipped for a while. Outside a job, nothing is skipped.
+
+For example, a job has the records A, B, C and D to handle, and B makes it raise:
+
+    A B C D  fails, so the batch is halved
+    A B      fails, so the batch is halved
+    A        succeeds, so the batch is doubled
+    B C      fails, so the batch is halved
+    B        fails alone, so B is skipped for RETRY_SECONDS
+    C        succeeds, so the batch is doubled
+    D        succeeds, and the job is done
 """
 
 import time
@@ -16,7 +26,11 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from infra.database import is_outage
 
 RETRY_SECONDS = 30.0
-"""How long a record is skipped. A job's lease on a record must not be longer than this."""
+"""How long a record is skipped before the job tries it again.
+
+Some jobs reserve a record for a while, to keep other replicas from taking it. Such a reservation
+must not last longer than this, or the record would not be available when its retry is due.
+"""
 
 MAX_SKIPPED = 1000
 """When this many records have failed, the fault is taken to be the job's."""
@@ -32,16 +46,21 @@ class JobRecords:
 
     def __init__(self) -> None:
         self.in_hand: set[Key] = set()
+        """The records that the job took last. One of them gets the blame if it raises."""
         self.skipped: dict[Key, float] = {}
         """When each skipped record is to be retried, according to `time.monotonic()`."""
         self.batch_size: int | None = None
+        """The most records that `take_batch` returns, or None for all that its query finds."""
         self.is_shortened = False
         """Whether `take_batch` held records back, so that the job must be called again."""
 
     def run(self, call: Callable[[], bool]) -> Iterator[Exception | None]:
-        """Call a job until it has no more work, and yield after each call.
+        """Call a job until it has no more work, which `call` reports by returning False.
 
-        Yields the error if a record was skipped. Raises an error that no record can be blamed for.
+        This yields after every call, so that the timer can stop between two calls. The value is
+        the error if the call led to a record being skipped, and otherwise None.
+
+        Raises an error that no record can be blamed for.
         """
         self.skipped = {key: at for key, at in self.skipped.items() if at > time.monotonic()}
         self.batch_size = None
@@ -52,9 +71,7 @@ class JobRecords:
             try:
                 has_more = call() or self.is_shortened
             except Exception as error:
-                if is_outage(error):
-                    raise
-                if self.in_hand <= self.skipped.keys() or len(self.skipped) >= MAX_SKIPPED:
+                if is_outage(error) or not self._can_blame_a_record():
                     raise
                 self.batch_size = max(len(self.in_hand) // 2, 1)
                 if len(self.in_hand) > 1:
@@ -63,11 +80,24 @@ class JobRecords:
                     self.skipped[self.in_hand.pop()] = time.monotonic() + RETRY_SECONDS
                     yield error
             else:
-                self.batch_size = 2 * (self.batch_size or 1) if self.is_shortened else None
+                self._grow_batch()
                 yield None
+
+    def _can_blame_a_record(self) -> bool:
+        # There is no suspect if the job had taken no record, or only records already skipped.
+        suspects = self.in_hand - self.skipped.keys()
+        return bool(suspects) and len(self.skipped) < MAX_SKIPPED
+
+    def _grow_batch(self) -> None:
+        """After a success, double the batch size. Remove the limit once it holds nothing back."""
+        if self.is_shortened and self.batch_size is not None:
+            self.batch_size *= 2
+        else:
+            self.batch_size = None
 
 
 CURRENT: ContextVar[JobRecords | None] = ContextVar("job_records", default=None)
+"""The records of the job that this thread runs. `JobMonitor` sets it before each call of a job."""
 
 
 def take_batch(session: Session, query: Select[Record], *, id_column: Column) -> list[Record]:
@@ -96,7 +126,10 @@ def skip_failed_records(
     kind: Column | str,
     id_of: Callable[[Record], Hashable] = lambda item: item,
 ) -> Iterator[Record]:
-    """Yield the items that are not skipped. Commit or flush each item's work before the next."""
+    """Yield the items that are not skipped. `kind` is their id column, or a name for their ids.
+
+    The latest item gets the blame for any error, so commit or flush its work before the next item.
+    """
     records = _current()
     for item in items:
         if (str(kind), id_of(item)) not in records.skipped:
@@ -106,7 +139,10 @@ def skip_failed_records(
 
 
 def take(kind: Column | str, record_id: Hashable) -> None:
-    """Note which record to blame if the job raises. The caller must skip failed records itself."""
+    """Note that the job has this one record in hand, which gets the blame if the job raises.
+
+    This is for a job that selects its records itself, with `not_skipped_condition`.
+    """
     _current().in_hand = {(str(kind), record_id)}
 
 
@@ -121,4 +157,5 @@ def job_has_failed_records() -> bool:
 
 
 def _current() -> JobRecords:
+    """Return the running job's records. A request gets an empty object, so it skips nothing."""
     return CURRENT.get() or JobRecords()

@@ -96,7 +96,8 @@ def state(connection: Connection, service: str) -> str:
     """
     revisions = read_revisions(connection)
     states = [_state(revisions[part], part, service) for part in PARTS]
-    return next(state for state in ("obsolete", "older", "newer", "current") if state in states)
+    worst_first = ("obsolete", "older", "newer", "current")
+    return min(states, key=worst_first.index)
 
 
 def read_revisions(connection: Connection) -> dict[str, str | None]:

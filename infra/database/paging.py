@@ -40,9 +40,10 @@ def page(
 
     The last column of `key` must be unique. Raises Invalid for a bad cursor.
 
-    A row whose key changes can move to a page that was already read, and a copy would then lack it.
-    Another system therefore gets the rows by primary key, unless `is_key_fixed` promises that no
-    column of `key` is ever updated.
+    The order depends on the caller. Suppose that the fee system copies a list that is sorted by a
+    date, and somebody corrects a row's date meanwhile. The row could move to a page that was
+    already read, and the copy would lack it. Such callers therefore get the rows sorted by primary
+    key instead of `key`, unless `is_key_fixed` promises that no column of `key` is ever updated.
     """
     if context.current().needs_fixed_order and not is_key_fixed:
         key = inspect(statement.column_descriptions[0]["entity"]).primary_key
@@ -59,7 +60,8 @@ def page_of_rows(
 ) -> Page[Row[*Columns]]:
     """Like `page`, but for a statement that selects several columns.
 
-    The selected columns must include the sort key, which must never change in a stable list.
+    The selected columns must include `key`. Every caller gets the rows in that order, so a route of
+    the stable API must use a key whose columns are never updated.
     """
     return _cut(session.execute(_after(statement, key, paging, ascending)).all(), key, paging)
 
@@ -70,8 +72,11 @@ def page_of_items(items: Iterable[Item], key: Key, paging: Paging) -> Page[Item]
     def values(item: Item) -> list[Any]:
         return [getattr(item, str(column.key)) for column in key]
 
-    last = [] if paging.cursor is None else _decode(paging.cursor, key)
-    return _cut(sorted((item for item in items if values(item) > last), key=values), key, paging)
+    remaining = sorted(items, key=values)
+    if paging.cursor is not None:
+        last = _decode(paging.cursor, key)
+        remaining = [item for item in remaining if values(item) > last]
+    return _cut(remaining, key, paging)
 
 
 def merge_pages(pages: Sequence[Page[Item]], key: Key, paging: Paging) -> Page[Item]:
@@ -91,6 +96,7 @@ def _after(
         last = tuple_(*_decode(paging.cursor, key))
         statement = statement.where(row > last if ascending else row < last)
     order = key if ascending else [column.desc() for column in key]
+    # The extra row shows `_cut` whether another page follows.
     return statement.order_by(*order).limit(paging.limit + 1)
 
 
@@ -116,8 +122,10 @@ def _decode(cursor: str, key: Key) -> list[Any]:
 
 
 def _convert(kind: type, value: Any) -> Any:
+    """Convert a cursor's JSON value to its column's type: an integer, text, UUID, date or time."""
+    json_type = int if kind is int else str
     # Callers can send any text as a cursor, and some values make a database fail.
-    if not isinstance(value, int if kind is int else str) or "\x00" in str(value):
+    if not isinstance(value, json_type) or "\x00" in str(value):
         raise ValueError("the value has another type than its column")
     if isinstance(value, int) and abs(value) >= 2**63:
         raise ValueError("the number is too large for its column")

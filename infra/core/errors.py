@@ -27,7 +27,7 @@ class Problem(Exception):
     owner: str | None = None
     """The service whose delayed events may have caused this error.
 
-    `recheck_after_pending_events` sets it.
+    `recheck_after_pending_events` sets it. The request then waits for those events and runs again.
     """
     missing_scope: str | None = None
     """The scope that the caller's token lacks, for the log."""
@@ -97,6 +97,8 @@ class NotFound(Problem):
 
 
 class NotAllowed(Problem):
+    """The path has no such HTTP method. For a caller who lacks permission, raise Forbidden."""
+
     status = 405
     title = "Method not allowed"
     code = "method_not_allowed"

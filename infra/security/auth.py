@@ -1,4 +1,13 @@
-"""Signs and verifies tokens, which carry the caller's identity, scopes and unit."""
+"""Signs and verifies tokens, which carry the caller's identity, scopes and unit.
+
+An installation uses one of two sets of keys, which `Secrets` holds:
+
+- One shared secret, `token_key`, with which every process both signs and verifies (HS256).
+  Embedded mode uses this by default.
+- Key pairs (EdDSA). Every process verifies with the public keys in `token_jwks`. Only the access
+  service and the operator have the `signing_key`, which can sign any token. Each other service has
+  its own `service_key`, which can only prove that a call comes from that service.
+"""
 
 import time
 from collections.abc import Iterable
@@ -25,7 +34,7 @@ class Tokens:
         self._secrets = secrets
         self._service = service
         self._public_keys = PublicKeys(secrets.token_jwks or "")
-        self._decode = lru_cache(maxsize=4096)(self._decode_once)
+        self._verify_cached = lru_cache(maxsize=4096)(self._verify)
 
     def caller(self, header: str | None) -> Caller:
         """Return the caller for an Authorization header.
@@ -36,13 +45,15 @@ class Tokens:
         scheme, _, token = (header or "").partition(" ")
         if scheme.lower() != "bearer" or not token:
             raise Unauthorized("Send Authorization: Bearer <token>.")
-        # The cache key changes every MAX_AGE_SECONDS, so tokens signed with a withdrawn key stop
-        # working.
-        caller = self._decode(token.strip(), time.monotonic() // MAX_AGE_SECONDS)
+        # The period is part of the cache key. A token is thus verified again in each period, and
+        # stops working if its key has been withdrawn.
+        cache_period = time.monotonic() // MAX_AGE_SECONDS
+        caller = self._verify_cached(token.strip(), cache_period)
         if caller.expires <= time.time():
             raise Unauthorized("The token has expired. Use a new one.")
-        if caller.sources is not None and self._service not in caller.sources:
-            names = " and ".join(sorted(caller.sources))
+        accepting_services = caller.sources
+        if accepting_services is not None and self._service not in accepting_services:
+            names = " and ".join(sorted(accepting_services))
             raise Forbidden(f"The token is valid for {names} only. Use another token.")
         return caller
 
@@ -60,9 +71,13 @@ class Tokens:
     ) -> str:
         """Create a signed token.
 
-        `scopes` is a space-separated list. `seconds` is the token's lifetime. If `sources` is
-        given, the token is valid only for those services. If `events` is given, the token can read
-        only those event types.
+        `scopes` is a space-separated list. `seconds` is the token's lifetime. The rest is optional:
+
+        - `sources` names the only services that accept the token.
+        - `session` identifies the phone of a volunteer who has opened a door-knocking link.
+        - `resource` is the id of the only record that the token is valid for.
+        - `person` describes a member who has signed in.
+        - `events` are the only event types that the token can read from the feeds.
 
         Raises ConfigError if this process has no signing key.
         """
@@ -97,10 +112,13 @@ class Tokens:
         key = self._secrets.service_key
         claims = _service_claims(SERVICE_PREFIX + service, int(time.time()) + SERVICE_TOKEN_SECONDS)
         if key is None or self._secrets.can_sign:
+            # A process that can sign any token, such as the access service, signs an ordinary one.
             return self.sign(claims["sub"], claims["scope"], ROOT, SERVICE_TOKEN_SECONDS)
+        # The key id, such as `service:mail`, tells the receiver which public key to verify with.
         return jwt.encode(claims, key, "EdDSA", {"kid": claims["sub"]})
 
-    def _decode_once(self, token: str, _period: float) -> Caller:
+    def _verify(self, token: str, _cache_period: float) -> Caller:
+        """Check a token's signature and claims, and return its caller. Raises Unauthorized."""
         try:
             claims = self._claims(token)
             unit = claims["unit"]
@@ -117,20 +135,17 @@ class Tokens:
         texts = (unit, scope, sources or "", resource or "", claims.get("events", ""))
         if not all(isinstance(text, str) for text in texts):
             raise Unauthorized("The token is not valid.")
-        scopes = scope.split()
         return Caller(
-            subject,
-            frozenset(scopes).union(
-                *(INCLUDED_SCOPES.get(granted_scope, ()) for granted_scope in scopes)
-            ),
-            unit,
-            float(claims["exp"]),
-            None if sources is None else frozenset(sources.split()),
-            session,
-            resource,
-            issued,
-            person,
-            None if events is None else frozenset(events.split()),
+            subject=subject,
+            scopes=_with_included_scopes(scope.split()),
+            unit=unit,
+            expires=float(claims["exp"]),
+            sources=None if sources is None else frozenset(sources.split()),
+            session=session,
+            resource=resource,
+            issued=issued,
+            person=person,
+            events=None if events is None else frozenset(events.split()),
         )
 
     def _claims(self, token: str) -> dict[str, Any]:
@@ -142,12 +157,13 @@ class Tokens:
         if self._secrets.token_key is not None:
             key: Any = self._secrets.token_key
             algorithms = ["HS256"]
-            key_id = ""
+            signing_service = None
         else:
             header = jwt.get_unverified_header(token)
             key = self._public_keys.find(header.get("kid"), header["alg"])
             algorithms = [key.algorithm_name]
-            key_id = key.key_id or ""
+            is_service_key = (key.key_id or "").startswith(SERVICE_PREFIX)
+            signing_service = key.key_id if is_service_key else None
         claims: dict[str, Any] = jwt.decode(
             token,
             key,
@@ -155,11 +171,20 @@ class Tokens:
             audience=AUDIENCE,
             options=options,  # type: ignore[arg-type]
         )
-        # A service's key proves only which service signed, so the token's other claims are ignored.
-        is_service = key_id.startswith(SERVICE_PREFIX)
-        return _service_claims(key_id, claims["exp"]) if is_service else claims
+        if signing_service is None:
+            return claims
+        # A service could write any scope into a token that it signs, so its claims are replaced.
+        return _service_claims(signing_service, claims["exp"])
+
+
+def _with_included_scopes(granted_scopes: list[str]) -> frozenset[str]:
+    scopes = set(granted_scopes)
+    for scope in granted_scopes:
+        scopes.update(INCLUDED_SCOPES.get(scope, ()))
+    return frozenset(scopes)
 
 
 def _service_claims(subject: str, expires: int) -> dict[str, Any]:
+    """Return the fixed claims of a service's own token. `subject` is like `service:mail`."""
     scopes = f"events:read {CALLING_SCOPES.get(subject.removeprefix(SERVICE_PREFIX), '')}"
     return {"aud": AUDIENCE, "sub": subject, "scope": scopes.strip(), "unit": ROOT, "exp": expires}

@@ -25,7 +25,12 @@ class Client:
 
 @dataclass(frozen=True, slots=True)
 class Context:
-    """The correlation ids, service and caller of the current request, event or job."""
+    """The correlation ids, service and caller of the current request, event or job.
+
+    `correlation_id` is shared by a request and all events that follow from it, and `causation_id`
+    is the id of the event being handled. `caller` is the name in the request's token, from which
+    `unit`, `person` and `scopes` come too.
+    """
 
     correlation_id: str | None = None
     causation_id: str | None = None
@@ -37,6 +42,7 @@ class Context:
     person: Person | None = None
     scopes: Collection[str] = ()
     is_stable_operation: bool = False
+    """Whether the request is for a route of the stable API."""
 
     @property
     def logged_as(self) -> str | None:
@@ -56,13 +62,19 @@ class Context:
 
     @property
     def is_connection(self) -> bool:
-        """Whether the caller is another system, which may keep a copy of what it reads."""
+        """Whether the caller is a connected system. All such systems' tokens have STABLE_ONLY."""
         return STABLE_ONLY in self.scopes
 
     @property
     def needs_fixed_order(self) -> bool:
-        """Whether a list must be sorted so that no row can move between its pages."""
-        return self.is_connection or (self.is_stable_operation and FIXED_ORDER in self.scopes)
+        """Whether a list must be sorted so that no row can move between its pages.
+
+        A program that copies a list page by page would miss such a row. The caller may be such a
+        program if it is a connection, or if it calls the stable API with a token that the operator
+        made with `samtal token`, which adds the scope FIXED_ORDER.
+        """
+        is_operators_script = self.is_stable_operation and FIXED_ORDER in self.scopes
+        return self.is_connection or is_operators_script
 
     def of(
         self, caller: str, unit: str, person: Person | None = None, scopes: Collection[str] = ()
@@ -82,23 +94,28 @@ def from_request(service: str, request_id: object, traceparent: object) -> Conte
     """
     trace = TRACEPARENT.match(traceparent) if isinstance(traceparent, str) else None
     valid_id = REQUEST_ID.match(request_id) if isinstance(request_id, str) else None
-    correlation = valid_id[0] if valid_id else trace["trace"] if trace else str(new_id())
-    return Context(correlation, None, trace[0] if trace else None, service)
+    if valid_id:
+        correlation_id = valid_id.group()
+    elif trace:
+        correlation_id = trace.group("trace")
+    else:
+        correlation_id = str(new_id())
+    return Context(correlation_id, traceparent=trace.group() if trace else None, service=service)
 
 
 def current() -> Context:
     return _current.get()
 
 
-def begin(about: Context) -> None:
-    """Set the context of the current green thread."""
-    _current.set(about)
+def begin(context: Context) -> None:
+    """Set the context of the current green thread, until the thread ends or sets another."""
+    _current.set(context)
 
 
 @contextmanager
-def use_context(about: Context) -> Iterator[None]:
+def use_context(context: Context) -> Iterator[None]:
     """Set the context for the duration of the `with` block."""
-    token = _current.set(about)
+    token = _current.set(context)
     try:
         yield
     finally:

@@ -1,53 +1,62 @@
-"""The scopes that a token can have."""
+"""The scopes that a token can have, and who can get which.
+
+Each route and internal call names the scope that it needs. An officer's scopes follow from their
+roles, another system's from its connection, and a service's from CALLING_SCOPES.
+"""
 
 SCOPES = (
-    "membership:read",
-    "membership:write",
-    "membership:personal",
-    "membership:contacts",
-    "membership:names",
-    "membership:export",
-    "membership:letters",
-    "membership:roll",
-    "membership:welcome",
-    "membership:organise",
-    "membership:union",
-    "membership:fees",
-    "membership:nominations",
-    "membership:appoint",
-    "membership:prospect",
-    "membership:join",
-    "membership:erase",
-    "membership:mail",
-    "membership:identify",
-    "campaign:read",
-    "campaign:write",
-    "campaign:calendar",
-    "campaign:activities",
-    "campaign:report",
-    "campaign:answer",
+    "membership:read",  # Read units, roles and the register, without personal details.
+    "membership:write",  # Register, change and end memberships.
+    "membership:personal",  # See all personal details.
+    "membership:contacts",  # See names and contact details.
+    "membership:names",  # See names.
+    "membership:export",  # Export joiners and changes for the fee system.
+    "membership:letters",  # Export letters to print.
+    "membership:roll",  # Export the voting roll.
+    "membership:welcome",  # Follow up new members and prospects.
+    "membership:organise",  # Handle commitments, proposals and the member panel.
+    "membership:union",  # Read and set union contacts.
+    "membership:fees",  # Record fees.
+    "membership:nominations",  # Read what the nominating committee sees.
+    "membership:appoint",  # Change units and the records of officers.
+    "membership:prospect",  # Register prospects.
+    "membership:join",  # Register new members.
+    "membership:erase",  # Erase former members.
+    "membership:mail",  # The mail service's internal calls, like each `:mail` below.
+    "membership:identify",  # The access service asks who is signing in.
+    "campaign:read",  # Read conversations, activities and attendance.
+    "campaign:write",  # Report and correct them.
+    "campaign:calendar",  # Read activities.
+    "campaign:activities",  # Plan activities and record attendance.
+    "campaign:report",  # Report conversations and doors.
+    "campaign:answer",  # Answer a consultation.
     "campaign:mail",
-    "training:read",
-    "training:write",
-    "training:offer",
+    "training:read",  # Read courses, sessions and obligations.
+    "training:write",  # Plan sessions and record completions.
+    "training:offer",  # Record offers.
     "training:mail",
-    "metrics:read",
-    "metrics:targets",
+    "metrics:read",  # Read goals and targets.
+    "metrics:targets",  # Set targets.
     "metrics:mail",
-    "access:invite",
-    "access:settings",
+    "access:invite",  # Manage canvass links and their sessions.
+    "access:settings",  # Manage connections and webhooks.
     "access:mail",
-    "mail:invite",
-    "mail:send",
-    "mail:templates",
-    "mail:secrets",
-    "history:read",
-    "person:export",
-    "pages:read",
-    "me",
-    "events:read",
-    "ops",
+    "mail:invite",  # Send invitations.
+    "mail:send",  # Send mailings.
+    "mail:templates",  # Edit the mail templates.
+    "mail:secrets",  # The access service has codes and secret links mailed.
+    "history:read",  # Read a member's or prospect's history.
+    "person:export",  # The membership service collects a person's data from the others.
+    "pages:read",  # The access service fetches the content of the public pages.
+    "me",  # A member's own pages.
+    "events:read",  # Read the event feeds.
+    "ops",  # Operate the services, for example retry dead letters.
 )
+"""The scopes that routes and internal calls can require.
+
+A token can also carry the `broker:` scopes, FIXED_ORDER and STABLE_ONLY, which are defined below.
+"""
+
 INCLUDED_SCOPES = {
     "campaign:read": ("campaign:calendar",),
     "campaign:write": ("campaign:report", "campaign:activities"),
@@ -64,7 +73,10 @@ INCLUDED_SCOPES = {
     "training:write": ("training:offer",),
     "mail:send": ("mail:invite",),
 }
-"""Maps each broad scope to the narrower scopes that it includes."""
+"""Maps each broad scope to the narrower scopes that it includes.
+
+A token's scopes are looked up only once, so an entry must also list what its own scopes include.
+"""
 
 CALLING_SCOPES = {
     "access": "membership:identify mail:secrets pages:read",
@@ -109,7 +121,11 @@ as why members left), without any passkey check.
 """
 
 FIXED_ORDER = "fixed-order"
-"""The scope with which a token from `samtal token` gets stable lists in a connection's order."""
+"""Marks a token from `samtal token`, whose holder may copy lists page by page.
+
+In the stable API, such a token gets lists sorted by primary key, as a connection does, so that no
+row moves to another page while it reads.
+"""
 
 STABLE_ONLY = "connection"
-"""The scope that limits an external system's token to the stable operations."""
+"""Marks the token of a connection, which may call only the routes of the stable API."""

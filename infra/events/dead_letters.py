@@ -6,6 +6,10 @@ out, an operator must retry or discard it.
 
 `Subscription.retry` runs the retries. The RabbitMQ consumer calls that method once a second. In
 embedded mode, the local bus calls it at each poll.
+
+A *spoofed* message claims an event type that its sender does not publish, such as a
+`membership.role_started.v1` that arrives from campaign. It is stored with the type None, and so is
+never handled, and never marks the real event at that position as processed.
 """
 
 import re
@@ -64,7 +68,7 @@ REMOVAL_EVENTS = {
 }
 """The event types that can remove a right or a consent, or erase a person.
 
-They cannot be discarded, because no later event would repeat the removal.
+`discard` keeps those that can be decoded, because no later event would repeat the removal.
 """
 
 _NAMESPACE = UUID("6f1f0f5e-8f0b-4c3e-9d7e-3a51d3a0c0de")
@@ -99,7 +103,7 @@ class DeadLetter(Base):
 
         Returns None if the message is invalid or its source is spoofed.
         """
-        return _event_of(self.type, self.body)
+        return _genuine_event(self.type, self.body)
 
     def log_fields(self) -> dict[str, object]:
         """Return the fields that describe this dead letter in the log."""
@@ -134,7 +138,7 @@ def store(
     """
     now = clock.now()
     dead_letter = DeadLetter(
-        id=_id_of(subscription, body, event_type),
+        id=_id_of(subscription, body, has_type=bool(event_type)),
         subscription=subscription,
         type=event_type,
         body=body,
@@ -148,9 +152,15 @@ def store(
 
 
 def store_suspect(session: Session, subscription: str, body: bytes, event_type: str) -> UUID:
-    """Store an event that may crash the process as a dead letter without retries. Return its id."""
-    store(session, subscription, body, RuntimeError(), event_type)
-    dead_letter_id = _id_of(subscription, body, event_type)
+    """Store an event that may crash the process, before it is handled, and return the id.
+
+    If the handler succeeds, it deletes the dead letter. If the process crashes, the dead letter
+    remains, with no retry that would crash the next process too.
+    """
+    # The dead letter may exist already, so its error and retry are set in a second step.
+    placeholder_error = RuntimeError()
+    store(session, subscription, body, placeholder_error, event_type)
+    dead_letter_id = _id_of(subscription, body, has_type=True)
     error = "The process ended several times while it was handling this event and others."
     session.execute(
         update(DeadLetter).filter_by(id=dead_letter_id).values(error=error, retry_at=None)
@@ -161,13 +171,14 @@ def store_suspect(session: Session, subscription: str, body: bytes, event_type: 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
     """Return the feed positions of the events in `entries` that are stored as dead letters."""
     query = select(DeadLetter.id).where(DeadLetter.subscription == subscription)
+    dead_letter_ids = set(session.scalars(query))
     # Usually there are no dead letters, so we can skip hashing the bodies.
-    if not (dead_letter_ids := set(session.scalars(query))):
+    if not dead_letter_ids:
         return set()
     return {
         entry.position
         for entry in entries
-        if _id_of(subscription, entry.body, entry.name) in dead_letter_ids
+        if _id_of(subscription, entry.body, has_type=True) in dead_letter_ids
     }
 
 
@@ -213,36 +224,48 @@ def schedule_retry(session: Session, subscription: str, selection: Selection) ->
 
 
 def discard(
-    session: Session, subscription: str, selection: Selection, read: Callable[[bytes, str], object]
+    session: Session,
+    subscription: str,
+    selection: Selection,
+    read_message: Callable[[bytes, str], object],
 ) -> DiscardOutcome:
-    """Delete the selected dead letters, except the REMOVAL_EVENTS that `read` turns into an Event.
+    """Delete the selected dead letters, except the REMOVAL_EVENTS that a retry could still handle.
 
-    Their events are marked as processed, so they are not redelivered or counted as lag.
+    The deleted events are marked as processed, so they are not redelivered or counted as lag.
+
+    `read_message` is `Subscription.read`. It takes a body and its type, and returns an Event if
+    the subscription can decode the message.
     """
     query = select(DeadLetter.id).where(*_conditions(subscription, selection))
-    ids = session.scalars(query.order_by(DeadLetter.id).with_for_update()).all()
+    selected_ids = session.scalars(query.order_by(DeadLetter.id).with_for_update()).all()
     removals = query.add_columns(DeadLetter.body, DeadLetter.type)
-    # The stored error does not say whether the event is readable now, such as after an upgrade.
-    kept = {
+    # A removal that cannot be decoded can never take effect, so it may go. Decode it again instead
+    # of trusting its stored error, because a newer release may understand it.
+    kept_ids = {
         row.id
         for row in session.execute(removals.where(DeadLetter.type.in_(REMOVAL_EVENTS)))
-        if isinstance(read(row.body, row.type), Event)
+        if isinstance(read_message(row.body, row.type), Event)
     }
-    ids = [dead_letter_id for dead_letter_id in ids if dead_letter_id not in kept]
-    events: list[Event[Any]] = []
+    discarded_ids = [selected_id for selected_id in selected_ids if selected_id not in kept_ids]
+    events = _delete(session, discarded_ids)
+    # Mark all events in one call, so locks are taken in the same order as in event handling.
+    inbox.mark_processed(session, subscription, events)
+    correlation_ids = [event.correlation_id for event in events]
+    return DiscardOutcome(len(discarded_ids), len(kept_ids), correlation_ids)
+
+
+def _delete(session: Session, ids: Sequence[UUID]) -> list[Event[Any]]:
+    """Delete dead letters, and return the events of those that are neither invalid nor spoofed."""
+    events = []
     for start in range(0, len(ids), BATCH_SIZE):
         batch_condition = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
         columns = (DeadLetter.type, DeadLetter.body)
-        rows = session.execute(delete(DeadLetter).where(batch_condition).returning(*columns))
-        # Drop the payloads to save memory. Marking events as processed does not need them.
-        events += [
-            event._replace(data={}, body=b"")
-            for row in rows
-            if (event := _event_of(row.type, row.body))
-        ]
-    # Mark all events in one call, so locks are taken in the same order as in event handling.
-    inbox.mark_processed(session, subscription, events)
-    return DiscardOutcome(len(ids), len(kept), [event.correlation_id for event in events])
+        for row in session.execute(delete(DeadLetter).where(batch_condition).returning(*columns)):
+            event = _genuine_event(row.type, row.body)
+            if event is not None:
+                # Drop the payload to save memory. Marking the event as processed does not need it.
+                events.append(event._replace(data={}, body=b""))
+    return events
 
 
 def get(session: Session, subscription: str, dead_letter_id: UUID) -> DeadLetter:
@@ -292,7 +315,8 @@ def _conditions(subscription: str, selection: Selection) -> list[ColumnElement[b
     return conditions
 
 
-def _event_of(event_type: str | None, body: bytes) -> Event[Any] | None:
+def _genuine_event(event_type: str | None, body: bytes) -> Event[Any] | None:
+    """Decode a stored message, or return None if it is invalid or spoofed."""
     with suppress(DecodeError):
         event = decode(body)
         if event.type == event_type and event.has_type_of_source:
@@ -300,10 +324,14 @@ def _event_of(event_type: str | None, body: bytes) -> Event[Any] | None:
     return None
 
 
-def _id_of(subscription: str, body: bytes, event_type: str | None) -> UUID:
-    # A forged copy is stored without a type. It needs its own id, or it could displace the real
-    # event's dead letter.
-    untyped = "" if event_type else "untyped"
+def _id_of(subscription: str, body: bytes, *, has_type: bool) -> UUID:
+    """Derive a dead letter's id from its body, so that a redelivered message is stored only once.
+
+    An event must therefore have the same bytes whether it comes from the queue or from the feed.
+    """
+    # A spoofed copy of a real event has the same body, but no type. It needs another id, or the
+    # real event's dead letter would be taken for a duplicate and dropped.
+    untyped = "" if has_type else "untyped"
     return uuid5(_NAMESPACE, subscription + untyped + body.hex())
 
 

@@ -1,7 +1,14 @@
 """Begins a new epoch of a service's feed whenever its database may have lost events.
 
 New events then reuse the positions of the lost ones, and the epoch lets subscribers tell them
-apart. Events that survived keep their epoch.
+apart. Events that survived keep their epoch. For example:
+
+1. Campaign publishes the events 1 to 500 in epoch A, and metrics handles them all.
+2. Campaign's database fails over to a standby, which has only the events up to 497.
+3. Campaign's relay finds no `RecoveryCanary` for this server, and begins epoch B at position 498.
+4. The next event is (B, 498). Metrics has a marker for (A, 498) only, so it handles the event.
+
+A needless epoch does no harm, so an ordinary restart begins one too.
 """
 
 from uuid import uuid4
@@ -48,9 +55,11 @@ def begin_after_recovery(session: Session) -> None:
     """
     is_sqlite = session.get_bind().dialect.name == "sqlite"
     adding = ADD_ON_SQLITE if is_sqlite else ADD_ON_POSTGRESQL
-    if session.scalar(adding, {"opening": session.info.get(OPENING, "")}):
+    is_new_canary = session.scalar(adding, {"opening": session.info.get(OPENING, "")})
+    if is_new_canary:
         log.info("epoch_begun", epoch=begin(session))
-        # An orderly restart keeps the floor, since raising it makes membership repeat events.
+        # If commits may be lost, versions must jump ahead (see `versions.py`). An orderly restart
+        # loses none, and a needless jump would make membership publish events again.
         if not is_sqlite and session.scalar(HAS_LOST_CANARIES):
             raise_floor(session)
 
@@ -58,8 +67,10 @@ def begin_after_recovery(session: Session) -> None:
 def begin(session: Session) -> str:
     """Begin an epoch after the feed's last position, and return its id."""
     since = session.scalars(select(FeedHead.head).with_for_update()).one() + 1
-    if empty := session.scalar(select(FeedEpoch.epoch).filter_by(since=since)):
-        session.add(EmptyEpoch(epoch=empty, since=since))
+    # If the previous epoch has no events, it begins at the same position, and must make room.
+    empty_epoch = session.scalar(select(FeedEpoch.epoch).filter_by(since=since))
+    if empty_epoch:
+        session.add(EmptyEpoch(epoch=empty_epoch, since=since))
     epoch = str(uuid4())
     upsert_all(session, FeedEpoch, [{"since": since, "epoch": epoch}], overwrite=["epoch"])
     session.execute(update(FeedHead).values(epoch=epoch))

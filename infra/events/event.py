@@ -1,4 +1,18 @@
-"""Classes for published and received events, in the CloudEvents 1.0 format."""
+"""Classes for published and received events, in the CloudEvents 1.0 format.
+
+A publisher declares each event as a subclass of `DomainEvent`:
+
+    class CampaignEvent(DomainEvent, source="campaign"):
+        pass
+
+    @dataclass(frozen=True, kw_only=True)
+    class ConversationLogged(CampaignEvent, subject="conversation/{conversation_id}"):
+        conversation_id: UUID
+        count: int
+
+This event has the type `campaign.conversation_logged.v1` and the routing key `conversation_logged`.
+A subscriber never imports that class. It receives an `Event`, which `decode` makes from a message.
+"""
 
 import re
 from collections.abc import Callable, Mapping
@@ -64,6 +78,13 @@ class DomainEvent:
     def __init_subclass__(
         cls, source: str = "", subject: str = "", version: int = 1, *, anonymous: bool = False
     ) -> None:
+        """Read the keywords in a subclass's `class` line.
+
+        `source` is the publishing service. `subject` says which record an event is about, as a
+        template that is filled in from its fields. Every class that is published needs its own
+        `subject`. A class without one is only a base for others, so it gets no event name, and its
+        `version` and `anonymous` are ignored.
+        """
         if source:
             cls.event_source = source
         if subject:
@@ -111,6 +132,7 @@ class Event(NamedTuple, Generic[Data_co]):
 
     @property
     def has_type_of_source(self) -> bool:
+        """Whether the type belongs to the service in `source`. If not, the message is spoofed."""
         return self.type.startswith(f"{self.source}.")
 
     @property
@@ -120,9 +142,15 @@ class Event(NamedTuple, Generic[Data_co]):
 
 
 def data_class_of(handler: Callable[..., None], declared: type[Any] | None = None) -> type[Any]:
-    """Return the dataclass for a handler's event data: `declared`, or else from its type hint."""
-    (event,) = get_args(get_type_hints(handler)["events"])
-    (hinted,) = get_args(event)
+    """Return the dataclass into which a handler's event data is loaded.
+
+    A handler has a parameter such as `events: list[Event[JoinedData]]`, which gives `JoinedData`.
+    If it takes several event types, it can hint their common base class, and each of its
+    `@event_handler` lines names a subclass, which arrives here as `declared`.
+    """
+    list_of_events = get_type_hints(handler)["events"]
+    (event_of_data,) = get_args(list_of_events)
+    (hinted,) = get_args(event_of_data)
     cls: type[Any] = declared or hinted
     if not is_dataclass(cls) or not issubclass(cls, hinted):
         raise TypeError(f"{handler.__name__} needs a dataclass that fits its type hint, not {cls}.")

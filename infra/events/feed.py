@@ -1,4 +1,9 @@
-"""Reads a service's feed of published events, from the local database or over HTTP."""
+"""Both ends of reading a service's feed of published events.
+
+A subscriber reads a `Feed`: a `RemoteFeed` over HTTP, or in embedded mode a `LocalFeed`, straight
+from the publisher's database. The publisher's routes use `select_names` to limit what the caller
+may read, `render` to answer `GET /events`, and `lines` to answer `GET /events.jsonl`.
+"""
 
 from collections.abc import Callable, Collection
 from contextlib import suppress
@@ -19,6 +24,7 @@ from infra.observability.outages import Dependency
 STREAM_BATCH_SIZE = 1000
 TIMEOUT_SECONDS = 10
 END_OF_FEED = 2**53 - 1
+"""A position beyond every event. Reading after it gives an empty page, with the feed's head."""
 
 
 class Feed(Protocol):
@@ -29,6 +35,8 @@ class Feed(Protocol):
     ) -> Page:
         """Return the events after position `after`. Raises OSError if the service is unreachable.
 
+        `names` are the routing keys of the wanted events, or None for all.
+
         Pass the `epoch` of the last event read. After a failover or a restore, positions are reused
         under a new epoch, so events could otherwise be missed.
         """
@@ -36,9 +44,12 @@ class Feed(Protocol):
 
 def end_of_epoch(feed: Feed, epoch: str) -> int:
     """Return the last surviving position of an earlier epoch, or 0 if the feed does not know it."""
-    # The feed moves a reader who is beyond the end of an epoch back to that end.
+    # There is no request for this, so we claim to have read beyond the epoch's end. If the epoch
+    # ended at 497, the feed resumes from there, and returns event 498 or, without one, no event.
     page = feed.read(END_OF_FEED, 1, epoch=epoch)
-    return page.next - len(page.entries)
+    if page.entries:
+        return page.entries[0].position - 1
+    return page.next
 
 
 @dataclass(frozen=True)
@@ -53,7 +64,10 @@ class LocalFeed:
 
 
 class RemoteFeed:
-    """Reads another service's feed over HTTP. `token` is called to get a valid token."""
+    """Reads another service's feed over HTTP.
+
+    `token` is called to get a valid token. `dependency` logs when the feed's outages begin and end.
+    """
 
     def __init__(self, url: str, token: Callable[[], str], dependency: Dependency) -> None:
         self._dependency = dependency
@@ -75,20 +89,22 @@ class RemoteFeed:
             response = self._http.get(
                 self._url, params=query, headers=headers, timeout=TIMEOUT_SECONDS
             )
-            # A 503 is not an outage of the feed: the service runs, and logs the cause itself.
-            if response.status_code != requests.codes.service_unavailable:
+            is_503 = response.status_code == requests.codes.service_unavailable
+            if not is_503:
                 response.raise_for_status()
         except OSError as error:
             self._dependency.failed(error)
             raise
         self._dependency.succeeded()
-        response.raise_for_status()
+        if is_503:
+            # This read fails, but we log no outage. The service runs, and logs the cause itself.
+            response.raise_for_status()
         return parse(response.content)
 
     def probe(self) -> None:
         """If the feed was unreachable, try it again, so that its recovery is logged."""
         if self._dependency.is_down:
-            # A ValueError or KeyError means that another program answered.
+            # A ValueError or KeyError means that the answer is not a page of a feed.
             with suppress(OSError, ValueError, KeyError):
                 self.read(END_OF_FEED, 1)
 
@@ -101,6 +117,7 @@ def parse(content: bytes) -> Page:
             item["position"],
             UUID(item["id"]),
             routing_key(item["type"]),
+            # This must give the publisher's exact bytes, by which dead letters are recognised.
             orjson.dumps(item),
             item["epoch"],
         )
@@ -119,7 +136,8 @@ def render(page: Page) -> bytes:
         "epoch": page.epoch,
         "pending": page.pending,
     }
-    return b'{"items":[' + items + b"]," + orjson.dumps(others)[1:]
+    others_without_opening_brace = orjson.dumps(others).removeprefix(b"{")
+    return b'{"items":[' + items + b"]," + others_without_opening_brace
 
 
 def select_names(
@@ -149,7 +167,7 @@ def select_names(
 
 
 class Unread(NamedTuple):
-    """The positions that a download has yet to send: those above `after`, up to `end`."""
+    """What `GET /events.jsonl` has yet to stream: the positions above `after`, up to `end`."""
 
     after: int
     epoch: str | None = None
@@ -159,14 +177,17 @@ class Unread(NamedTuple):
 def lines(
     database: Database, unread: Unread, names: Collection[str] | None = None
 ) -> tuple[bytes, Unread | None]:
-    """Return a batch of events as JSON lines, and what remains unread, if anything.
+    """Return the next batch of events, one on each line, and the `unread` for the next call.
 
-    The first call sets `end` to the feed's last position, so that a slow reader gets no events
-    published after its token was revoked. `names` filters the events by routing key.
+    The latter is None after the last batch. `names` filters the events by routing key.
+
+    The stream ends where the feed ended at the first call. The token is checked only at the start,
+    so a slow reader could otherwise get events that were published after it was revoked.
     """
     after, epoch, end = unread
     with database.read_only() as session:
         page = feed_table.read(session, after, STREAM_BATCH_SIZE, names, epoch, counting=False)
     end = min(end, page.head)
+    batch = b"".join(entry.body + b"\n" for entry in page.entries if entry.position <= end)
     rest = Unread(page.next, page.epoch, end) if page.next < end else None
-    return b"".join(entry.body + b"\n" for entry in page.entries if entry.position <= end), rest
+    return batch, rest

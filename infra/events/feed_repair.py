@@ -4,6 +4,15 @@ The feed is the truth, and the queue is only the fast way to it. A queue can be 
 database failover can undo the handling of events that were already acknowledged. Every service
 therefore follows its feeds with a cursor, which stops at the first unhandled event. That event is
 usually still on its way. If the cursor stays there, the service handles the events from the feed.
+
+For example, the queue has lost event 8:
+
+    at 0 s   The cursor stops at the gap 8, and the feed ends at 10.
+    at 5 s   The gap is still at 8, but GRACE_SECONDS have not passed.
+    at 10 s  The gap is still at 8, so all unhandled events up to 10 are handled from the feed.
+
+Besides such *repairs*, this loop does the *catch-up*: a new queue or handler, or a restored
+database, needs old events that the queue will never deliver, so they are read without waiting.
 """
 
 import math
@@ -11,9 +20,8 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import partial
 from threading import Event as Signal
-from typing import Any
+from typing import Any, NamedTuple
 
 import structlog
 from sqlalchemy import update
@@ -44,6 +52,18 @@ GRACE_SECONDS = 8.0
 SUSPECT_ATTEMPTS = 3
 """After this many processes have ended during a repair, an event is suspected of crashing them."""
 
+HANDLE_NOTHING = 0
+"""A `handle_until` below the first position, with which the cursor only looks for a gap."""
+
+NEVER = -math.inf
+"""The time of the last check if there has been none, which makes a check due at once."""
+
+
+class WatchedGap(NamedTuple):
+    gap: Gap
+    found_at: float
+    """When the gap was first seen, according to `time.monotonic()`."""
+
 
 class FeedRepair:
     """The loop that checks a subscription's feeds, and repairs the gaps that it finds."""
@@ -53,11 +73,11 @@ class FeedRepair:
         self._subscription = subscription
         self._database = subscription.database
         self._losses = LossFinder(subscription, feeds)
-        self._gaps: dict[str, tuple[Gap, float]] = {}
-        """The gap in each source's feed, with the `time.monotonic()` at which it was found."""
+        self._gaps: dict[str, WatchedGap] = {}
+        """The current gap in each source's feed."""
         self._attempts: dict[str, int] = {}
         """For each source with an unfinished repair, which attempt this process is making."""
-        self._checked_at = -math.inf
+        self._checked_at = NEVER
         self._signal = Signal()
         self._stopping = False
 
@@ -71,39 +91,44 @@ class FeedRepair:
 
     def run(self) -> None:
         """Catch up when woken, and check the feeds regularly, until stopped."""
-        database = outages.database(self._database.service)
-        is_behind = False
+        must_catch_up = False
         while True:
-            seconds = CATCH_UP_RETRY_SECONDS if is_behind else CHECK_INTERVAL_SECONDS
-            if self._signal.wait(seconds):
+            seconds = CATCH_UP_RETRY_SECONDS if must_catch_up else CHECK_INTERVAL_SECONDS
+            was_woken = self._signal.wait(seconds)
+            if was_woken:
                 self._signal.clear()
-                is_behind = True
+                must_catch_up = True
             if self._stopping:
                 return
-            if not (is_behind or self._is_check_due()):
-                continue
-            try:
-                is_behind = not self.catch_up()
-                if self._is_check_due():
-                    self.check()
-            except (*DATABASE_ERRORS, ProgrammingError) as error:
-                # The tables are missing if the service has started before its first migration.
-                database.failed(error, self)
-                is_behind = True
-                self._checked_at = -math.inf
-            else:
-                database.succeeded(self)
+            if must_catch_up or self._is_check_due():
+                is_done = self._run_round()
+                must_catch_up = not is_done
+
+    def _run_round(self) -> bool:
+        """Catch up, and check the feeds if that is due. Return False to be called again soon."""
+        database = outages.database(self._database.service)
+        try:
+            has_caught_up = self.catch_up()
+            if self._is_check_due():
+                self.check()
+        except (*DATABASE_ERRORS, ProgrammingError) as error:
+            # ProgrammingError means that the service has started before its tables were created.
+            database.failed(error, self)
+            self._checked_at = NEVER
+            return False
+        database.succeeded(self)
+        return has_caught_up
 
     def catch_up(self) -> bool:
-        """Read the history that the queue never held, and return whether all of it was read.
-
-        That concerns a new queue, a new handler and a restored database.
-        """
-        behind = self.reader.behind()
-        for source in behind:
+        """Handle the old events that the queue never held, and return whether all were read."""
+        sources = self.reader.behind()
+        if not sources:
+            return True
+        for source in sources:
             with self._isolating_failure():
-                self.reader.run(source, lambda: not self._stopping)
-        return not (behind and self.reader.behind())
+                self.reader.run(source, self._is_running)
+        sources_still_behind = self.reader.behind()
+        return not sources_still_behind
 
     def check(self) -> None:
         """Advance every cursor, repair the gaps that have lasted, and look for lost events."""
@@ -115,38 +140,55 @@ class FeedRepair:
         self._checked_at = time.monotonic()
 
     def _is_check_due(self) -> bool:
-        is_active = self._gaps or self._subscription.received_at > self._checked_at
+        has_received_events = self._subscription.received_at > self._checked_at
+        is_active = bool(self._gaps) or has_received_events
         interval = CHECK_INTERVAL_SECONDS if is_active else RESTING_INTERVAL_SECONDS
         return time.monotonic() - self._checked_at >= interval
 
+    def _is_running(self) -> bool:
+        return not self._stopping
+
     def _check_feed(self, source: str) -> None:
-        advance = partial(self.reader.advance, source, lambda: not self._stopping, self._repair)
-        gap = advance(handle_until=0)
-        if gap is not None and source in self._gaps:
-            earlier, found_at = self._gaps[source]
-            if gap.position == earlier.position:
-                if time.monotonic() - found_at < GRACE_SECONDS:
-                    return
-                # Events that were published since the gap was found may still be on their way.
-                gap = advance(handle_until=earlier.head)
+        """Move a cursor to its next gap, and repair the gap if the cursor has been stuck there."""
+        gap = self._advance(source, handle_until=HANDLE_NOTHING)
+        watched = self._gaps.get(source)
+        if gap and watched and gap.position == watched.gap.position:
+            if time.monotonic() - watched.found_at < GRACE_SECONDS:
+                return  # Keep waiting, counted from when the gap was first seen.
+            # Events that were published since the gap was found may still be on their way, so
+            # handle only those that were in the feed then.
+            gap = self._advance(source, handle_until=watched.gap.head)
         if gap is None:
             self._gaps.pop(source, None)
         else:
-            self._gaps[source] = gap, time.monotonic()
+            self._gaps[source] = WatchedGap(gap, found_at=time.monotonic())
+
+    def _advance(self, source: str, handle_until: int) -> Gap | None:
+        return self.reader.advance(source, self._is_running, self._repair, handle_until)
 
     def _repair(self, source: str, missed: Sequence[Entry]) -> None:
-        """Handle missed events, counting attempts so that none can crash the process for ever."""
-        cursor = update(Cursor).filter_by(subscription=self._subscription.name, source=source)
+        """Handle missed events, in such a way that none of them can crash the process for ever.
+
+        The cursor's `attempts` is raised before the repair and reset after it, so it grows only if
+        processes die in between. Once it is too high, the events are handled one by one.
+        """
+        update_cursor = update(Cursor).filter_by(
+            subscription=self._subscription.name, source=source
+        )
+        # A process counts only once. If it tries again after an outage, it has not crashed.
         if source not in self._attempts:
-            counting = cursor.values(attempts=Cursor.attempts + 1).returning(Cursor.attempts)
+            increment = update_cursor.values(attempts=Cursor.attempts + 1)
             with self._database.transaction() as session:
-                self._attempts[source] = session.scalar(counting) or 1
+                stored_attempts = session.scalar(increment.returning(Cursor.attempts))
+            # A cursor that has not been stored yet has no row to count in.
+            self._attempts[source] = 1 if stored_attempts is None else stored_attempts
         if self._attempts[source] > SUSPECT_ATTEMPTS:
             self._subscription.process_suspects(source, missed)
         else:
-            self._log_repair(source, self._subscription.process_feed(source, missed))
+            handled = self._subscription.process_feed(source, missed)
+            self._log_repair(source, handled)
         with self._database.transaction() as session:
-            session.execute(cursor.values(attempts=0))
+            session.execute(update_cursor.values(attempts=0))
         del self._attempts[source]
 
     def _log_repair(self, source: str, events: Sequence[Event[Any]]) -> None:
@@ -157,7 +199,8 @@ class FeedRepair:
             if event.correlation_id:
                 ids_by_type[event.type].append(event.correlation_id)
         for event_type, all_ids in ids_by_type.items():
-            for count, ids in split_into_lines(all_ids, len(all_ids)):
+            # A log line has room for only so many ids, so a large repair takes several lines.
+            for count, ids in split_into_lines(all_ids, total=len(all_ids)):
                 log.warning(
                     "events_repaired", **about, type=event_type, count=count, correlation_ids=ids
                 )

@@ -1,4 +1,9 @@
-"""The feed: every event that a service has published, in order of position."""
+"""The feed's tables, and `read`, which returns a page of the events that a service has published.
+
+A row of the feed does not store its epoch. `FeedEpoch` says at which position each epoch begins: if
+epoch A begins at 1 and B at 498, then event 497 is in A. A new epoch begins whenever the database
+may have lost events, which includes every restart of the database (see `epochs.py`).
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -57,6 +62,8 @@ class FeedHead(Base):
     backed_up_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
     restored_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    # After lost commits, every record's next revision jumps to at least this number, so that it
+    # exceeds any lost revision that subscribers have seen.
     version_floor: Mapped[int] = mapped_column(server_default="0")
 
 
@@ -69,6 +76,8 @@ class FeedEpoch(Base):
     epoch: Mapped[str] = mapped_column(String(36))
 
 
+# If epoch B begins at 498 and the database restarts before any event, epoch C begins at 498 too. B
+# then moves here from `FeedEpoch`, so that a reader who names B need not start again from 0.
 class EmptyEpoch(Base):
     """An epoch that ended without a surviving event. Readers may still resume from it."""
 
@@ -84,13 +93,13 @@ HEAD = cast("Table", FeedHead.__table__)
 EPOCHS = cast("Table", FeedEpoch.__table__)
 
 # These statements are built once, because building them takes longer than running them.
-EPOCH_AND_HEAD = (
+EPOCHS_NEWEST_FIRST = (
     select(EPOCHS.c.since, EPOCHS.c.epoch, HEAD.c.head)
     .join(HEAD, true())
     .order_by(EPOCHS.c.since.desc())
-    .limit(1)
 )
-EPOCHS_UNTIL = EPOCH_AND_HEAD.where(EPOCHS.c.since <= bindparam("last")).limit(None)
+EPOCHS_UNTIL = EPOCHS_NEWEST_FIRST.where(EPOCHS.c.since <= bindparam("last"))
+EPOCH_AND_HEAD = EPOCHS_NEWEST_FIRST.limit(1)
 PENDING = select(func.count()).select_from(table("outbox")).scalar_subquery()
 EPOCH_HEAD_AND_PENDING = EPOCH_AND_HEAD.add_columns(PENDING.label("pending"))
 EVENTS = (
@@ -152,50 +161,62 @@ def read(
     `names` filters the events by routing key. One call scans at most SCAN_POSITIONS positions, so a
     filtered page can be empty even though more events follow.
 
-    `epoch` is the epoch in which the reader reached `after`. See `in_new_epoch`.
+    `epoch` is the epoch in which the reader reached `after`. See `resume_position`.
 
     With `counting=True`, the page also gives the number of events in the outbox. That count needs a
     table scan.
     """
-    epochs = session.execute(EPOCH_HEAD_AND_PENDING if counting else EPOCH_AND_HEAD).all()
-    current = epochs[0]
-    if epoch is not None and epoch != current.epoch:
-        after = in_new_epoch(session, after, epoch)
-    # Positions have no gaps.
-    last = max(after, min(current.head, after + (limit if names is None else SCAN_POSITIONS)))
+    current = session.execute(EPOCH_HEAD_AND_PENDING if counting else EPOCH_AND_HEAD).one()
     pending = current.pending if counting else 0
-    if last == after:
+    if epoch is not None and epoch != current.epoch:
+        after = resume_position(session, after, epoch)
+    # Without a filter, the next `limit` positions hold exactly `limit` events.
+    positions_to_scan = limit if names is None else SCAN_POSITIONS
+    last = min(after + positions_to_scan, current.head)
+    if last <= after:
         return Page([], after, current.head, current.epoch, pending)
-    if current.since > after + 1:
-        # Every restart can add an epoch, so only a reader of history loads the earlier ones.
-        epochs = session.execute(EPOCHS_UNTIL, {"last": last}).all()
-    events = EVENTS if names is None else EVENTS_OF_NAMES
-    bounds = {"after": after, "last": last, "limit": limit}
-    rows = session.execute(events, {**bounds, "names": list(names or ())})
+
+    # Most readers are near the end of the feed, so the earlier epochs are loaded only if needed.
+    is_within_current_epoch = current.since <= after + 1
+    if is_within_current_epoch:
+        epochs = [current]
+    else:
+        epochs = list(session.execute(EPOCHS_UNTIL, {"last": last}))
+    query = EVENTS if names is None else EVENTS_OF_NAMES
+    parameters = {"after": after, "last": last, "limit": limit, "names": list(names or ())}
     entries = []
-    for position, event_id, name, body in rows:
+    for position, event_id, name, body in session.execute(query, parameters):
+        # The epochs are sorted newest first.
         own_epoch = next(row.epoch for row in epochs if row.since <= position)
         message = with_position(body, position, own_epoch)
         entries.append(Entry(position, event_id, name, message, own_epoch))
-    reached = entries[-1].position if len(entries) == limit else last
-    return Page(entries, reached, current.head, current.epoch, pending)
+    # A full page may have stopped before `last`, so the next page must continue from its end.
+    is_full = len(entries) == limit
+    next_after = entries[-1].position if is_full else last
+    return Page(entries, next_after, current.head, current.epoch, pending)
 
 
 def with_position(body: str, position: int, epoch: str) -> bytes:
     """Add `position` and `epoch` to an event's stored JSON, giving the message to publish."""
-    return f'{body[:-1]},"position":{position},"epoch":"{epoch}"}}'.encode()
+    body_without_closing_brace = body[:-1]
+    return f'{body_without_closing_brace},"position":{position},"epoch":"{epoch}"}}'.encode()
 
 
-def in_new_epoch(session: Session, after: int, epoch: str) -> int:
-    """Return the position from which a reader should resume the feed.
+def resume_position(session: Session, after: int, epoch: str) -> int:
+    """Return the position after which a reader should resume the feed.
 
-    `after` and `epoch` identify the last event that the reader saw. Normally the result equals
-    `after`. If a failover or a restore lost that event, the result is the last position that
-    survived. Returns 0 for an unknown epoch.
+    `after` and `epoch` identify the last event that the reader saw. Suppose that a failover has
+    lost the events 498 to 500 of epoch A, and that epoch B begins at 498:
+
+    - A reader who saw (A, 490) resumes after 490, as usual.
+    - A reader who saw (A, 500) resumes after 497, or it would miss B's events 498 to 500.
+    - A reader with an unknown epoch resumes after 0, because we cannot tell what it has seen.
     """
     since = session.scalar(select(FeedEpoch.since).filter_by(epoch=epoch))
     if since is None:
-        empty = session.get(EmptyEpoch, epoch)
-        return 0 if empty is None else min(after, empty.since - 1)
-    following = session.scalar(select(func.min(FeedEpoch.since)).where(FeedEpoch.since > since))
-    return after if following is None else min(after, following - 1)
+        empty_epoch = session.get(EmptyEpoch, epoch)
+        return 0 if empty_epoch is None else min(after, empty_epoch.since - 1)
+    next_epoch_since = session.scalar(
+        select(func.min(FeedEpoch.since)).where(FeedEpoch.since > since)
+    )
+    return after if next_epoch_since is None else min(after, next_epoch_since - 1)

@@ -2,6 +2,10 @@
 
 Each feed position has one bit, its processed-event marker. A row holds 1,024 markers, so sixteen
 million events need 16,000 rows. Markers are never deleted, so duplicates of any age are detected.
+
+For example, the marker of campaign's event 1030 in epoch A is the sixth bit of the row (campaign,
+A, block 1), because block 0 holds the positions 1 to 1024. If campaign loses that event and reuses
+position 1030 in epoch B, the new event has its marker in another row, and so is no duplicate.
 """
 
 from collections import defaultdict
@@ -77,7 +81,7 @@ def mark_processed(
     The marks stay locked until the commit, so only one replica sees an event as new.
     """
     places = [(event, *_place(event.source, event.epoch, event.position)) for event in events]
-    blocks = _lock_blocks(session, subscription, {key for _, key, _, _ in places})
+    blocks = _lock_or_create_blocks(session, subscription, {key for _, key, _, _ in places})
     new: list[Event[Any]] = []
     changed: set[Key] = set()
     for event, key, byte, mask in places:
@@ -99,7 +103,7 @@ def processed(
 ) -> list[Event[Any]]:
     """Return the events that are already processed. This locks the marker rows that it reads."""
     keys = {_place(event.source, event.epoch, event.position)[0] for event in events}
-    blocks = _read_blocks(session, subscription, keys)
+    blocks = _lock_stored_blocks(session, subscription, keys)
     return [e for e in events if is_processed(blocks, e.source, e.epoch, e.position)]
 
 
@@ -117,14 +121,14 @@ def unprocessed(
     blocks: dict[Key, bytes] = {}
     for epoch in {entry.epoch for entry in entries}:
         positions = range(entries[0].position, entries[-1].position + 1)
-        blocks |= _blocks_of(session, subscription, (source, epoch), positions)
+        blocks |= _read_blocks(session, subscription, (source, epoch), positions)
     return [e for e in entries if not is_processed(blocks, source, e.epoch, e.position)]
 
 
 def marked_until(session: Session, subscription: str, feed: Feed, after: int) -> int:
     """Return a position such that every position between `after` and it has been processed."""
     positions = range(after + 1, after + MAX_SKIPPED_BLOCKS * BLOCK_POSITIONS)
-    blocks = _blocks_of(session, subscription, feed, positions)
+    blocks = _read_blocks(session, subscription, feed, positions)
     while is_processed(blocks, *feed, after + 1):
         after += 1
     return after
@@ -133,7 +137,7 @@ def marked_until(session: Session, subscription: str, feed: Feed, after: int) ->
 def count_after(session: Session, subscription: str, feed: Feed, after: int) -> int:
     """Return how many positions beyond `after` have been processed."""
     count = 0
-    blocks = _blocks_of(session, subscription, feed, range(after + 1, END_OF_FEED))
+    blocks = _read_blocks(session, subscription, feed, range(after + 1, END_OF_FEED))
     for (_, _, block), bits in blocks.items():
         earlier_positions = max(0, after - block * BLOCK_POSITIONS)
         count += (int.from_bytes(bits, "little") >> earlier_positions).bit_count()
@@ -147,7 +151,9 @@ def lock_markers(session: Session) -> None:
 
 
 def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
-    # One index lookup for each feed, since PostgreSQL would read all rows to group them.
+    """Return the highest processed position for each source and epoch."""
+    # Walk the index backwards, from each feed's last row to the previous feed's last row. A GROUP
+    # BY would make PostgreSQL read all rows.
     positions: dict[Feed, int] = {}
     row = session.execute(LAST_BLOCK, {"subscription": subscription}).first()
     while row is not None:
@@ -164,7 +170,7 @@ def merge_markers(session: Session, subscription: str, rows: Sequence[ProcessedE
     The bitmaps can come from another subscription. Call `lock_markers` first.
     """
     added = {(row.source, row.epoch, row.block): row.bits for row in rows}
-    blocks = _read_blocks(session, subscription, set(added))
+    blocks = _lock_stored_blocks(session, subscription, set(added))
     changed = []
     for key, bits in added.items():
         before = bytes(blocks.get(key, _BLANK))
@@ -180,7 +186,7 @@ def _place(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
     return (source, epoch, block), bit // 8, 1 << bit % 8
 
 
-def _blocks_of(
+def _read_blocks(
     session: Session, subscription: str, feed: Feed, positions: range
 ) -> dict[Key, bytes]:
     """Return the stored bitmaps that cover these positions, without locking them."""
@@ -191,16 +197,20 @@ def _blocks_of(
     return {(source, epoch, row.block): row.bits for row in rows}
 
 
-def _lock_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Key, bytearray]:
-    blocks = _read_blocks(session, subscription, keys)
+def _lock_or_create_blocks(
+    session: Session, subscription: str, keys: set[Key]
+) -> dict[Key, bytearray]:
+    blocks = _lock_stored_blocks(session, subscription, keys)
     if missing := keys - blocks.keys():
         rows = [_row(subscription, key, _BLANK) for key in sorted(missing)]
         insert_ignore(session, ProcessedEvents, rows, returning="block")
-        blocks = _read_blocks(session, subscription, keys)
+        blocks = _lock_stored_blocks(session, subscription, keys)
     return blocks
 
 
-def _read_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Key, bytearray]:
+def _lock_stored_blocks(
+    session: Session, subscription: str, keys: set[Key]
+) -> dict[Key, bytearray]:
     by_feed: dict[Feed, list[int]] = defaultdict(list)
     for source, epoch, block in keys:
         by_feed[source, epoch].append(block)

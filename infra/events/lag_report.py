@@ -1,6 +1,8 @@
 """Reports how far a subscription is behind each of its sources.
 
-Lag is measured from the subscription's cursor, so it cannot clear while an event is missing.
+The measurement reads each feed from the subscription's cursor, and looks for events that are
+neither handled nor dead letters. If event 8 is missing, it therefore shows as lag even when all
+later events are handled.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -24,7 +26,11 @@ MAX_PAGES = 10
 
 
 class AheadOfFeed(Exception):
-    """A cursor is past the head of a feed that has gone back, and has not yet begun an epoch."""
+    """The cursor is beyond the feed's end, so the lag is unknown.
+
+    This happens briefly after the source has lost events in a failover or a restore, until it
+    begins a new epoch, which moves the cursor back.
+    """
 
 
 @dataclass(frozen=True)
@@ -50,6 +56,7 @@ class Lag:
     publisher lost them.
     """
 
+    # True if every event of every source is handled, and there are no dead letters.
     current: bool
     dead_letters: int
     exhausted: int
@@ -73,34 +80,48 @@ class LagReport:
         return Lag(current, dead_letter_count, exhausted, sources, lost)
 
     def seconds_behind(self, source: str) -> float:
-        """Return the age in seconds of the oldest unhandled event, or 0 if there is none."""
+        """Return the age in seconds of the oldest unhandled event, or 0 if there is none.
+
+        Raises OSError if the feed is unreachable, and AheadOfFeed.
+        """
         pages = self._pages(self._cursor(source))
         return self._age_of_next(source, _first_with_gap(pages))
 
-    def handled_until(self, source: str, head: Page, after: int) -> int:
+    def handled_until(self, source: str, feed_end: Page, known_until: int) -> int:
         """Return the position up to which all events of a feed are handled or are dead letters.
 
-        `head` is the end of the feed. `after` is an earlier result in the same epoch, or 0.
+        `FeedProgress` calls this many times a second while a request waits for events, so it passes
+        what it knows: `feed_end` is a page that it has just read, and `known_until` is its previous
+        result in that epoch, or 0. Raises OSError if the feed is unreachable, and AheadOfFeed.
         """
         cursor = self._cursor(source)
-        if cursor.epoch == head.epoch:
-            cursor.position = max(cursor.position, after)
-            if cursor.position == head.head:
+        if cursor.epoch == feed_end.epoch:
+            # Search only from what is already known. This copy of the cursor is never saved.
+            cursor.position = max(cursor.position, known_until)
+            if cursor.position == feed_end.head:
                 return cursor.position
         return _first_with_gap(self._pages(cursor)).handled_until
 
     def _measure(self, source: str) -> SourceLag:
         try:
             pages = list(self._pages(self._cursor(source)))
-            first = _first_with_gap(pages)
-            last = pages[-1].page
-            seconds = self._age_of_next(source, first)
+            page_with_gap = _first_with_gap(pages)
+            seconds = self._age_of_next(source, page_with_gap)
         except (OSError, KeyError, AheadOfFeed):
-            # A remote feed has logged its outage. A local one is missing until its service starts.
+            # The lag is unknown. An unreachable feed has logged its own outage. KeyError comes from
+            # `self.feeds`, which in embedded mode lacks a source until that service has started.
             return SourceLag(source)
-        unread = max(0, last.head - last.next)
-        count = sum(len(page.unhandled) for page in pages) + unread + last.pending
-        return SourceLag(source, last.head, first.handled_until, count, seconds)
+        last_page = pages[-1].page
+        unhandled_count = sum(len(checked.unhandled) for checked in pages)
+        beyond_pages_count = max(0, last_page.head - last_page.next)
+        in_outbox_count = last_page.pending
+        return SourceLag(
+            source,
+            head=last_page.head,
+            position=page_with_gap.handled_until,
+            behind_events=unhandled_count + beyond_pages_count + in_outbox_count,
+            behind_seconds=seconds,
+        )
 
     def _cursor(self, source: str) -> Cursor:
         with self.subscription.database.read_only() as session:
@@ -117,6 +138,7 @@ class LagReport:
         """Return the age in seconds of the first event that is not known to be handled."""
         entries = checked.unhandled
         if not entries and checked.page.next < checked.page.head:
+            # The search stopped at MAX_PAGES, so take the first event that it did not reach.
             entries = self.feeds[source].read(checked.page.next, 1).entries
         return _seconds_since(entries[0]) if entries else 0.0
 
@@ -130,12 +152,15 @@ def _first_with_gap(pages: Iterable[CheckedPage]) -> CheckedPage:
 
 
 def _seconds_since(entry: Entry) -> float:
-    # Measured from midnight, an anonymous event would show as hours of lag.
+    # An anonymous event has midnight as its time, which would show as hours of lag.
     time = _first_seen(entry.event_id) if entry.has_only_day else entry.time
     return round(max(0.0, (clock.now() - time).total_seconds()), 3)
 
 
 @lru_cache
 def _first_seen(_event_id: UUID) -> datetime:
-    """Return when this process first found the event waiting."""
+    """Return when this process first found the event waiting.
+
+    The cache does the remembering: it keeps the time of the first call with each id.
+    """
     return clock.now()

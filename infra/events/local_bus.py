@@ -34,6 +34,7 @@ class Bus:
         self._listeners: dict[str, list[Callable[[], None]]] = defaultdict(list)
 
     def offer(self, source: str, database: Database) -> None:
+        """Register a service's feed, and wake its listeners whenever the feed grows."""
         self.feeds[source] = LocalFeed(database)
 
         def wake_listeners() -> None:
@@ -51,6 +52,8 @@ BUS = Bus()
 
 
 class Consumer:
+    """The loop that passes new events from the local feeds to one subscription."""
+
     def __init__(self, subscription: Subscription, bus: Bus = BUS) -> None:
         self._subscription = subscription
         self._bus = bus
@@ -59,7 +62,7 @@ class Consumer:
         self._checked_epochs: dict[str, str] = {}
         self._signal = Signal()
         self._stopping = False
-        self._published: set[str] = set()
+        self._sources_to_read: set[str] = set()
         self._polled_at = -math.inf
 
     def stop(self) -> None:
@@ -86,7 +89,7 @@ class Consumer:
                 self._signal.wait(POLL_INTERVAL_SECONDS)
 
     def _wake(self, source: str) -> None:
-        self._published.add(source)
+        self._sources_to_read.add(source)
         self._signal.set()
 
     def _read_feeds(self) -> None:
@@ -96,11 +99,11 @@ class Consumer:
         is_poll = is_due and self._subscription.database.should_poll(self._polled_at)
         if is_poll:
             self._polled_at = time.monotonic()
-            self._published.update(self._subscription.sources)
+            self._sources_to_read.update(self._subscription.sources)
         # Events published during this round wait for the next, so they cannot starve retries.
-        published = self._published
-        self._published = set()
-        for source in published & self._bus.feeds.keys():
+        sources = self._sources_to_read
+        self._sources_to_read = set()
+        for source in sources & self._bus.feeds.keys():
             self._reader.run(source, lambda: not self._stopping)
         # No queue can deliver a lost event late, so one check in each epoch is enough.
         if self._checked_epochs != self._reader.epochs:

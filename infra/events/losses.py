@@ -17,7 +17,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.events import inbox
 from infra.events.cursor import Cursor
-from infra.events.feed import END_OF_FEED, Feed, end_of_epoch
+from infra.events.feed import Feed, end_of_epoch
 from infra.events.subscription import Subscription
 from infra.localisation import clock
 
@@ -82,21 +82,19 @@ class LossFinder:
         """
         with self._database.read_only() as session:
             cursors = session.scalars(select(Cursor).filter_by(subscription=self._name))
-            current = {cursor.source: cursor.epoch for cursor in cursors}
+            current_epochs = {cursor.source: cursor.epoch for cursor in cursors}
             last_handled = inbox.last_positions(session, self._name)
         for (source, epoch), last in last_handled.items():
-            if source in self._feeds and epoch != current.get(source, epoch):
-                # A feed that is down has logged its outage, and is asked again next time.
-                with suppress(OSError):
-                    if last > (end := self._end_of(source, epoch, current[source])):
-                        self._record(source, epoch, end)
+            is_followed = source in self._feeds and source in current_epochs
+            if not is_followed or epoch == current_epochs[source] or not _is_real_epoch(epoch):
+                continue
+            # A feed that is down has logged its outage, and is asked again next time.
+            with suppress(OSError):
+                end = self._end_of(source, epoch, current_epochs[source])
+                if last > end:
+                    self._record(source, epoch, end)
 
     def _end_of(self, source: str, epoch: str, current_epoch: str) -> int:
-        try:
-            UUID(epoch)
-        except ValueError:
-            # The message was written by hand. It was never in a feed, so no feed has lost it.
-            return END_OF_FEED
         key = (source, epoch), current_epoch
         if key not in self._ends:
             self._ends[key] = end_of_epoch(self._feeds[source], epoch)
@@ -113,3 +111,16 @@ class LossFinder:
             row = {**loss, "acknowledged": 0, "found_at": clock.now()}
             upsert_all(session, EventLoss, [row], overwrite=["after", "count"])
         log.warning("events_lost", subscription=self._name, **loss)
+
+
+def _is_real_epoch(epoch: str) -> bool:
+    """Return whether a feed can have had this epoch.
+
+    Somebody may publish a message with a made-up epoch straight to the broker, as a test. It was
+    never in a feed, so no feed has lost it.
+    """
+    try:
+        UUID(epoch)
+    except ValueError:
+        return False
+    return True

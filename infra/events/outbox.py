@@ -31,7 +31,15 @@ from infra.security.context import NOTHING, Context
 log = structlog.get_logger(__name__)
 
 APPENDED = "events_appended"
+"""The `session.info` key for the events that a transaction has appended.
+
+Each `append` adds a pair of its savepoint, if any, and a list of (event, origin). The origin holds
+the correlation id of the request or event behind it. After the commit, these events are logged, and
+the relay is woken if there are any.
+"""
+
 SEQUENCED = "positions_given"
+"""The `session.info` key that is true if the feed grew. It wakes embedded mode's consumers."""
 
 
 class OutboxRow(Base):
@@ -50,7 +58,8 @@ OUTBOX = cast("Table", OutboxRow.__table__)
 EVENT_COLUMNS = ("event_id", "name", "time", "body")
 LOCK_HEAD = select(HEAD.c.head, HEAD.c.partitioned_until).with_for_update()
 
-# This is a single statement because each round trip lets other green threads delay the relay.
+# This is a single statement for speed. While the relay waits for a statement's answer, requests get
+# the processor, so under load every further statement would delay the events.
 MOVE_TO_FEED = text("""
 WITH moved AS (
     DELETE FROM outbox WHERE id IN (SELECT id FROM outbox ORDER BY id LIMIT :limit)
@@ -79,51 +88,78 @@ def append_all(
 ) -> None:
     """Like `append`, but takes (event, cause) pairs."""
     now = clock.now()
-    if traced := [(event, _origin(cause)) for event, cause in events]:
-        insert_all(session, OutboxRow, [_row(event, origin, now) for event, origin in traced])
-        session.info.setdefault(APPENDED, []).append((session.get_nested_transaction(), traced))
+    with_origins = [(event, _origin(cause)) for event, cause in events]
+    if not with_origins:
+        return
+    insert_all(session, OutboxRow, [_row(event, origin, now) for event, origin in with_origins])
+    savepoint = session.get_nested_transaction()
+    session.info.setdefault(APPENDED, []).append((savepoint, with_origins))
 
 
 @listens_for(Session, "after_soft_rollback")
 def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None:
-    def is_undone(savepoint: SessionTransaction | None) -> bool:
-        return savepoint is not None and (savepoint is rolled_back or is_undone(savepoint.parent))
+    """Forget what was noted within a savepoint that is rolled back, as after a preview.
 
+    The database undoes the rows, but not our lists in `session.info`: the appended events, and the
+    changed records for which events are to be appended at the commit (CHANGED).
+    """
     for key in (APPENDED, CHANGED):
-        if noted := session.info.get(key):
-            noted[:] = [note for note in noted if not is_undone(note[0])]
+        if key in session.info:
+            session.info[key] = [
+                (savepoint, *noted)
+                for savepoint, *noted in session.info[key]
+                if not _is_within(savepoint, rolled_back)
+            ]
+
+
+def _is_within(savepoint: SessionTransaction | None, outer: SessionTransaction) -> bool:
+    while savepoint is not None:
+        if savepoint is outer:
+            return True
+        savepoint = savepoint.parent
+    return False
 
 
 @listens_for(Session, "after_commit")
 def _log_committed(session: Session) -> None:
     if APPENDED not in session.info or session.in_nested_transaction():
         return
-    by_class: dict[type[DomainEvent], list[str | None]] = defaultdict(list)
-    for _, traced in session.info[APPENDED]:
-        for event, origin in traced:
+    ids_by_class: dict[type[DomainEvent], list[str | None]] = defaultdict(list)
+    for _savepoint, with_origins in session.info[APPENDED]:
+        for event, origin in with_origins:
             if not event.event_anonymous:
-                by_class[type(event)].append(origin.correlation_id)
-    for cls, all_ids in by_class.items():
-        for count, ids in split_into_lines(all_ids, len(all_ids)):
+                ids_by_class[type(event)].append(origin.correlation_id)
+    for cls, all_ids in ids_by_class.items():
+        # A log line has room for only so many ids, so a large transaction takes several lines.
+        for count, ids in split_into_lines(all_ids, total=len(all_ids)):
             log.info("events_committed", type=cls.type(), count=count, correlation_ids=ids)
 
 
 def sequence(session: Session, limit: int = 1000) -> int:
-    """Move the oldest committed events to the feed; returns how many."""
+    """Move up to `limit` of the oldest committed events to the feed, and return how many."""
     head, partitioned_until = session.execute(LOCK_HEAD).one()
+    # This does nothing, except in the first call after a restart, a failover or a restore.
     epochs.begin_after_recovery(session)
-    if partitioned_until is None:
+    if session.get_bind().dialect.name == "sqlite":
         count = _move_on_sqlite(session, head, limit)
     else:
-        if partitioned_until < partitions.required_until(head + limit):
-            # Near a partition boundary, count the waiting events and move no more than that.
-            limit = session.execute(COUNT_WAITING, {"limit": limit}).scalar_one()
-            partitioned_until = partitions.extend(session, partitioned_until, head + limit)
-            session.execute(update(HEAD).values(partitioned_until=partitioned_until))
-        moved = session.execute(MOVE_TO_FEED, {"head": head, "limit": limit})
-        count = moved.scalar_one_or_none() or 0
+        count = _move_on_postgresql(session, head, limit, partitioned_until)
     session.info[SEQUENCED] = count > 0
     return count
+
+
+def _move_on_postgresql(session: Session, head: int, limit: int, partitioned_until: int) -> int:
+    """Move events to the feed, whose partitions have room up to `partitioned_until`."""
+    batch_size = limit
+    may_need_partition = partitioned_until < partitions.required_until(head + limit)
+    if may_need_partition:
+        # Usually far fewer than `limit` events are waiting. Count them, so that a partition is
+        # created only when it is due, and move only the events that we have made room for.
+        batch_size = session.execute(COUNT_WAITING, {"limit": limit}).scalar_one()
+        extended_until = partitions.extend(session, partitioned_until, head + batch_size)
+        session.execute(update(HEAD).values(partitioned_until=extended_until))
+    moved = session.execute(MOVE_TO_FEED, {"head": head, "limit": batch_size})
+    return moved.scalar_one_or_none() or 0
 
 
 def _move_on_sqlite(session: Session, head: int, limit: int) -> int:

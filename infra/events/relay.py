@@ -3,6 +3,12 @@
 Every replica of a producer runs a relay. Database locks preserve the order: only one replica at a
 time assigns positions, and only one publishes. Positions are assigned even if the broker is down.
 
+After each round, the relay waits in one of three ways:
+
+- If it moved events, it pauses briefly, so that the next batch can fill (PAUSE_FACTOR).
+- It then sleeps until a commit wakes it, or until it is time to poll (POLL_INTERVAL_SECONDS).
+- If the round failed, it instead tries again after a delay that grows (BACKOFF_SECONDS).
+
 The relay uses the database in every round, so it also notices the end of a database outage.
 """
 
@@ -56,7 +62,9 @@ class Relay:
         self._signal = Signal()
         self._stopping = False
         self._failures = 0
+        """How many rounds in a row have failed."""
         self._batch_size = BATCH_SIZE
+        """How many events one transaction moves. It is halved if the database refuses a batch."""
         database.after_commit(outbox.APPENDED, self.wake)
 
     def wake(self) -> None:
@@ -71,45 +79,39 @@ class Relay:
         """Relay events until stopped. Every error is retried except DeclarationConflict."""
         while not self._stopping:
             self._signal.clear()
-            wait = POLL_INTERVAL_SECONDS
-            started = time.monotonic()
+            started_at = time.monotonic()
             try:
                 moved = self.round()
             except DeclarationConflict:
                 raise
             except Exception as error:
-                self._report(error)
-                # Time spent waiting for an unresponsive broker counts towards the backoff.
-                wait = max(0.0, self._back_off() - (time.monotonic() - started))
+                self._failures += 1
+                self._shrink_batch_if_refused(error)
+                self._report_failure(error)
+                self._back_off(started_at)
             else:
-                outages.database(self._database.service).succeeded(self)
-                outages.broker(self._database.service).succeeded(self)
-                outages.publishing(self._database.service).succeeded(self)
                 self._failures = 0
+                self._report_success()
                 if moved:
-                    pause = min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS)
-                    time.sleep(max(pause, self.min_pause_seconds))
-            self._wait(wait, started)
-
-    def _wait(self, seconds: float, polled_at: float) -> None:
-        """Wait until woken, or until it is time to poll. A failed round is retried on time."""
-        while not self._stopping and not self._signal.wait(seconds):
-            if self._failures or self._database.should_poll(polled_at):
-                return
+                    self._pause(started_at)
+                self._wait_for_events(started_at)
 
     def round(self) -> int:
         """Move committed events to the feed and publish them. Returns the number moved."""
         deadline = time.monotonic() + SEQUENCE_LIMIT_SECONDS
-        count = self._sequence()
-        moved = count
-        while count == self._batch_size:
-            if time.monotonic() > deadline:
-                self.wake()
-                break
+        moved = 0
+        while True:
             count = self._sequence()
             moved += count
-        if count < self._batch_size:
-            self._batch_size = BATCH_SIZE
+            is_outbox_empty = count < self._batch_size
+            if is_outbox_empty:
+                # Whatever made us shrink the batches has now passed through.
+                self._batch_size = BATCH_SIZE
+                break
+            if time.monotonic() > deadline:
+                # Publish what we have, and make `run` start the next round without waiting.
+                self.wake()
+                break
         if self._deliver is not None:
             self._deliver()
         return moved
@@ -122,30 +124,53 @@ class Relay:
         telemetry.SEQUENCED.labels(self._database.service).inc(count)
         return count
 
-    def _report(self, error: Exception) -> None:
-        """Log a failure to relay events as an outage of the component that caused it."""
+    def _pause(self, round_started_at: float) -> None:
+        round_seconds = time.monotonic() - round_started_at
+        pause = min(PAUSE_FACTOR * round_seconds, MAX_PAUSE_SECONDS)
+        time.sleep(max(pause, self.min_pause_seconds))
+
+    def _wait_for_events(self, polled_at: float) -> None:
+        """Wait until woken, or until it is time to poll. An idle service polls less often."""
+        while not self._stopping:
+            was_woken = self._signal.wait(POLL_INTERVAL_SECONDS)
+            if was_woken or self._database.should_poll(polled_at):
+                return
+
+    def _back_off(self, round_started_at: float) -> None:
+        """Wait until woken, or until the failed round is to be tried again."""
+        delay = BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1]
+        # Time spent waiting for an unresponsive broker counts towards the delay.
+        round_seconds = time.monotonic() - round_started_at
+        if not self._stopping:
+            self._signal.wait(max(0.0, delay - round_seconds))
+
+    def _shrink_batch_if_refused(self, error: Exception) -> None:
+        # If the database is up but refuses the move, for example because it takes too long, fewer
+        # events may succeed. Skipping events is no option, because every event must reach the feed.
+        if isinstance(error, SQLAlchemyError) and not is_outage(error):
+            self._batch_size = max(self._batch_size // 2, 1)
+
+    def _report_success(self) -> None:
         service = self._database.service
-        database = outages.database(service)
-        broker = outages.broker(service)
+        outages.database(service).succeeded(self)
+        outages.broker(service).succeeded(self)
+        outages.publishing(service).succeeded(self)
+
+    def _report_failure(self, error: Exception) -> None:
+        """Log a failed round as an outage of the component that caused it.
+
+        A round uses the database, then connects to the broker, and then publishes. The error shows
+        which step failed, and thereby that the steps before it work.
+        """
+        service = self._database.service
         if isinstance(error, SQLAlchemyError):
-            down = database
-            if not is_outage(error):
-                # An event cannot be left out of the feed, but a smaller batch may be accepted.
-                self._batch_size = max(self._batch_size // 2, 1)
+            outages.database(service).failed(error, self)
         elif isinstance(error, PublishRejected):
-            down = outages.publishing(service)
+            outages.database(service).succeeded(self)
+            outages.broker(service).succeeded(self)
+            outages.publishing(service).failed(error, self)
         elif isinstance(error, OSError | AMQPError):
-            down = broker
+            outages.database(service).succeeded(self)
+            outages.broker(service).failed(error, self)
         else:
             log.error("relay_failed", exc_info=error)
-            return
-        # Only the steps before the failed one have succeeded.
-        for earlier in (database, broker):
-            if earlier is down:
-                break
-            earlier.succeeded(self)
-        down.failed(error, self)
-
-    def _back_off(self) -> float:
-        self._failures += 1
-        return BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1]

@@ -3,6 +3,10 @@
 Each batch is one transaction, which includes both deduplication and the handlers' writes. A failed
 batch is bisected to find the failing event, which becomes a dead letter. Database outages propagate
 to the consumer, which retries the same messages.
+
+The consumer decodes each message with `Subscription.read`, and passes the batch to
+`Subscription.handle`. Within a batch, events are grouped by type, so a member's `joined`, `left`,
+`joined` can reach the handlers as `joined`, `joined`, `left`. Handlers must be right in any order.
 """
 
 import builtins
@@ -37,7 +41,10 @@ BATCH_SIZE = 12_000
 MAX_LOGGED_AGE = timedelta(days=1)
 """The maximum age of an event whose correlation id is logged when the event is handled."""
 
-FOREIGN = "the event did not come from the service that publishes its type"
+SPOOFED = "the event did not come from the service that publishes its type"
+
+NO_TRUSTED_TYPE = ""
+"""A `sent_as` that matches no event type, so that even a valid message counts as spoofed."""
 
 Handle = Callable[[Session, list[Event[Any]]], None]
 ByType = dict[str, list[Event[Any]]]
@@ -45,7 +52,10 @@ ByType = dict[str, list[Event[Any]]]
 
 @dataclass(frozen=True, slots=True)
 class Handler:
-    """`handle` receives batches of events of one type, with data loaded into `data_class`."""
+    """The function that handles one event type, and the dataclass for that type's data.
+
+    Several types can share a `handle`, which then gets their events in one list.
+    """
 
     type: str
     data_class: builtins.type
@@ -67,7 +77,7 @@ Message = Event[Any] | UndecodableMessage
 
 @dataclass
 class Subscription:
-    """The handlers of one service, by event type."""
+    """The handlers of one service, by event type. They share one queue and one set of markers."""
 
     name: str
     database: Database
@@ -95,8 +105,8 @@ class Subscription:
     def process_suspects(self, source: str, entries: Sequence[Entry]) -> None:
         """Handle events from the feed of `source` one by one, because one may crash the process.
 
-        Each event is a dead letter while it is being handled. The culprit therefore remains one,
-        and the next process leaves it alone.
+        Each event is first stored as a dead letter, which is deleted when its handler succeeds. An
+        event that crashes the process thus stays a dead letter, and the next process skips it.
         """
         for entry in entries:
             event_type = type_of(source, entry.name)
@@ -115,12 +125,13 @@ class Subscription:
         try:
             event = decode(body, self._load)
         except DecodeError as error:
-            # A spoofed message is stored without a type, so it never counts as processed.
-            is_foreign = sent_as is not None and error.event_type not in (None, sent_as)
-            return UndecodableMessage(body, DecodeError(FOREIGN) if is_foreign else error)
-        if event.has_type_of_source and (sent_as is None or event.type == sent_as):
-            return event
-        return UndecodableMessage(body, DecodeError(FOREIGN))
+            claimed_type = error.event_type
+            if claimed_type is not None and _is_other_type(claimed_type, sent_as):
+                return _spoofed(body)
+            return UndecodableMessage(body, error)
+        if not event.has_type_of_source or _is_other_type(event.type, sent_as):
+            return _spoofed(body)
+        return event
 
     def handle(self, messages: Sequence[Message]) -> list[Event[Any]]:
         """Handle each message from `read`, or store it as a dead letter if it fails.
@@ -138,10 +149,10 @@ class Subscription:
         return self._handle_or_split(events) if events else []
 
     def retry(self, dead_letter_ids: Sequence[UUID] | None = None) -> int:
-        """Retry dead letters, and return their number, including those that failed again.
+        """Retry those of the dead letters that are due, and return how many ids were considered.
 
-        `dead_letter_ids` defaults to the 100 most overdue. A dead letter that is not due is counted
-        but not retried, so call `dead_letters.schedule_retry` first.
+        `dead_letter_ids` defaults to the 100 most overdue, so a result of 0 then means that nothing
+        was due. To retry a dead letter before it is due, call `dead_letters.schedule_retry` first.
         """
         if dead_letter_ids is None:
             with self.database.read_only() as session:
@@ -161,9 +172,11 @@ class Subscription:
             raise DecodeError(f"the data is wrong: {error}", event_type) from error
 
     def _handle_or_split(self, events: list[Event[Any]]) -> list[Event[Any]]:
+        """Handle events in one transaction. If that fails, handle each half in the same way."""
         started = time.perf_counter()
         try:
             with (
+                # If tracing is on, this records a span for each event.
                 spans.handling(self.name, events) as traced,
                 self.database.transaction() as session,
             ):
@@ -213,7 +226,8 @@ class Subscription:
             if not any(event.correlation_id for event in events):
                 continue
             recent_ids = [event.correlation_id for event in events if event.time >= since]
-            for count, ids in split_into_lines(recent_ids, len(events)):
+            # A line has room for only so many ids. The lines' counts add up to `total`.
+            for count, ids in split_into_lines(recent_ids, total=len(events)):
                 log.info(
                     "events_handled", type=event_type, count=count, **batch, correlation_ids=ids
                 )
@@ -239,7 +253,8 @@ class Subscription:
                 dead_letter = dead_letters.lock(session, dead_letter_id, only_if_due=only_if_due)
                 if dead_letter is None:
                     return
-                message = self.read(dead_letter.body, dead_letter.type or "")
+                # A dead letter without a type is invalid or spoofed, and must not pass on a retry.
+                message = self.read(dead_letter.body, dead_letter.type or NO_TRUSTED_TYPE)
                 if isinstance(message, UndecodableMessage):
                     raise message.error
                 new = self._handle_new(session, [message])
@@ -268,3 +283,14 @@ class Subscription:
             attempts=dead_letter.attempts,
             exhausted=dead_letter.exhausted,
         )
+
+
+def _is_other_type(claimed_type: str, sent_as: str | None) -> bool:
+    """Return whether a message claims another type than it was sent as, if that is known."""
+    return sent_as is not None and claimed_type != sent_as
+
+
+def _spoofed(body: bytes) -> UndecodableMessage:
+    # The error has no event type, so neither will the dead letter. Otherwise, discarding it would
+    # mark the real event at the position that it claims as processed.
+    return UndecodableMessage(body, DecodeError(SPOOFED))

@@ -180,7 +180,7 @@ def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
     for source in RECORDS:
         session = sessions[source]
         cursor = sessions["metrics"].get(Cursor, ("metrics", source))
-        after = feed_table.in_new_epoch(session, cursor.position, cursor.epoch) if cursor else 0
+        after = feed_table.resume_position(session, cursor.position, cursor.epoch) if cursor else 0
         page = feed_table.read(session, after, MAX_EVENTS, ROUTING_KEYS)
         if page.next < page.head or page.pending > MAX_EVENTS:
             return None

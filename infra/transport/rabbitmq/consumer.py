@@ -102,7 +102,7 @@ class Consumer:
         if is_new:
             # Schedule the catch-up before declaring the queue. After a crash, the queue would exist
             # and no catch-up would be scheduled.
-            self._reader.fall_behind()
+            self._reader.mark_behind()
         with time_limit(DECLARE_TIMEOUT_SECONDS):
             # Check the exchanges first, so that a failure cannot leave behind a queue without
             # bindings.
@@ -114,7 +114,7 @@ class Consumer:
                 bind_queue(connection, self._queue, exchange_of(source), routing_keys)
         # A catch-up that ended before the queue was bound has missed the events in between.
         if is_new:
-            self._reader.fall_behind()
+            self._reader.mark_behind()
         self._has_bound = True
         self._repair.wake()
 

@@ -325,7 +325,7 @@ def test_discarded_dead_letter_counts_as_handled(
     assert discarded(database, Selection()) == 2
     assert freshness.report().current
     fake_subscriber.poison = set()
-    pump.fall_behind()
+    pump.mark_behind()
     pump.run("sample", lambda: True)
     assert fake_subscriber.handled == []
 

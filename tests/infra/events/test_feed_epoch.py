@@ -46,11 +46,11 @@ def test_reader_position_is_translated_to_the_new_epoch(database: Database) -> N
     published(database, 5)
     with database.read_only() as session:
         places = {
-            (after, epoch): feed_table.in_new_epoch(session, after, epoch)
+            (after, epoch): feed_table.resume_position(session, after, epoch)
             for epoch in (first, second, third)
             for after in (1, 4, 9)
         }
-        assert feed_table.in_new_epoch(session, 9, "another") == 0
+        assert feed_table.resume_position(session, 9, "another") == 0
     assert places == {
         (1, first): 1,
         (4, first): 2,

@@ -104,7 +104,7 @@ def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) 
     catch_up(pump_of(fake_subscriber, database))
     wants(fake_subscriber, OtherHappened)
     pump = pump_of(fake_subscriber, database)
-    pump.fall_behind()
+    pump.mark_behind()
     catch_up(pump)
     assert fake_subscriber.handled == [1]
 

@@ -64,7 +64,8 @@ class Changes:
 
 
 def list_changes(session: Session, where: ColumnElement[bool], query: ChangeLogQuery) -> Changes:
-    statement = select(ChangeEntry).where(where, ChangeEntry.is_routine.in_({False, query.routine}))
+    routine_values = {False, True} if query.routine else {False}
+    statement = select(ChangeEntry).where(where, ChangeEntry.is_routine.in_(routine_values))
     found = page(session, statement, CHANGE_ORDER, query)
     return Changes(items=[from_attributes(Change, entry) for entry in found.items], next=found.next)
 

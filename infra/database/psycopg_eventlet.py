@@ -54,7 +54,11 @@ def _limit_statements(connection: object, _record: object) -> None:
 
 
 def resolve_hosts(_dialect: object, _record: object, _args: object, params: dict[str, Any]) -> None:
-    """Resolve the database's host names without blocking, and pass the addresses to libpq."""
+    """Resolve the database's host names without blocking, and pass the addresses to libpq.
+
+    libpq takes parallel lists. If the host `db` has two addresses, we pass `host=db,db`,
+    `hostaddr=10.0.0.1,10.0.0.2` and `port=5432,5432`.
+    """
     if not params.get("host") or "hostaddr" in params:
         return
     ports = cycle(str(params.get("port", "")).split(","))
@@ -65,7 +69,9 @@ def resolve_hosts(_dialect: object, _record: object, _args: object, params: dict
     ]
     if not targets:
         raise psycopg2.OperationalError(f"the host {params['host']} is stopped or unknown")
-    params["host"], params["hostaddr"], params["port"] = map(",".join, zip(*targets, strict=True))
+    params["host"] = ",".join(host for host, _, _ in targets)
+    params["hostaddr"] = ",".join(address for _, address, _ in targets)
+    params["port"] = ",".join(port for _, _, port in targets)
 
 
 def _look_up(host: str) -> list[str]:

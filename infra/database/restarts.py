@@ -17,6 +17,8 @@ from infra.database import Base, Database, UtcDateTime
 from infra.localisation import clock
 
 MIN_CRASHES = 3
+"""After this many crashes in a row, `count_crashes` reports them, which raises an alarm."""
+
 MAX_GAP = timedelta(hours=1)
 """Crashes are counted together while no more than this passes between two starts."""
 
@@ -46,12 +48,15 @@ def record_start(database: Database, settings: Config) -> None:
         if row is None:
             row = ProcessStart(place=place, crashes=0)
         elif not row.has_stopped:
+            # The previous process crashed.
             gap = now - row.started_at
             row.crashes = row.crashes + 1 if gap <= MAX_GAP else 1
             if row.crashes >= MIN_CRASHES:
-                # The alarm must last until the next crash, and supervisors double their delay.
+                # Keep the alarm on until the next crash. Docker and Kubernetes double their delay
+                # before each restart, so that crash may take twice as long as this one.
                 row.alarm_until = now + MIN_ALARM + 2 * gap
         elif row.alarm_until is None or row.alarm_until < now:
+            # An orderly stop resets the count, unless the alarm is still on.
             row.crashes = 0
         row.started_at = now
         row.has_stopped = False

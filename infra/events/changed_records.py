@@ -6,7 +6,7 @@ Just before a transaction commits, each record that it changed gets one event wi
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import fields
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import event, inspect, select
@@ -19,9 +19,13 @@ from infra.database.engine import WriteSession
 from infra.events import outbox
 from infra.events.event import DomainEvent
 
-_EVENTS: dict[
-    type[Any], tuple[Callable[[UUID], DomainEvent], InstrumentedAttribute[bool] | None]
-] = {}
+
+class _Announcement(NamedTuple):
+    event_of: Callable[[UUID], DomainEvent]
+    secret_column: InstrumentedAttribute[bool] | None
+
+
+_ANNOUNCEMENTS: dict[type[Any], _Announcement] = {}
 
 
 def announce_changes(
@@ -35,12 +39,14 @@ def announce_changes(
 ) -> None:
     """Publish `event_of(id)` whenever a row is added, deleted, or changed in what `response` shows.
 
+    `response` is the dataclass with which the API returns the record, such as an activity.
+
     A column is shown if `response` has a field of its name, or if it is in `also`. Rows where
     `unless` is true are never announced. Turn off `inserts` if another event announces new rows.
     """
     shown = [field.name for field in fields(response) if field.name in inspect(model).columns]
     track_changes(model, model.id, *shown, *also, inserts=inserts)
-    _EVENTS[model] = event_of, unless
+    _ANNOUNCEMENTS[model] = _Announcement(event_of, secret_column=unless)
 
 
 @event.listens_for(WriteSession, "before_commit")
@@ -49,15 +55,15 @@ def _publish_changes(session: Session) -> None:
         return
     session.flush()
     changed: dict[type[Any], set[UUID]] = defaultdict(set)
-    for _, model, ids in session.info.pop(CHANGED, ()):
+    for _savepoint, model, ids in session.info.pop(CHANGED, ()):
         changed[model] |= ids
-    for model, (event_of, is_secret) in _EVENTS.items():
+    for model, (event_of, secret_column) in _ANNOUNCEMENTS.items():
         # The events are sorted, so that their order says nothing about what was done.
         for part in in_chunks(sorted(changed[model]), STATEMENT_ROWS):
             secret: set[UUID] = set()
-            if is_secret is not None:
+            if secret_column is not None:
                 secret.update(
-                    session.scalars(select(model.id).where(model.id.in_(part), is_secret))
+                    session.scalars(select(model.id).where(model.id.in_(part), secret_column))
                 )
             outbox.append(
                 session, *(event_of(record_id) for record_id in part if record_id not in secret)

@@ -41,8 +41,9 @@ class Person:
     """A member who has signed in.
 
     `roles` are the member's roles in the token's unit. `reach` is the highest unit in which this
-    session may act as an officer, or None if the member signed in with a mailed code. `verified_at`
-    is when they last used a passkey or single sign-on.
+    session may act as an officer, or None if the member signed in with a mailed code. It applies to
+    all of the session's tokens, each of which is for one unit. `verified_at` is when they last used
+    a passkey or single sign-on.
     """
 
     member_id: UUID

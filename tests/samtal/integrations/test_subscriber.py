@@ -65,6 +65,11 @@ class Operator:
             **addresses_of(feeds),
         }
 
+    def load_settings(self) -> config.Config:
+        """Return the settings with which the commands run."""
+        with patch.dict("os.environ", self._env):
+            return config.load()
+
     def says(self, *arguments: str, ok: bool = True, **env: str) -> Result:
         result = CliRunner().invoke(command, arguments, env={**self._env, **env})
         assert (result.exit_code == 0) == ok, result.output
@@ -85,7 +90,7 @@ class Operator:
         return {binding["routing_key"] for binding in bindings if binding["source"]}
 
     def publish(self, key: str, count: int) -> None:
-        """Publish `count` messages with publisher confirms. Raises if one is not confirmed."""
+        """Publish `count` messages, with the bodies 0, 1 and so on. Raises unless all arrive."""
         with pika.BlockingConnection(pika.URLParameters(self.uri)) as connection:
             channel = connection.channel()
             channel.confirm_delivery()
@@ -365,35 +370,85 @@ def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: O
     assert operator.bindings("osprey") == {"conversation_logged"}
 
 
-def test_secrets_from_an_earlier_key_are_named_and_a_rotation_locks_them_out(
-    operator: Operator, real: System
-) -> None:
-    with patch("samtal.integrations.subscriber._derive_credentials", return_value=["a" * 40] * 2):
-        old = operator.add("magpie")
-    current = operator.add("rook")
-    with patch.dict("os.environ", operator._env):
-        settings = config.load()
+@pytest.fixture
+def outdated(operator: Operator) -> Iterator[dict[str, str]]:
+    """The settings of a subscriber whose secrets were derived from an earlier key."""
+    name = f"magpie{uuid4().hex[:8]}"
+    earlier_secrets = ["a" * 40, "a" * 40]
+    with patch("samtal.integrations.subscriber._derive_credentials", return_value=earlier_secrets):
+        settings = operator.add(name)
+    yield settings
+    # The tests share the broker, so leave no outdated secrets for the doctor to find.
+    operator.add(name)
 
-    def noted() -> list[str]:
-        return [e.name for e in subscriber_findings(settings) if e.ok and e.remark == "note"]
 
-    assert noted() == ["subscriber magpie"]
-    assert request_token(old).ok
-    operator.publish("conversation_logged", 1)
+def name_of(subscriber: dict[str, str]) -> str:
+    return subscriber["AMQP_QUEUE"]
+
+
+def doctors_notes(operator: Operator) -> list[str]:
+    """Return the names of the doctor's findings about subscribers that are notes, not faults."""
+    findings = subscriber_findings(operator.load_settings())
+    return [finding.name for finding in findings if finding.ok and finding.remark == "note"]
+
+
+def rotate_keys(operator: Operator, real: System) -> None:
+    """Run the step of a key rotation that concerns subscribers."""
+    # The operator's settings name no real database, so supply that of the running access service.
     database = closing(database_of(real.running["access"], "access"))
     with patch("samtal.keys.rotate_keys.open_database", return_value=database):
-        lock_out_subscribers(settings, operator.management)
-    assert request_token(old).status_code == 401
+        lock_out_subscribers(operator.load_settings(), operator.management)
+
+
+def take_message(subscriber: dict[str, str]) -> bytes:
+    with connect(subscriber) as connection:
+        _, _, body = connection.channel().basic_get(subscriber["AMQP_QUEUE"], auto_ack=True)
+    return bytes(body)
+
+
+def test_doctor_names_only_the_subscriber_with_secrets_from_an_earlier_key(
+    operator: Operator, outdated: dict[str, str]
+) -> None:
+    operator.add("raven")
+    assert doctors_notes(operator) == [f"subscriber {name_of(outdated)}"]
+
+
+def test_rotation_locks_out_secrets_from_an_earlier_key(
+    operator: Operator, real: System, outdated: dict[str, str]
+) -> None:
+    assert request_token(outdated).ok
+
+    rotate_keys(operator, real)
+
+    assert request_token(outdated).status_code == 401
     with pytest.raises(AMQPConnectionError):
-        pika.BlockingConnection(pika.URLParameters(old["AMQP_URI"]))
-    assert noted() == ["subscriber magpie"]
-    for credentials in (current, operator.add("magpie")):
-        assert request_token(credentials).ok
-        with pika.BlockingConnection(pika.URLParameters(credentials["AMQP_URI"])) as connection:
-            assert (
-                connection.channel().basic_get(credentials["AMQP_QUEUE"], auto_ack=True)[2] == b"0"
-            )
-    assert noted() == []
+        connect(outdated)
+    assert doctors_notes(operator) == [f"subscriber {name_of(outdated)}"]
+
+
+def test_rotation_spares_a_subscriber_with_current_secrets(
+    operator: Operator, real: System
+) -> None:
+    current = operator.add("rook")
+    operator.publish("conversation_logged", 1)
+
+    rotate_keys(operator, real)
+
+    assert request_token(current).ok
+    assert take_message(current) == b"0"
+
+
+def test_locked_out_subscriber_keeps_its_events_when_it_is_added_again(
+    operator: Operator, real: System, outdated: dict[str, str]
+) -> None:
+    operator.publish("conversation_logged", 1)
+    rotate_keys(operator, real)
+
+    renewed = operator.add(name_of(outdated))
+
+    assert request_token(renewed).ok
+    assert take_message(renewed) == b"0"
+    assert doctors_notes(operator) == []
 
 
 def test_repeating_the_command_restores_lost_topic_permissions(operator: Operator) -> None:
@@ -512,8 +567,7 @@ def test_repeated_add_never_restores_an_ended_secret(
 
 def test_add_reconnects_a_subscriber_that_the_doctor_finds_cut_off(operator: Operator) -> None:
     operator.add("wren")
-    with patch.dict("os.environ", operator._env):
-        settings = config.load()
+    settings = operator.load_settings()
 
     def faults() -> str:
         found = subscriber_findings(settings)

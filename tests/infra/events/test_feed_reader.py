@@ -30,24 +30,24 @@ class OtherHappenedV2(SampleEvent, subject="other/{number}", version=2):
     number: int
 
 
-def others(database: Database, *numbers: int) -> None:
+def publish_others(database: Database, *numbers: int) -> None:
     with database.transaction() as session:
         outbox.append(session, *(OtherHappened(number) for number in numbers))
     with database.transaction() as session:
         outbox.sequence(session)
 
 
-def wants(fake_subscriber: FakeSubscriber, event_class: type[SampleEvent]) -> None:
+def subscribe(fake_subscriber: FakeSubscriber, event_class: type[SampleEvent]) -> None:
     fake_subscriber.subscription.add(Handler(event_class.type(), ThingData, fake_subscriber.handle))
 
 
-def pump_of(fake_subscriber: FakeSubscriber, database: Database) -> FeedReader:
+def reader_of(fake_subscriber: FakeSubscriber, database: Database) -> FeedReader:
     return FeedReader(fake_subscriber.subscription, {"sample": LocalFeed(database)})
 
 
-def catch_up(pump: FeedReader) -> None:
-    pump.run("sample", lambda: True)
-    assert pump.behind() == []
+def catch_up(reader: FeedReader) -> None:
+    reader.run("sample", lambda: True)
+    assert reader.behind() == []
 
 
 def test_reader_yields_to_other_threads_between_batches(database: Database) -> None:
@@ -70,7 +70,7 @@ def test_reader_respects_subscription_batch_size(database: Database) -> None:
         Handler(TYPE, ThingData, lambda _, some: sizes.append(len(some)))
     )
     published(database, 1, 2, 3, 4, 5)
-    catch_up(pump_of(fake_subscriber, database))
+    catch_up(reader_of(fake_subscriber, database))
     assert sizes == [2, 2, 1]
 
 
@@ -79,33 +79,33 @@ def test_new_event_type_is_backfilled_without_duplicates(
 ) -> None:
     fake_subscriber = FakeSubscriber(database)
     published(database, 1)
-    others(database, 2)
+    publish_others(database, 2)
     published(database, 3)
-    catch_up(pump_of(fake_subscriber, database))
+    catch_up(reader_of(fake_subscriber, database))
     assert fake_subscriber.handled == [1, 3]
-    wants(fake_subscriber, OtherHappened)
-    pump = pump_of(fake_subscriber, database)
-    assert pump.behind() == ["sample"]
-    catch_up(pump)
+    subscribe(fake_subscriber, OtherHappened)
+    reader = reader_of(fake_subscriber, database)
+    assert reader.behind() == ["sample"]
+    catch_up(reader)
     assert fake_subscriber.handled == [1, 3, 2]
 
 
 def test_unsubscribing_from_event_type_does_not_reread_feed(database: Database) -> None:
     fake_subscriber = FakeSubscriber(database)
-    wants(fake_subscriber, OtherHappened)
-    others(database, 1)
-    catch_up(pump_of(fake_subscriber, database))
-    assert pump_of(FakeSubscriber(database), database).behind() == []
+    subscribe(fake_subscriber, OtherHappened)
+    publish_others(database, 1)
+    catch_up(reader_of(fake_subscriber, database))
+    assert reader_of(FakeSubscriber(database), database).behind() == []
 
 
 def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) -> None:
     fake_subscriber = FakeSubscriber(database)
-    others(database, 1)
-    catch_up(pump_of(fake_subscriber, database))
-    wants(fake_subscriber, OtherHappened)
-    pump = pump_of(fake_subscriber, database)
-    pump.mark_behind()
-    catch_up(pump)
+    publish_others(database, 1)
+    catch_up(reader_of(fake_subscriber, database))
+    subscribe(fake_subscriber, OtherHappened)
+    reader = reader_of(fake_subscriber, database)
+    reader.mark_behind()
+    catch_up(reader)
     assert fake_subscriber.handled == [1]
 
 
@@ -114,38 +114,38 @@ def test_lag_includes_old_events_of_newly_subscribed_type(
     database: Database,
 ) -> None:
     fake_subscriber = FakeSubscriber(database)
-    others(database, 1)
+    publish_others(database, 1)
     append(database, *range(2100))
     sequence(database, limit=5000)
-    catch_up(pump_of(fake_subscriber, database))
+    catch_up(reader_of(fake_subscriber, database))
     feeds = {"sample": LocalFeed(database)}
     assert LagReport(fake_subscriber.subscription, feeds).report().current
-    wants(fake_subscriber, OtherHappened)
+    subscribe(fake_subscriber, OtherHappened)
     report = LagReport(fake_subscriber.subscription, feeds).report()
     assert not report.current
     assert report.sources[0].behind_events > 0
-    catch_up(pump_of(fake_subscriber, database))
+    catch_up(reader_of(fake_subscriber, database))
     assert LagReport(fake_subscriber.subscription, feeds).report().current
     assert fake_subscriber.handled[-1] == 1
 
 
 def test_reader_finishes_even_if_feed_keeps_growing(database: Database) -> None:
-    pump = pump_of(FakeSubscriber(database), database)
+    reader = reader_of(FakeSubscriber(database), database)
     looks = iter(range(10))
 
     def going_on() -> bool:
         published(database, 1)
         return next(looks, None) is not None
 
-    pump.run("sample", going_on)
-    assert pump.behind() == []
+    reader.run("sample", going_on)
+    assert reader.behind() == []
 
 
 def test_feed_is_not_searched_beyond_the_scan_limit(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 3)
-    others(database, 1, 2, 3, 4)
+    publish_others(database, 1, 2, 3, 4)
     published(database, 5, 6)
     feed = LocalFeed(database)
     names = {"thing_happened"}
@@ -160,9 +160,9 @@ def test_large_lag_is_estimated_from_all_remaining_events(
     monkeypatch.setattr(lag_report, "BATCH_SIZE", 2)
     monkeypatch.setattr(lag_report, "MAX_PAGES", 1)
     fake_subscriber = FakeSubscriber(database)
-    catch_up(pump_of(fake_subscriber, database))
+    catch_up(reader_of(fake_subscriber, database))
     published(database, *range(5))
-    others(database, 6, 7)
+    publish_others(database, 6, 7)
     report = LagReport(fake_subscriber.subscription, {"sample": LocalFeed(database)}).report()
     assert report.sources[0].behind_events == 7
 

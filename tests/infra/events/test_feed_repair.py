@@ -37,6 +37,7 @@ def start(fake_subscriber: FakeSubscriber) -> FeedRepair:
 
 
 def find_and_repair(repair: FeedRepair) -> None:
+    """Check twice: the first check finds a gap, and the second repairs it if it is old enough."""
     repair.check()
     repair.check()
 
@@ -112,6 +113,8 @@ def test_backlog_is_left_to_the_queue_while_it_moves(
     repair.check()
     assert fake_subscriber.handled == [1]
 
+    # The cursor has not moved since the last check, so 2 and 3 are repaired. Event 4 is newer than
+    # that check, and may still arrive.
     publish_bodies(database, 4)
     repair.check()
     assert fake_subscriber.handled == [1, 2, 3]

@@ -16,7 +16,7 @@ from infra.events.feed_table import HEAD, FeedRow
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from infra.security.context import Context, use_context
-from tests.infra.events.feeds import tables
+from tests.infra.events.feeds import append, sequence, tables
 from tests.infra.samples import ThingHappened, ThingUntold, published
 
 
@@ -32,25 +32,30 @@ def test_event_of_rolled_back_transaction_is_not_published(database: Database) -
 
 
 def test_only_committed_traceable_events_are_logged(database: Database) -> None:
+    committed = ThingHappened(1)
+    anonymous = ThingUntold(2)
+    committed_in_savepoint = ThingHappened(3)
+    rolled_back = ThingHappened(4)
     with (
         capture_logs() as lines,
         use_context(Context("request")),
         database.transaction() as session,
     ):
-        outbox.append(session, ThingHappened(1), ThingUntold(2))
+        outbox.append(session, committed, anonymous)
         with session.begin_nested():
-            outbox.append(session, ThingHappened(3))
+            outbox.append(session, committed_in_savepoint)
         with session.begin_nested() as preview:
             with session.begin_nested():
-                outbox.append(session, ThingHappened(4))
+                outbox.append(session, rolled_back)
             preview.rollback()
-        assert lines == []
+        assert lines == [], "nothing is logged before the commit"
     assert {line["event"] for line in lines} == {"events_committed"}
     logged = [(line["type"], line["count"], line["correlation_ids"]) for line in lines]
     assert logged == [("sample.thing_happened.v1", 2, ["request"])]
 
 
 def test_positions_are_consecutive_in_commit_order(database: Database) -> None:
+    # `published` commits one event for each number, and returns the whole feed.
     events = published(database, 5, 3, 9)
     assert [event.position for event in events] == [1, 2, 3]
     assert [event.data["number"] for event in events] == [5, 3, 9]
@@ -86,11 +91,14 @@ def test_event_that_passes_half_a_partition_creates_the_next(database: Database)
     with database.transaction() as session:
         session.execute(update(HEAD).values(head=size // 2 - 1))
 
-    for expected in ({"feed_1": 1}, {"feed_1": 2, f"feed_{size + 1}": 0}):
-        with database.transaction() as session:
-            outbox.append(session, ThingHappened(1))
-            outbox.sequence(session)
-        assert tables(database) == expected
+    # `tables` gives each partition, named after its first position, with its number of events.
+    append(database, 1)
+    sequence(database)
+    assert tables(database) == {"feed_1": 1}
+
+    append(database, 2)
+    sequence(database)
+    assert tables(database) == {"feed_1": 2, f"feed_{size + 1}": 0}
 
 
 def test_sequencing_moves_events_from_outbox_to_feed(database: Database) -> None:
@@ -100,17 +108,23 @@ def test_sequencing_moves_events_from_outbox_to_feed(database: Database) -> None
         assert session.scalar(select(func.count()).select_from(FeedRow)) == 3
 
 
-def test_event_carries_correlation_causation_and_trace_ids(database: Database) -> None:
-    with use_context(Context("request-1", None, "00-trace")), database.transaction() as session:
-        outbox.append(session, ThingHappened(1))
-    (first,) = published(database)
-    assert first.correlation_id == "request-1"
-    assert first.traceparent == "00-trace"
+def test_event_carries_correlation_and_trace_ids_of_its_request(database: Database) -> None:
+    with use_context(Context("request-1", traceparent="00-trace")):
+        append(database, 1)
+    (event,) = published(database)
+    assert event.correlation_id == "request-1"
+    assert event.traceparent == "00-trace"
+
+
+def test_event_names_its_cause_and_inherits_its_correlation_id(database: Database) -> None:
+    with use_context(Context("request-1")):
+        append(database, 1)
+    (cause,) = published(database)
     with database.transaction() as session:
-        outbox.append(session, ThingHappened(2), cause=first)
-    second = published(database)[1]
-    assert second.causation_id == str(first.id)
-    assert second.correlation_id == "request-1"
+        outbox.append(session, ThingHappened(2), cause=cause)
+    _, effect = published(database)
+    assert effect.causation_id == str(cause.id)
+    assert effect.correlation_id == "request-1"
 
 
 def test_anonymous_event_has_no_tracing_ids_or_exact_time(database: Database) -> None:
@@ -127,7 +141,7 @@ def test_anonymous_event_has_no_tracing_ids_or_exact_time(database: Database) ->
         assert event.causation_id is None
         assert event.traceparent is None
         assert event.time == f"{clock.today()}T00:00:00.000000Z"
-        assert event.id.version == 4
+        assert event.id.version == 4  # A random UUID. Other events' ids contain the time.
     with database.read_only() as session:
         times = session.scalars(select(FeedRow.time).order_by(FeedRow.position)).all()
     assert set(times[1:]) == {clock.start_of(clock.today())}

@@ -1,4 +1,8 @@
-"""Tests that a failing event becomes a dead letter without blocking other events."""
+"""Tests that each event takes effect once, and that a failing event blocks no others.
+
+Each sample event carries a number. The fake subscriber lists the numbers that it has handled in
+`handled`, and raises for those in `poison`.
+"""
 
 import pytest
 from sqlalchemy.exc import OperationalError
@@ -28,21 +32,40 @@ def test_redelivered_batch_is_handled_once(
     assert fake_subscriber.handled == [1, 2, 3]
 
 
-def test_batch_is_logged_by_type_unless_anonymous(
+def test_skipped_duplicates_are_logged_before_the_handled_events(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    first, second = publish_bodies(database, 1, 2)
+    handle_messages(fake_subscriber.subscription, [second])
+    with capture_logs() as lines:
+        handle_messages(fake_subscriber.subscription, [first, second])
+    duplicates, handled = lines
+    assert duplicates["event"] == "duplicates_skipped"
+    assert duplicates["count"] == 1
+    assert handled["count"] == 1
+
+
+def test_large_batch_is_logged_with_100_correlation_ids_on_each_line(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    batch = publish_bodies(database, *range(101))
+    with capture_logs() as lines:
+        handle_messages(fake_subscriber.subscription, batch)
+    logged = [(line["type"], line["count"], len(line["correlation_ids"])) for line in lines]
+    assert logged == [(TYPE, 100, 100), (TYPE, 1, 1)]
+
+
+def test_anonymous_event_is_handled_but_not_logged(
     database: Database, fake_subscriber: FakeSubscriber
 ) -> None:
     fake_subscriber.subscription.add(Handler(ThingUntold.type(), ThingData, fake_subscriber.handle))
     with database.transaction() as session:
-        outbox.append(session, ThingUntold(0))
-    batch = publish_bodies(database, *range(1, 103))
-    handle_messages(fake_subscriber.subscription, batch[-1:])
+        outbox.append(session, ThingUntold(1))
+    batch = publish_bodies(database, 2)
     with capture_logs() as lines:
         handle_messages(fake_subscriber.subscription, batch)
-    duplicates, *handled = lines
-    assert duplicates["event"] == "duplicates_skipped"
-    assert duplicates["count"] == 1
-    logged = [(line["type"], line["count"], len(line["correlation_ids"])) for line in handled]
-    assert logged == [(TYPE, 100, 100), (TYPE, 1, 1)]
+    assert fake_subscriber.handled == [1, 2]
+    assert [(line["type"], line["count"]) for line in lines] == [(TYPE, 1)]
 
 
 def test_poison_event_does_not_block_the_rest_of_its_batch(
@@ -52,10 +75,19 @@ def test_poison_event_does_not_block_the_rest_of_its_batch(
     handle_messages(fake_subscriber.subscription, publish_bodies(database, *range(1, 21)))
     assert sorted(fake_subscriber.handled) == [n for n in range(1, 21) if n != 13]
     (dead_letter,) = stored_dead_letters(database)
-    assert dead_letter.error.startswith("RuntimeError in tests.infra.fake_subscriber.")
-    assert "cannot take" not in dead_letter.error
     assert b'"number":13' in dead_letter.body
     assert dead_letter.retry_at is not None
+
+
+def test_dead_letter_says_where_the_handler_failed_but_not_its_message(
+    database: Database, fake_subscriber: FakeSubscriber
+) -> None:
+    fake_subscriber.poison = {1}
+    handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
+    (dead_letter,) = stored_dead_letters(database)
+    assert dead_letter.error.startswith("RuntimeError in tests.infra.fake_subscriber.")
+    # This is the fake handler's message. A real one could contain personal data.
+    assert "cannot take" not in dead_letter.error
 
 
 def test_dead_letter_is_deleted_after_successful_retry(
@@ -63,7 +95,7 @@ def test_dead_letter_is_deleted_after_successful_retry(
 ) -> None:
     fake_subscriber.poison = {1}
     handle_messages(fake_subscriber.subscription, publish_bodies(database, 1))
-    assert fake_subscriber.subscription.retry() == 0
+    assert fake_subscriber.subscription.retry() == 0  # The first retry is not due yet.
     schedule_retry(database)
     fake_subscriber.poison = set()
     assert fake_subscriber.subscription.retry() == 1

@@ -88,6 +88,19 @@ def test_export_includes_member_history_and_access_log(
     assert result["merged"] == []
 
 
+def test_officers_export_omits_readings_by_samtals_services(
+    database: Database, vault: Vault
+) -> None:
+    member_id = create_member(database, vault).id
+    with database.transaction() as session:
+        log_access(session, who="service:mail", members=[member_id], purpose=WHY, what="mail")
+        log_access(session, who="a clerk", members=[member_id], purpose=WHY, what="read")
+
+    result = exported(database, vault, member_id)
+
+    assert [access["who"] for access in result["access_log"]] == ["a clerk"]
+
+
 def test_export_omits_only_binary_columns_and_link_owner(database: Database, vault: Vault) -> None:
     result = exported(database, vault, create_member(database, vault).id)
 

@@ -33,7 +33,10 @@ def _build_vaults(resources: Resources) -> Vaults:
 
 
 LockedTree = Annotated[Tree, LOCKED]
-"""The type of a route's `tree` if no unit may be moved, merged or closed until it has committed."""
+"""The type of a route's `tree` if no unit may be moved, merged or closed until it has committed.
+
+`@http` sees the mark LOCKED, and gets the argument from `unit_tree(session, lock=True)`.
+"""
 
 
 class EntrypointsBase(Service):
@@ -66,7 +69,9 @@ class EntrypointsBase(Service):
 
         Call this outside a transaction, because the first call may start its own transaction.
         """
-        return self.vaults.open(self.database, context.current().sender or "")
+        # The sender identifies the caller's token in digests of requests. A job has no sender.
+        sender = context.current().sender or ""
+        return self.vaults.open(self.database, sender)
 
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
         """Return the unit tree. If `lock` is true, block changes to the tree until the commit."""
@@ -74,7 +79,12 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def open_session(self, route: Route, request: Mapping[str, Any]) -> Iterator[Session]:
-        """Open a route's transaction. A GET with `X-Purpose` commits, to save its access log."""
+        """Open the transaction that `@http` passes to a route as `session`.
+
+        `request` has the route's validated arguments by name, such as `headers` and `body`. A GET
+        is normally read-only. With the header `X-Purpose` it reads personal data, and therefore
+        needs to write to the access log.
+        """
         purpose = getattr(request.get("headers"), "purpose", None)
         if purpose is not None:
             # `member_view` needs the vault, whose first opening may start its own transaction.
@@ -87,13 +97,17 @@ class EntrypointsBase(Service):
     def member_view(
         self, session: Session, purpose: str | None, scope: str = PERSONAL_SCOPE
     ) -> MemberView:
-        """Return a builder of member responses, with personal data only if a reason is given."""
+        """Return a builder of member responses, with personal data only if a reason is given.
+
+        With a `purpose`, this opens the vault. A route that starts its own transaction must
+        therefore have opened the vault before, for example by taking a `vault` argument.
+        """
         who = self.caller.subject
         if purpose is None:
-            return MemberView(session, who, None, None, whole=False)
+            return MemberView(session, who, purpose=None, vault=None, whole=False)
         self.caller.require(scope)
-        whole = PERSONAL_SCOPE in self.caller.scopes
-        return MemberView(session, who, purpose, self.open_vault(), whole)
+        may_see_all_details = PERSONAL_SCOPE in self.caller.scopes
+        return MemberView(session, who, purpose, self.open_vault(), whole=may_see_all_details)
 
     @contextmanager
     def log_refusal(self, purpose: str | None) -> Iterator[None]:

@@ -1,4 +1,12 @@
-"""An append-only log of reads of personal data, with the reader, time and purpose."""
+"""An append-only log of reads of personal data, with the reader, time and purpose.
+
+Members can read their own entries, except those that are withheld. For example, head office looks
+at two possible duplicates, in Malmö and in Lund. Their entries are withheld, since they would tell
+each of the two that somebody with similar details is in the register.
+
+The log also limits how much an officer can read. After MAX_PEOPLE_A_DAY people in one day,
+`log_access` requires a recent use of the passkey, and a job tells the chairs.
+"""
 
 from collections.abc import Collection
 from datetime import date, datetime
@@ -32,7 +40,7 @@ ACCESS_KINDS = (
 
 
 COUNTED_KINDS = ("read", "list", "search")
-"""The kinds of access that count towards the daily limit on reading people's details."""
+"""The kinds of access that count towards the daily limit, as does one person's export."""
 
 MAX_PEOPLE_A_DAY = 500
 
@@ -45,6 +53,7 @@ def current_actor_columns() -> dict[str, str | None]:
 def actor_columns(who: str) -> dict[str, str | None]:
     """Return the column values that record `who` as the actor in the current request."""
     about = context.current()
+    # None marks a system. A member who acts without a role has the empty string.
     roles = None if about.person is None else " ".join(about.person.roles)
     return {"who": who, "who_roles": roles, "who_unit": about.unit or None}
 
@@ -107,16 +116,31 @@ def log_access(
     if not members:
         return
     now = clock.now()
+    day = clock.day_of(now)
     common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **actor_columns(who)}
     common["is_withheld"] = is_withheld
-    # An exported list does not count here, because it is reported to the chairs separately.
-    shows_details = what in COUNTED_KINDS or (what == "export" and len(members) == 1)
-    if is_counted := shows_details and not who.startswith("service:"):
-        common["counted_on"] = clock.day_of(now)
-        session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
+    is_counted = _counts_towards_limit(who, what, len(members))
+    if is_counted:
+        common["counted_on"] = day
+        session.execute(insert(UncheckedReading).values(who=who, day=day))
     insert_all(session, Access, [{"member_id": member_id, **common} for member_id in members])
+    if is_counted:
+        _require_passkey_if_over_limit(session, who, day)
+
+
+def _counts_towards_limit(who: str, what: str, member_count: int) -> bool:
+    is_samtal_itself = who.startswith("service:")  # Such as "service:mail".
+    if is_samtal_itself:
+        return False
+    if what == "export":
+        # The export of a whole list is reported to the chairs separately.
+        return member_count == 1
+    return what in COUNTED_KINDS
+
+
+def _require_passkey_if_over_limit(session: Session, who: str, day: date) -> None:
     person = context.current().person
-    if is_counted and person and person.roles and is_over_limit(session, who, clock.day_of(now)):
+    if person and person.roles and is_over_limit(session, who, day):
         person.require_recent_auth()
 
 

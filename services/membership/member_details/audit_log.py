@@ -1,4 +1,12 @@
-"""The audit log, which records sensitive actions such as appointments, exports and erasures."""
+"""Writes the two logs that chairs read: the audit log, and members' entries in the change log.
+
+The audit log records sensitive actions such as appointments, exports and erasures. Use cases call
+`record`. What happens in the access service, such as a new passkey, arrives as an event.
+
+The change log belongs to `infra`, which notes who called which operation. This module adds the
+*effect* on each member, such as `fee_lowered`. Nobody has to call anything for that: importing the
+module installs `_record_memberships`, which compares old and new values after every flush.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -70,8 +78,13 @@ Effect = Literal[
     "member_renamed",
     "unit_moved_out",
 ]
+"""The effects in the change log. The code that renames or moves records the last two itself."""
 
-KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
+KIND_OF_INVITATION_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
+"""The audit kind for an invitation to create a passkey, by the reason why it was sent."""
+
+MAX_CHANGE_LENGTH = 30 - len("connection_")
+"""A connection's change, such as `revoked`, must fit in `AuditEntry.kind` after that prefix."""
 
 
 class AuditEntry(ActorMixin, Base):
@@ -91,6 +104,7 @@ class AuditEntry(ActorMixin, Base):
     connection: Mapped[str | None] = mapped_column(String(64))
 
 
+# The next three classes are the payloads of the access service's events.
 @dataclass(frozen=True, kw_only=True)
 class InvitationData:
     invitation_id: UUID
@@ -111,11 +125,13 @@ class PasskeyData:
 class ConnectionData:
     change_id: UUID
     name: Annotated[str, Text(1, 64)]
-    change: Annotated[str, Text(1, 19)]
+    change: Annotated[str, Text(1, MAX_CHANGE_LENGTH)]
     actor_id: UUID | None = None
 
 
 class Held(Protocol):
+    """A role that a member holds in a unit."""
+
     @property
     def member_id(self) -> UUID: ...
     @property
@@ -132,7 +148,9 @@ def record(
     role: str | None = None,
     who_unit: str | None = None,
 ) -> None:
-    """Add an audit entry for each member. Pass `[None]` if the action names no single member.
+    """Add an audit entry for each member.
+
+    An id of None gives an entry that names nobody, so the export of a list passes `[None]`.
 
     `who_unit` is the unit in which the caller acts, if it is not the unit of their token.
     """
@@ -163,7 +181,7 @@ def record_roles(
 
 def record_invitation(session: Session, event: Event[InvitationData]) -> None:
     data = event.data
-    kind = KIND_OF_CAUSE.get(event.data.cause, "invitation_issued")
+    kind = KIND_OF_INVITATION_CAUSE.get(data.cause, "invitation_issued")
     about = {"id": data.invitation_id, "unit": data.unit, "member_id": data.member_id}
     _record_event(session, event.time, kind, data.sender_id, about)
 
@@ -183,10 +201,12 @@ def record_connection(session: Session, event: Event[ConnectionData]) -> None:
 def _record_event(
     session: Session, time: str, kind: str, actor_id: UUID | None, about: Mapping[str, object]
 ) -> None:
+    """Store an event from the access service. `actor_id` is None if no person caused it."""
     entry = {
         "at": datetime.fromisoformat(time),
         "kind": kind,
         "who": str(actor_id or "service:access"),
+        # None marks a system. The events do not say which roles a person used, so none are listed.
         "who_roles": "" if actor_id else None,
     }
     insert_ignore(session, AuditEntry, [{**entry, **about}])
@@ -223,13 +243,16 @@ def _record_memberships(session: Session, _context: object) -> None:
 
 
 def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
-    """Yield what the flush does to a membership, and the unit whose chairs may know it."""
+    """Yield each effect of the flush on a membership, with the unit in whose log it belongs."""
 
     def before(column: str) -> Any:
+        """Return the column's value before the flush."""
         replaced = inspect(member).attrs[column].history.deleted
         return replaced[0] if replaced else getattr(member, column)
 
     if before("left_on") and not member.left_on:
+        # A voided departure, or a rejoining. The latter also resets the unit, the joining day and
+        # the exemption, which are not logged as separate changes.
         yield "membership_restored", member.unit
         return
     if before("unit") != member.unit:
@@ -246,6 +269,9 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
 
 
 def erase_from_changes(session: Session, person_ids: Iterable[UUID]) -> None:
-    """Remove from the change log whom these changes concerned. Who made them stays."""
+    """Remove these people's ids from the change log's entries about them.
+
+    The column `ChangeEntry.record` holds the id. The entry stays, and still says who acted.
+    """
     own_entry_condition = ChangeEntry.record.in_([str(person_id) for person_id in person_ids])
     session.execute(update(ChangeEntry).where(own_entry_condition).values(record=None))

@@ -1,4 +1,17 @@
-"""Bounced e-mail addresses and opt-outs, which mail, an officer, a file or a system reports."""
+"""Stores the reasons not to contact a member or prospect, which are together called their flags.
+
+- `BouncedAddress`: mail to their e-mail address has bounced.
+- `CallChoice`: they want no calls.
+- `OptOut`: when they last declined each channel. The channel `mail` stops mailings, invitations
+  and reminders, whereas `mailings` stops only mailings.
+
+The mail service owns what people choose for themselves. An opt-out that an officer, a file or
+another system reports is stored here, and sent to the mail service as `opt_out_recorded`.
+
+For mailings, the latest row wins. For example, an officer records Eva's opt-out from `mail` on
+1 May, and she turns mailings on again on 9 May. The mail service reports that, and it is stored as
+a second `OptOut` row, with TURNED_ON in place of a channel. She then counts as wanting mailings.
+"""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -31,6 +44,7 @@ from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import check_not_erased_or_merged
 
+# Values of `OptOut.channel` for a person's own choice about mailings, made in the mail service.
 TURNED_OFF = "turned_off"
 TURNED_ON = "turned_on"
 
@@ -121,7 +135,8 @@ def record_opt_outs(
         upsert_all(
             session, OptOut, [dict(vars(event)) for event in events], overwrite=["recorded_at"]
         )
-    # The version stays as it is, so that the mail service's next event replaces this row.
+    # `version` numbers the mail service's events about the choice. A new row gets 0, and an old row
+    # keeps its number, so that in both cases the mail service's next event replaces the row.
     calls = [
         {"person_id": member_id, "do_not_call": True, "version": 0}
         for member_id, channel in opt_outs
@@ -142,15 +157,14 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
 
 
 def mail_opt_out_times(
-    session: Session, member_ids: Collection[UUID], choice: str | None = None
+    session: Session, member_ids: Collection[UUID], channel: str | None = None
 ) -> dict[UUID, datetime]:
-    """Return when each member's latest opt-out from all mail, or from `choice`, was recorded."""
-    query = select(OptOut).where(OptOut.member_id.in_(member_ids)).order_by(OptOut.recorded_at)
-    query = query.where(OptOut.channel.in_(("mail", choice or "mail")))
-    return {
-        stored_opt_out.member_id: stored_opt_out.recorded_at
-        for stored_opt_out in session.scalars(query)
-    }
+    """Return when each member last opted out of all mail, or of `channel`, such as `mailings`."""
+    channels = ("mail", channel or "mail")
+    query = select(OptOut).where(OptOut.member_id.in_(member_ids), OptOut.channel.in_(channels))
+    oldest_first = session.scalars(query.order_by(OptOut.recorded_at))
+    # A member's later row overwrites the earlier one.
+    return {row.member_id: row.recorded_at for row in oldest_first}
 
 
 def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
@@ -178,17 +192,22 @@ def _stops_mailings_condition() -> ColumnElement[bool]:
 
 @contextmanager
 def announce_opt_outs(session: Session, person_ids: Collection[UUID]) -> Iterator[None]:
-    """Announce the members whose `mail_opted_out` the block changes. Lock them first."""
+    """Publish `member_changed` for each member whose `mail_opted_out` the `with` block changes.
+
+    Other systems then fetch the member again. The caller must have locked the members.
+    """
     before = find_opted_out(session, person_ids)
     yield
-    changed_condition = among_condition(
-        session, Member.id, before ^ find_opted_out(session, person_ids)
-    )
+    after = find_opted_out(session, person_ids)
+    changed_condition = among_condition(session, Member.id, before.symmetric_difference(after))
     note_changed(session, Member, session.scalars(select(Member.id).where(changed_condition)))
 
 
 def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, bool]:
-    """Return each person's `mail_opted_out`. It is UNSET if the caller is an officer or member."""
+    """Return each person's `mail_opted_out`, which other systems need for their own mailings.
+
+    If the caller is a person, the values are UNSET, which leaves the field out of the response.
+    """
     if context.current().person is not None:
         return dict.fromkeys(person_ids, UNSET)
     opted_out = find_opted_out(session, person_ids)
@@ -219,8 +238,9 @@ def remove_bounces(session: Session, person_id: UUID) -> None:
 def remove_bounces_of_address(session: Session, email_index: bytes | None, unit: str) -> None:
     """Remove the bounce flags of an e-mail address that somebody in `unit` has proved to work.
 
-    Members of other units keep their flags. An officer could otherwise import an invented member
-    with somebody's address as bounced, and see the flag go when that person signs in or joins.
+    Members of other units keep their flags, to prevent this way of spying: an officer in Lund
+    imports an invented member with Eva's e-mail address, marked as bounced. When Eva joins or signs
+    in in Malmö, the flag in Lund would disappear, and the officer would know that she is a member.
     """
     elsewhere_condition = exists().where(Member.id == BouncedAddress.person_id, Member.unit != unit)
     flagged = update(BouncedAddress).filter_by(removed_at=None, email_index=email_index)
@@ -255,6 +275,7 @@ def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def delete_flags(session: Session, person_ids: Collection[UUID]) -> None:
+    """Delete these people's bounces, choices about calls, and opt-outs."""
     for model in (BouncedAddress, CallChoice):
         session.execute(delete(model).where(model.person_id.in_(person_ids)))
     session.execute(delete(OptOut).where(OptOut.member_id.in_(person_ids)))

@@ -1,3 +1,22 @@
+"""The events about a member's joining, moving and leaving, and about corrections of those.
+
+A published event cannot be changed. A correction therefore takes back the member's whole history,
+and publishes it again with a higher `revision`. For example, Eva's joining day is corrected:
+
+    1. member_joined       Malmö, 1 May    no revision, which is lower than any revision
+    2. membership_voided   Malmö, 1 May    revision 1
+    3. member_joined       Malmö, 3 May    revision 1
+
+A subscriber that keeps a copy of Eva ignores event 1 if it arrives after the others, because its
+revision is lower. A subscriber that only counts remembers nothing about Eva. Event 2 repeats the
+old values for its sake, so that it can subtract what it added for event 1.
+
+A merge takes back a duplicate's history in the same way, with `member_merged`. If the merge is
+undone, the history is published again, so a subscriber that counts can ignore `merge_voided`.
+
+A field that is None is left out of the event. For an optional flag, that means false.
+"""
+
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated
@@ -8,6 +27,7 @@ from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from infra.validation.partial_dates import PartialDate
 from services.membership.events import MembershipEvent
 
+# `exclusion` means that the member was expelled.
 DEPARTURE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, ChoiceField(*SOURCES)]
 DepartureReason = Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
@@ -50,6 +70,7 @@ class MemberJoined(MembershipEvent, subject="member/{member_id}"):
     revision: Revision | None = None
     prospect_id: UUID | None = None
     has_code_name: bool | None = None
+    # An event that is published again has `imported_on`, but never `imported`.
     imported: bool | None = None
     imported_on: date | None = None
     confirmed_at: datetime | None = None

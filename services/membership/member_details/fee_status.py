@@ -19,7 +19,7 @@ from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import NOTHING_PAID, Member
 
 MAX_YEARS_PAID = 10
 
@@ -36,22 +36,38 @@ def record_payment(
 ) -> None:
     """Record that a locked member has paid until a day, which also confirms a current member.
 
-    Payments arrive in any order, so the latest day stays. Only a correction lowers or removes it.
+    Payments arrive in any order, so a payment for 2026 changes nothing if 2027 is already paid.
+    Only a correction lowers or removes the day. A request is a correction if it has a `revision`.
     """
-    if is_correction:
-        member.own_paid_until = member.own_paid_until and date.min
-    elif member.paid_until and not paid_until:
+    if member.paid_until and not paid_until and not is_correction:
         raise invalid("paid_until", "Only a correction removes a payment. Send `revision` too.")
-    is_later = (paid_until or date.min) > (member.paid_until or date.min)
-    if is_later or (is_correction and paid_until != member.paid_until):
-        check_paid_until(paid_until)
-        if not member.previous_left_on:
-            check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
-        member.paid_until = paid_until
-        member.fee_recorded_on = paid_until and clock.today()
+    is_later = (paid_until or NOTHING_PAID) > (member.paid_until or NOTHING_PAID)
+    is_corrected = is_correction and paid_until != member.paid_until
+    if is_later or is_corrected:
+        _set_paid_until(member, paid_until)
+    _update_own_paid_until(member, paid_until or NOTHING_PAID, is_correction=is_correction)
     if paid_until:
-        member.own_paid_until = member.own_paid_until and max(member.own_paid_until, paid_until)
         confirm_member(session, member)
+
+
+def _set_paid_until(member: Member, paid_until: date | None) -> None:
+    check_paid_until(paid_until)
+    # If the member has rejoined, the payment may be for an earlier membership.
+    if not member.previous_left_on:
+        check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
+    member.paid_until = paid_until
+    member.fee_recorded_on = clock.today() if paid_until else None
+
+
+def _update_own_paid_until(member: Member, paid_until: date, *, is_correction: bool) -> None:
+    """If a duplicate was merged into the member, note that this payment is the member's own.
+
+    The member then keeps the payment if the merge is undone.
+    """
+    if member.own_paid_until is None:
+        return
+    if is_correction or paid_until > member.own_paid_until:
+        member.own_paid_until = paid_until
 
 
 def overdue_before() -> date:
@@ -66,12 +82,14 @@ def lapsed_before() -> date:
 
 def joined_here_condition() -> ColumnElement[bool]:
     """SQL condition: the member joined through Samtal, which therefore knows of every payment."""
+    # A member who was once imported has joined here if they rejoined after the import.
     after_import_condition = Member.imported_on.is_(None) | (Member.joined_on > Member.imported_on)
+    # Another system can register an old member with the source `import`, but no `imported_on`.
     return after_import_condition & (Member.source != "import")
 
 
 def payment_recorded_condition() -> ColumnElement[bool]:
-    """SQL condition: a payment is recorded, other than one that expired before a return."""
+    """SQL condition: a payment is recorded, and it had not expired when the member rejoined."""
     relevant_condition = Member.previous_left_on.is_(None) | (Member.paid_until >= Member.joined_on)
     return Member.paid_until.is_not(None) & relevant_condition
 
@@ -92,12 +110,18 @@ def units_with_fees(since: date = date.min) -> Select[str]:
 # Cached, because building the expression takes longer than most queries that use it.
 @cache
 def last_paid_day(*, includes_former: bool = False) -> ColumnElement[date]:
-    """SQL expression: the last day that a current member has paid for.
+    """SQL expression: the day from which the grace and lapse periods count, or NULL if they don't.
 
-    For a member who never paid, it is the joining day. If that member was imported, it is the day
-    on which a file first showed no payment, because nothing is known about earlier years. It is
-    NULL for unknown fees, where nobody records payments in the unit, for exempt members, and by
-    default for former members.
+    The first line that fits a member applies, as in the CASE below:
+
+        former member, code name, or exempt     NULL, because no fee is owed
+        has a recorded payment                  `paid_until`, but not before the joining day
+        is in a unit that records no payments   NULL, because the fee is unknown
+        joined through Samtal, and never paid   the joining day
+        was imported without a payment          `filed_on`, when a fee file first showed no
+                                                payment, or NULL if no such file has listed them
+
+    With `includes_former`, former members are treated like current ones.
     """
     excluded_condition = false() if includes_former else ~Member.current_condition()
     return case(
@@ -127,6 +151,7 @@ def fee_owed_condition() -> ColumnElement[bool]:
 
 def asked_to_pay_condition() -> ColumnElement[bool]:
     """SQL condition: the member owes the fee, or has just joined a unit that records no fees."""
+    # Where the unit records fees, `fee_owed_condition` already covers a newcomer who has not paid.
     newcomer_condition = joined_here_condition() & (Member.joined_on >= overdue_before())
     return fee_owed_condition() | (newcomer_condition & ~paid_condition() & ~Member.is_fee_exempt)
 

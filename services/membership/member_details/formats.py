@@ -1,4 +1,8 @@
-"""Validates and normalises a person's details."""
+"""Validates and normalises a person's details, so that equal values are stored and found alike.
+
+The first half has functions for numbers, dates of birth, e-mail addresses and the words of a name.
+The second half has the field types that requests use, such as `Email`, `Phone` and `Note`.
+"""
 
 import re
 import unicodedata
@@ -40,33 +44,12 @@ For these addresses, the part before the `@` is already normalised.
 """
 
 
-WORD = re.compile(r"[^\W_]+")
-
-OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
-"""Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
-
-PERSIAN_LETTERS = str.maketrans("\u064a\u0649\u0643", "\u06cc\u06cc\u06a9")
-"""Replaces the Arabic yeh and kaf with the Persian letters, which look the same."""
-
-SEARCH_LETTERS = PLAIN_LETTERS | PERSIAN_LETTERS
-
-
-JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
-"""Removes hyphens and apostrophes from names.
-
-This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
-"""
-
-
 # Instants near the minimum or maximum date overflow when converted to UTC.
 CONSENT_PERIOD = validate.Range(
     datetime(1900, 1, 1, tzinfo=UTC),
     datetime(9000, 1, 1, tzinfo=UTC),
     error="Use an instant between the years 1900 and 9000.",
 )
-
-SEPARATORS = r"\s\u2010-\u2015\u2212\-"
-"""Whitespace and dashes, including the Unicode dashes that word processors insert."""
 
 
 def normalise_personal_number(text: str) -> str:
@@ -83,19 +66,30 @@ def other_paddings(number: str) -> list[str]:
 
 
 def birth_date_of(birth_date: PartialDate | None, number: str | None) -> PartialDate | None:
-    """Return `birth_date`, or the date in the national id `number` if that is more precise."""
+    """Return `birth_date`, or the date in the national id `number` if that is more precise.
+
+    With a number for 3 May 1998, both None and "1998" give that day, whereas "1997" stays "1997".
+    """
     in_number = PERSONAL_NUMBERS.birth_date(number) if number else None
     if not birth_date or includes(birth_date, in_number):
         return in_number
+    # A whole day that was stored as text, such as "1998-05-03", becomes a `date` here.
     return with_precision(first_day(birth_date), precision_of(birth_date))
 
 
 def is_younger(person: PersonalData, age: int, today: date) -> bool | None:
     """Return whether the person is younger than `age`, or None if that cannot be determined."""
     born = birth_date_of(person["birth_date"], person["personal_number"])
+    # Tuples are compared instead of dates, because 29 February may not exist in that year.
     limit = (today.year - age, today.month, today.day)
-    surely, perhaps = (day.timetuple()[:3] > limit for day in (first_day(born), last_day(born)))
-    return surely if surely == perhaps else None
+    earliest = first_day(born)
+    latest = last_day(born)
+    if (earliest.year, earliest.month, earliest.day) > limit:
+        return True
+    if (latest.year, latest.month, latest.day) <= limit:
+        return False
+    # The date of birth is unknown, or is a month or a year that includes the limit.
+    return None
 
 
 def check_minimum_age(birth_date: PartialDate) -> None:
@@ -145,6 +139,24 @@ def _is_normal_domain(text: str) -> bool:
         return False
 
 
+WORD = re.compile(r"[^\W_]+")
+
+OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
+"""Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
+
+PERSIAN_LETTERS = str.maketrans("\u064a\u0649\u0643", "\u06cc\u06cc\u06a9")
+"""Replaces the Arabic yeh and kaf with the Persian letters, which look the same."""
+
+SEARCH_LETTERS = PLAIN_LETTERS | PERSIAN_LETTERS
+
+
+JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
+"""Removes hyphens and apostrophes from names.
+
+This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
+"""
+
+
 def typed_words(text: str) -> set[str]:
     """Split text into words for searching, ignoring case, accents and punctuation."""
     decomposed = unicodedata.normalize("NFKD", fold_name(text))
@@ -188,15 +200,23 @@ class NormalisedText(PatternText):
         super().__init__(pattern, error, max_length, post_load=normalise_or_refuse, **kwargs)
 
 
-_EMAIL = (r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z", normalise_email, "Not an e-mail address.")
+def _email_field(**kwargs: Any) -> NormalisedText:
+    pattern = r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z"
+    error = "Not an e-mail address."
+    return NormalisedText(pattern, normalise_email, error, MAX_EMAIL_LENGTH, **kwargs)
 
-Email = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH)]
 
-PastedEmail = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH, clean=clean_address)]
+Email = Annotated[str, _email_field()]
+
+PastedEmail = Annotated[str, _email_field(clean=clean_address)]
 """An e-mail address, cleaned of characters that were pasted with it by mistake.
 
 The cleaning can guess wrong, so use this only where a mailed code then verifies the address.
 """
+
+SEPARATORS = r"\s\u2010-\u2015\u2212\-"
+"""Whitespace and dashes, including the Unicode dashes that word processors insert."""
+
 
 Phone = Annotated[
     str,
@@ -257,7 +277,9 @@ VocabularyWords = Annotated[
 
 
 CONTACT_DETAILS = re.compile(
-    r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
+    r"@"  # anna@example.org
+    r"|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}"  # +46 70 123 45 67, 070-123 45 67
+    r"|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"  # 19980503-1234, 9805031234
 )
 """Matches an e-mail address, a telephone number or a personal number."""
 
@@ -270,6 +292,7 @@ class Note(Text):
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
+        # Remove dates first, because "2026-05-03 18.30" would look like a telephone number.
         if CONTACT_DETAILS.search(DATE.sub("", text)):
             raise ValidationError("Leave out e-mail addresses, telephone and personal numbers.")
         return text

@@ -1,8 +1,19 @@
-"""Keyed hashes (blind indexes) of personal data, to find duplicates, erased people and names."""
+"""Recognises people by keyed hashes (blind indexes) of their details, without decrypting anybody.
+
+The module has three parts, one for each use of the hashes:
+
+1. `Matches` finds out that somebody who is being registered or changed is already a member.
+2. `ErasedPeople` finds out that they were erased, so that an old file cannot bring them back.
+3. `NameWord` stores the first letters of each name, for the search.
+
+In the first two, a match does not always refuse the request, because a refusal tells the caller
+that the person is in the register. `blocks_registration` has that rule, with an example.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, timedelta
+from operator import attrgetter
 from typing import Protocol
 from uuid import UUID, uuid4
 
@@ -121,47 +132,51 @@ class Matches:
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
         self._members: dict[tuple[str, bytes | None], list[Member]] = defaultdict(list)
         columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES]
-        conditions = [
-            among_condition(session, column, values)
-            for column in columns
-            if (values := {indexes.get(column.key) for indexes in people} - {None})
-        ]
+        conditions = []
+        for column in columns:
+            values = {indexes.get(column.key) for indexes in people} - {None}
+            if values:
+                conditions.append(among_condition(session, column, values))
         if conditions:
             query = select(Member).where(or_(*conditions)).options(*map(undefer, columns))
-            for member in sorted(
-                session.scalars(query), key=lambda stored_member: stored_member.id
-            ):
+            for member in sorted(session.scalars(query), key=attrgetter("id")):
                 self.add(member)
 
     def __bool__(self) -> bool:
         return bool(self._members)
 
     def add(self, member: Member) -> None:
-        for name, value in identifying_indexes(member).items():
+        for column, value in identifying_indexes(member).items():
             if value is not None:
-                self._members[name, value].append(member)
+                self._members[column, value].append(member)
 
     def of(self, indexes: Indexes) -> list[Match]:
         """Return the members who match this person, in the order of IDENTIFYING_INDEXES."""
-        number = indexes["personal_number_index"]
-        return [
-            (name, member)
-            for name in IDENTIFYING_INDEXES
-            for member in self._members.get((name, indexes[name]), ())
-            if name in NUMBER_INDEXES
-            or number is None
-            or member.personal_number_index in (None, number)
-        ]
+        matches = []
+        for column in IDENTIFYING_INDEXES:
+            for member in self._members.get((column, indexes[column]), ()):
+                # Relatives can share a name and a phone, but not a personal number.
+                if column in NAME_INDEXES and _personal_numbers_differ(member, indexes):
+                    continue
+                matches.append((column, member))
+        return matches
 
     def blocking(
         self, tree: Tree, unit: str, indexes: Indexes, visible_unit: str | None
     ) -> list[Match]:
         """Return the existing members who would make registering this person a duplicate."""
         return [
-            (name, member)
-            for name, member in self.of(indexes)
+            (column, member)
+            for column, member in self.of(indexes)
             if member.status != "merged" and blocks_registration(tree, member, unit, visible_unit)
         ]
+
+
+def _personal_numbers_differ(member: Member, indexes: Indexes) -> bool:
+    number = indexes["personal_number_index"]
+    if number is None or member.personal_number_index is None:
+        return False
+    return number != member.personal_number_index
 
 
 def caller_unit() -> str | None:
@@ -173,16 +188,24 @@ def caller_unit() -> str | None:
 def blocks_registration(tree: Tree, record: Record, unit: str, visible_unit: str | None) -> bool:
     """Return whether `record` prevents registering the same person again in `unit`.
 
-    A record outside `visible_unit` never does, because the error would reveal it. The person is
-    then registered twice, and appears in the list of possible duplicates. `visible_unit` is usually
-    `caller_unit()`, and None stands for the whole party.
+    `visible_unit` is the unit whose members the caller may know of, or None for the whole party.
+    It is usually `caller_unit()`. For example, Eva has a record in Malmö, and is registered again:
+
+        her record was entered by   who registers her   in      refused?
+        anybody                     Lund's officer      Lund    no: that would reveal her to Lund
+        head office                 head office         Lund    yes
+        Malmö's officer             head office         Malmö   yes
+        Malmö's officer             head office         Lund    no: the record could be fake
+
+    Without the last rule, any officer could keep a person out of the whole party by entering their
+    details. Somebody who is registered twice appears in the list of possible duplicates.
     """
     if visible_unit and not tree.within(record.unit, visible_unit):
         return False
-    # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
-    # its own unit and in the units that token covers.
     entering_unit = record.identified_by
-    return entering_unit is None or record.unit == unit or tree.within(unit, entering_unit)
+    if entering_unit is None:
+        return True
+    return record.unit == unit or tree.within(unit, entering_unit)
 
 
 def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
@@ -246,30 +269,41 @@ def update_identity_indexes(
     session.flush()
     session.refresh(member, IDENTIFYING_INDEXES)
     indexes = identity_indexes_of(vault, personal)
-    signed_in = context.current().person
-    is_own_change = signed_in is not None and signed_in.member_id == member_id
-    is_unverified = is_own_change or member.confirmed_at is None
-    if is_unverified and indexes["name_phone_index"] != member.name_phone_index:
-        # Do not index an unverified name and phone number, since both could be a stranger's.
+    has_new_name_or_phone = indexes["name_phone_index"] != member.name_phone_index
+    if has_new_name_or_phone and _is_unverified_change(member):
+        # Both could be a stranger's, whose own registration would then be refused as a duplicate.
         indexes["name_phone_index"] = None
-    new = {
-        name for name in IDENTIFYING_INDEXES if indexes[name] not in (None, getattr(member, name))
+    new_values = {
+        column: indexes[column]
+        for column, stored in identifying_indexes(member).items()
+        if indexes[column] is not None and indexes[column] != stored
     }
-    if new:
-        matches = Matches(session, [{name: indexes[name] for name in new}])
-        # In a request, check even without a match, or the response time would reveal a match.
-        if matches or visible_unit or context.current().unit:
+    if new_values:
+        matches = Matches(session, [new_values])
+        # Only a job skips the check when nothing matched. If a request did, its shorter response
+        # time would tell the caller whether the person is a member of some other unit.
+        is_job = not visible_unit and not context.current().unit
+        if matches or not is_job:
             blocking = matches.blocking(load_tree(session), member.unit, indexes, visible_unit)
             others = [
-                (name, other)
-                for name, other in blocking
-                if name in new and other.id not in (member_id, apart_from)
+                (column, other)
+                for column, other in blocking
+                if column in new_values and other.id not in (member_id, apart_from)
             ]
             if others:
                 raise Duplicate(others)
-        member.identified_by = visible_unit or member.identified_by
+        # Head office's change keeps the old unit, since that unit's other values may remain.
+        if visible_unit:
+            member.identified_by = visible_unit
     change = update(Member).where(Member.id == member_id).values(**indexes)
     session.execute(change, execution_options=UNWATCHED)
+
+
+def _is_unverified_change(member: Member) -> bool:
+    """Return whether the member is changing their own details, or is unconfirmed."""
+    signed_in = context.current().person
+    is_own_change = signed_in is not None and signed_in.member_id == member.id
+    return is_own_change or member.confirmed_at is None
 
 
 def erase_identity_indexes(
@@ -298,11 +332,14 @@ class ErasedIndex(Base):
     was_pseudonymised: Mapped[bool]
 
     def refuses(self, tree: Tree, unit: str, joined_on: date, visible_unit: str | None) -> bool:
-        # Refusing a pseudonymised person only in their own branch would reveal that branch.
-        in_any_unit = self.was_pseudonymised and tree.within(self.unit, visible_unit or ROOT)
-        return joined_on < self.new_from and (
-            in_any_unit or blocks_registration(tree, self, unit, visible_unit)
-        )
+        """Return whether this row forbids a membership in `unit` that began on `joined_on`."""
+        if joined_on >= self.new_from:
+            return False
+        # A caller who can see a pseudonymised person's unit is refused in every unit. Otherwise
+        # head office could find the person's branch by trying to register them in each branch.
+        if self.was_pseudonymised and tree.within(self.unit, visible_unit or ROOT):
+            return True
+        return blocks_registration(tree, self, unit, visible_unit)
 
 
 class Erased(Conflict):
@@ -321,15 +358,11 @@ class ErasedPeople:
 
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
         self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
-        blind_indexes = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {
-            None
-        }
+        blind_indexes = {indexes[column] for indexes in people for column in IDENTIFYING_INDEXES}
+        blind_indexes.discard(None)
         if blind_indexes:
-            for row in session.scalars(
-                select(ErasedIndex).where(
-                    among_condition(session, ErasedIndex.blind_index, blind_indexes)
-                )
-            ):
+            match_condition = among_condition(session, ErasedIndex.blind_index, blind_indexes)
+            for row in session.scalars(select(ErasedIndex).where(match_condition)):
                 self._rows[row.blind_index].append(row)
 
     def includes(
@@ -350,7 +383,9 @@ def check_not_backdated_into_erasure(
     session: Session, tree: Tree, member: Member, joined: PartialDate | None
 ) -> None:
     """Raise Erased if `joined` moves the joining day into an earlier membership that was erased."""
-    if last_day(joined) < member.joined_on:
+    # "2025" is certainly earlier than 1 May 2026, whereas "2026" or an unknown date is not.
+    is_certainly_earlier = last_day(joined) < member.joined_on
+    if is_certainly_earlier:
         erased = ErasedPeople(session, [identifying_indexes(member)])
         if erased.includes(tree, member, first_day(joined), caller_unit()):
             raise Erased
@@ -362,17 +397,21 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
     `records` holds the member and any duplicates merged into that member. Hashes that include the
     name are saved too, because an imported list may lack personal numbers and member numbers.
     """
+    # Only pseudonymising erases somebody who is still a member.
+    was_pseudonymised = member.status == "member"
+    ended_on = member.left_on or clock.today()
     for record in records:
         blind_indexes = set(identifying_indexes(record).values()) - {None}
         last_joined_on = max(member.joined_on, record.joined_on)
-        new_from = max(member.left_on or clock.today(), last_joined_on + timedelta(days=1))
+        # The old joining day must be refused even if the person left on that same day.
+        new_from = max(ended_on, last_joined_on + timedelta(days=1))
         session.add_all(
             ErasedIndex(
                 blind_index=blind_index,
                 new_from=new_from,
                 unit=record.unit,
                 identified_by=record.identified_by,
-                was_pseudonymised=member.status == "member",
+                was_pseudonymised=was_pseudonymised,
             )
             for blind_index in blind_indexes
         )
@@ -409,7 +448,9 @@ def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
 
 def blind_index_of_prefix(vault: Vault, word: str) -> bytes:
     """Hash the first letters of one word in a name, as NameWord does."""
-    return vault.index("name_word", min(words_of_name(word), default="")[:LONG_PREFIX])
+    # "Kjær" has several spellings. NameWord stores them all, so any fixed choice finds the name.
+    spelling = min(words_of_name(word), default="")
+    return vault.index("name_word", spelling[:LONG_PREFIX])
 
 
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:

@@ -1,5 +1,20 @@
-"""The database tables for members, and the rules for changing, merging and erasing each field."""
+"""The database tables for members, and the rules for changing, merging and erasing each field.
 
+A person has one `Member` row, which describes their latest membership. Moving adds a `Transfer`,
+and rejoining saves the old membership as a `PastMembership`. For example, Eva has left:
+
+    when     what an officer does         left_on   unlisted_on   departure_recorded_on
+    10 May   records that she left        1 May     10 May        10 May
+    20 May   corrects the day             3 May     10 May        20 May
+
+`unlisted_on` lets a voting roll for 5 May still list her, as the one printed on that day did.
+Her erasure waits for some time after `departure_recorded_on`, so that a mistake can be undone.
+
+`FIELDS`, in the second half, says for each field who may change it, how two duplicates' values are
+merged, and whether it is exported and erased.
+"""
+
+import operator
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -41,7 +56,10 @@ STATUSES = ("member", "left", "erased", "merged")
 HOME_KINDS = ("branch", "association", "club")
 """The kinds of unit that members belong to."""
 
+NOTHING_PAID = date.min
+"""Stands for "no payment" where a last paid day is needed. It is earlier than any real day."""
 
+# The scopes that `FIELDS` requires for changing a column.
 WELCOME = "membership:welcome"
 WRITE = "membership:write"
 
@@ -141,14 +159,21 @@ class Member(Joining, Base):
     erasure_unit: Mapped[str | None] = mapped_column(String(64))
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
+    # If a fee paid for 2027 is corrected to 2026, this keeps 31 December 2027.
     once_paid_until: Mapped[date | None]
+    # If Eva has paid for 2026, and a duplicate that paid for 2027 is merged into her, `paid_until`
+    # becomes 2027 and this keeps 2026, for undoing the merge. It is NOTHING_PAID if she had not
+    # paid, and None if no duplicate was ever merged into her.
     own_paid_until: Mapped[date | None]
     is_fee_exempt: Mapped[bool] = mapped_column(server_default=false())
     fee_recorded_on: Mapped[date | None]
     merged_into: Mapped[UUID | None]
+    # Sent in events. The `revision` in the API's responses is something else: a hash of the row.
     revision: Mapped[int | None]
     unpublished_until: Mapped[date | None]
     imported_on: Mapped[date | None]
+    # Shows that the fee system knows the member. An imported member with no payment owes the fee
+    # from this day, because nothing is known about earlier years.
     filed_on: Mapped[date | None]
     missing_since: Mapped[date | None]
     confirmed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
@@ -168,7 +193,11 @@ class Member(Joining, Base):
 
     @validates("left_on")
     def _note_recording_day(self, _: str, left_on: date | None) -> date | None:
-        """Note when `left_on` changes, since erasure waits after that. A return cancels it."""
+        """Update two other columns whenever `left_on` is assigned.
+
+        A new date restarts the wait before erasure. Clearing the date, as rejoining does, cancels
+        an officer's request to erase the member.
+        """
         if left_on != self.left_on:
             self.departure_recorded_on = clock.today() if left_on else None
         if left_on is None:
@@ -177,22 +206,28 @@ class Member(Joining, Base):
 
     @validates("paid_until")
     def _note_lowered_fee(self, _: str, paid_until: date | None) -> date | None:
-        """Remember a lowered fee, so that lowering it hastens no erasure and prevents no mail."""
-        if self.paid_until and (paid_until or date.min) < self.paid_until:
+        """Save the old value in `once_paid_until` whenever `paid_until` is lowered or cleared.
+
+        Somebody who paid recently is erased later, and is mailed if their membership is ended as
+        unpaid. Those rules also read the saved value, so lowering the fee cannot get round them.
+        """
+        if self.paid_until and (paid_until or NOTHING_PAID) < self.paid_until:
             self.once_paid_until = latest(self.once_paid_until, self.paid_until)
         return paid_until
 
     @classmethod
     def never_paid_for_condition(cls, day: date) -> ColumnElement[bool]:
         """SQL condition: no fee, not even one that was lowered afterwards, lasted until `day`."""
-        return (func.coalesce(cls.paid_until, date.min) < day) & (
-            func.coalesce(cls.once_paid_until, date.min) < day
-        )
+        paid_until = func.coalesce(cls.paid_until, NOTHING_PAID)
+        once_paid_until = func.coalesce(cls.once_paid_until, NOTHING_PAID)
+        return (paid_until < day) & (once_paid_until < day)
 
     @classmethod
     def current_condition(cls) -> ColumnElement[bool]:
-        """SQL condition: the person is a current member. It avoids SQLite's slow status index."""
-        return cls.status.not_in([status for status in STATUSES if status != "member"])
+        """SQL condition: the person is a current member."""
+        # With `status == "member"`, SQLite would use the index on `status`, which is slower.
+        other_statuses = [status for status in STATUSES if status != "member"]
+        return cls.status.not_in(other_statuses)
 
     @property
     def may_pay(self) -> bool:
@@ -202,10 +237,19 @@ class Member(Joining, Base):
     @property
     def awaits_reinstatement(self) -> bool:
         """Whether the membership was ended as unpaid, although a payment now covers today."""
-        return self.departure_reason == "unpaid" and (self.paid_until or date.min) >= clock.today()
+        paid_until = self.paid_until or NOTHING_PAID
+        return self.departure_reason == "unpaid" and paid_until >= clock.today()
+
+    @property
+    def has_data_to_erase(self) -> bool:
+        """Whether an erasure would remove anything. A merged duplicate has only its `digest`."""
+        return bool(self.personal or self.digest)
 
     def is_hidden_from_caller(self, session: Session) -> bool:
-        """Connections see neither erased nor pseudonymised records, so cannot tell them apart."""
+        """Whether the caller is a connection, and the record is erased or has a code name.
+
+        Both kinds are hidden, so that a pseudonymising looks like any erasure to another system.
+        """
         if not context.current().is_connection:
             return False
         if self.merged_into:
@@ -240,6 +284,7 @@ class Member(Joining, Base):
 
     def leave(self, left_on: date, reason: str) -> bool:
         """End the membership. Return False if it already ended with this date and reason."""
+        # A request that repeats a departure from before the merge is treated like any repetition.
         if self.status == "merged" and self.left_on != left_on:
             raise Conflict(
                 "member_erased_or_merged",
@@ -352,6 +397,7 @@ def combine(value: Any, other: Any) -> Any:
 
 
 def latest(value: Any, other: Any) -> Any:
+    """Return the later of two dates, either of which may be None."""
     return max((day for day in (value, other) if day is not None), default=None)
 
 
@@ -410,10 +456,11 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "recruited_by": Column(update=WRITE, merge=combine, erased=True),
     "invited_by": Column(merge=combine, exported=False, erased=True),
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
-    # This must follow `paid_until`, whose erasure sets it.
+    # Keep this after `paid_until`. Columns are erased in this order, and clearing `paid_until`
+    # copies its value here (see `_note_lowered_fee`).
     "once_paid_until": Column(erased=True),
     "own_paid_until": Column(erased=True),
-    "is_fee_exempt": Column(merge=max, erased=True, empty=bool),
+    "is_fee_exempt": Column(merge=operator.or_, erased=True, empty=lambda: False),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),
     "erasure_unit": Column(erased=True),
@@ -421,7 +468,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "notice_version": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),
     "digest": Column(exported=False, erased=True),
-    # These columns are kept after erasure, because the membership statistics need them.
+    # These columns are kept after erasure. The membership statistics need most of them.
     "id": Column(),
     "unit": Column(),
     "joined_unit": Column(),

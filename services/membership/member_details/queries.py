@@ -74,19 +74,21 @@ def list_in_union(
     if vault is None:
         field = "union_official" if query.union is None else "union"
         raise invalid(field, "Unions are personal data. Send your reason in the header X-Purpose.")
-    limit = query.limit
+    max_hits = query.limit
+    scan = query
     while True:
-        page = read(query)
-        personal = (vault.decrypt(encrypted(item) or b"") for item in page.items)
+        scanned = read(scan)
+        personal = (vault.decrypt(encrypted(item) or b"") for item in scanned.items)
         hits = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
-        if len(hits) > limit:
-            # Re-read with a lower limit, so that the cursor points after the last item returned.
-            query = replace(query, limit=hits[limit - 1] + 1)
-        elif hits or page.next is None:
-            return Page([page.items[index] for index in hits], page.next)
+        if not hits and scanned.next is not None:
+            # Go on with twice as many rows. Scanning a large register in small pages takes minutes.
+            scan = replace(scan, cursor=scanned.next, limit=min(2 * scan.limit, MAX_ROWS_PER_READ))
+        elif len(hits) > max_hits:
+            # Such a larger page has more hits than the caller asked for. Read it again, only as far
+            # as the last hit that fits, so that the cursor points just after that hit.
+            scan = replace(scan, limit=hits[max_hits - 1] + 1)
         else:
-            # Double the limit, because scanning a large register in small pages would take minutes.
-            query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
+            return Page([scanned.items[index] for index in hits], scanned.next)
 
 
 def _is_in_union(personal: PersonalData, query: UnionQuery) -> bool:
@@ -139,12 +141,12 @@ def lock_eligible_member(
 
 def shown_to_caller_condition() -> ColumnElement[bool]:
     """SQL condition that keeps erased, merged and code-named records out of connections' lists."""
-    copied_condition = Member.status.not_in(("erased", "merged")) & ~Member.has_code_name
-    return copied_condition if context.current().is_connection else true()
+    ordinary_condition = Member.status.not_in(("erased", "merged")) & ~Member.has_code_name
+    return ordinary_condition if context.current().is_connection else true()
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
-    """Return the members of a unit and its descendants, by id, since a joining day can change."""
+    """Return the members of a unit and its descendants, ordered by id."""
     statement: Select[Member] = select(Member).where(
         subtree_condition(Member.unit, tree, query.unit),
         *equality_filters(Member, query, "status"),
@@ -155,9 +157,12 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
 
 
 def member_word_conditions(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
+    """Return the SQL conditions for the query's filters on interests and competences."""
+    # Both columns are JSON lists, so their joined text is "[][]" if both are empty.
     no_words_condition = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
     return (
         word_condition(session, Member.interests, "interest", query.interest),
         word_condition(session, Member.competences, "competence", query.competence),
+        # `mapped` asks whether the member has any interest or competence.
         bool_filter(~no_words_condition, query.mapped),
     )

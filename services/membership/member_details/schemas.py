@@ -1,4 +1,8 @@
-"""The requests and responses with a member's fields."""
+"""The requests and responses with a member's fields.
+
+`MemberResponse` is also what other systems copy, so its fields decide which writes publish
+`member_changed`. The call of `announce_changes` below it sets that up.
+"""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -195,13 +199,16 @@ class MemberResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangedMemberResponse(MemberResponse):
+    # For example, a membership was ended as unpaid in March, and this request pays for the year.
     awaits_reinstatement: bool
     """Whether you sent a payment for a membership ended as unpaid, whose fee now covers today."""
 
 
+# From now on, any transaction that changes a column of `MemberResponse`, or one of `also`,
+# publishes `member_changed`. Records with a code name are left out: other systems never see them.
 announce_changes(
     Member,
-    lambda key: MemberChanged(member_id=key),
+    lambda member_id: MemberChanged(member_id=member_id),
     MemberResponse,
     also=("personal", "joined_precision", "departure_reason"),
     unless=Member.has_code_name,
@@ -271,8 +278,11 @@ def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
         personal["birth_date"] = str(request.birth_date)
     if request.union:
         personal["union"] = union_data(request.union)
-    # A change may leave out the country, so it is normalised together with the stored address.
-    return normalise_address(personal) if isinstance(request, MemberRequest) else personal
+    if isinstance(request, MemberRequest):
+        return normalise_address(personal)
+    # A patch may have a postcode but no country. The caller must therefore combine it with the
+    # stored address, and normalise the result.
+    return personal
 
 
 def union_data(union: UnionRequest) -> UnionData:
@@ -293,6 +303,7 @@ def check_personal_dates(request: MemberRequest | MemberPatch) -> None:
 
 
 COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
+"""The columns that `revision_of` hashes. The others hold encrypted, hashed or secret values."""
 
 
 def revision_of(member: Member) -> str:

@@ -1,4 +1,19 @@
-"""Encrypts and decrypts personal data, and computes its blind indexes."""
+"""Encrypts and decrypts personal data, and computes its blind indexes.
+
+There are two kinds of key. A *data key* comes from the settings, and encrypts (`Cipher`). The
+*index keys* compute hashes (`BlindIndex`). They are stored in the table `BlindKey`, encrypted with
+a data key. `Vaults` reads them once, and gives each request a `Vault`, which can do both things.
+
+For example, when the operator replaces the data key A with B, the table gets these rows:
+
+    row   added by                     encrypted with   index keys
+    1     the first start              A                k1
+    2     the first start with B       B                k1
+    3     the rotation of the keys     B                k1, k2
+
+The rotation also encrypts row 1 and all other data with B. Afterwards, a value's blind index is
+hash(k2, hash(k1, value)), so a thief who has A, and therefore k1, can no longer compute it.
+"""
 
 import secrets
 from collections.abc import Mapping, Sequence
@@ -61,7 +76,8 @@ class WrongDataKey(Unavailable):
 class IndexKeys(TypedDict):
     """The keys for blind indexes, in hexadecimal, oldest first.
 
-    `data_key` is the fingerprint of the data encryption key under which the last one was added.
+    `data_key` is the fingerprint of the data encryption key that was current when the last of
+    `keys` was added. If it differs from the current key's, a new index key is due.
     """
 
     keys: list[str]
@@ -165,7 +181,8 @@ class Vault:
     def earlier(self) -> list["Vault"]:
         """Return the vault as it was before each key rotation, to recognise older ids and links.
 
-        Its index keys may have been stolen, so a match must reveal nothing to a stranger.
+        The old keys may have been stolen. Use these vaults only where a forged value does no harm,
+        as in a recruiter's link, and never to grant access to a person's data.
         """
         keys = self._blind_index.keys
         return [
@@ -205,10 +222,12 @@ class Vaults:
     def open_in(self, session: Session) -> Vault:
         """Return a vault for stored data inside a transaction. Unlike `open`, it writes nothing."""
         stored = read_index_keys(session, self._cipher)
+        # Without stored keys, nothing has been indexed yet, so a temporary key will do for reading.
         keys = stored["keys"] if stored else [secrets.token_hex(32)]
         return Vault(self._cipher, blind_index_of_keys(keys), "", self._single_sign_on_field)
 
     def _load_keys(self, database: Database) -> IndexKeys:
+        """Return the index keys, once a row holds them encrypted with the current data key."""
         cipher = self._cipher
         while True:
             with database.read_only() as session:
@@ -216,8 +235,11 @@ class Vaults:
             copies = [_decrypt(cipher, IndexKeys, row.sealed) for row in rows]
             if any(cipher.is_current(row.sealed) for row in rows):
                 return copies[-1]
-            first = IndexKeys(keys=[secrets.token_hex(32)], data_key=fingerprint(cipher))
-            sealed = cipher.encrypt(copies[-1] if copies else first)
+            if copies:  # The data key is new.
+                keys = copies[-1]
+            else:  # The database is new.
+                keys = IndexKeys(keys=[secrets.token_hex(32)], data_key=fingerprint(cipher))
+            sealed = cipher.encrypt(keys)
             row_id = max((row.id for row in rows), default=0) + 1
             # Another process may insert this id first, so the next iteration re-reads the keys.
             with database.transaction() as session:

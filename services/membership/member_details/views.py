@@ -1,4 +1,8 @@
-"""Builds responses with personal data, logs that access, and looks up officers' names."""
+"""Builds responses with personal data, logs that access, and looks up officers' names.
+
+Routes show members through a `MemberView`, which logs each reading. The logs themselves show who
+acted through `Names`, which logs nothing.
+"""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -111,8 +115,14 @@ def contact_of(personal: PersonalData) -> ContactResponse:
 class MemberView:
     """Builds member responses, and logs each access to personal data.
 
-    `vault` is None unless the caller gave a purpose and has the scope that the route requires for
-    personal details. `whole` is true if the caller also has `membership:personal`.
+    `who` is the caller. A view has one of three levels of access:
+
+        the caller has                          `vault`   `whole`   the view shows
+        stated no purpose                       None      False     no personal data
+        a purpose and the route's scope         set       False     names and contact details
+        a purpose and `membership:personal`     set       True      all personal data
+
+    Whenever there is a purpose, the reading is logged. A field that is not shown is UNSET.
     """
 
     session: Session
@@ -157,7 +167,8 @@ class MemberView:
             for member in self.session.execute(query.where(Member.id.in_(member_ids))):
                 if can_access(member.unit):
                     contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
-            self.log([member_id for member_id, contact in contacts.items() if contact], "list")
+            shown = [member_id for member_id, contact in contacts.items() if contact is not UNSET]
+            self.log(shown, "list")
         return contacts
 
     def opt_outs(self, ids: Collection[UUID]) -> Mapping[UUID, bool]:
@@ -169,6 +180,7 @@ class MemberView:
     ) -> Mapping[UUID, str | None]:
         """Return the members' names by id, and log the access. A hidden name is UNSET."""
         contacts = self.contacts(member_ids, can_access)
+        # A hidden member's contact is UNSET, which is falsy.
         return {
             member_id: contact.name if contact else UNSET for member_id, contact in contacts.items()
         }
@@ -198,13 +210,15 @@ class Names:
     """Looks up members' names by id. A merged duplicate gets the name of the member who remains.
 
     These lookups are not logged, because people may know which officer acted on their record.
+    A caller that shows other members' names must check access to them, and log it if necessary.
     """
 
     def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
         self._vault = vault
         self._members = _remaining_members(session, {member_id for member_id in ids if member_id})
-        kept = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
-        self._kept: dict[UUID | None, bytes] = dict(session.execute(kept).all())
+        query = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
+        # The encrypted names that officers had before a recent renaming, merge or erasure.
+        self._earlier_names: dict[UUID | None, bytes] = dict(session.execute(query).all())
 
     def remaining_id(self, member_id: UUID) -> UUID:
         """Return the id of the member that this one was merged into, or else the same id."""
@@ -223,12 +237,16 @@ class Names:
     def of_actor(self, member_id: UUID | None) -> str | None:
         """Return a name for logs. A recently renamed officer is "New Name (Old Name)"."""
         name = self.of(member_id)
-        kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
-        return f"{name} ({kept})" if name and kept and name != kept else name or kept
+        earlier_name = self._vault.decrypt(self._earlier_names.get(member_id, b"")).get("name")
+        if not name:
+            return earlier_name
+        if earlier_name and earlier_name != name:
+            return f"{name} ({earlier_name})"
+        return name
 
     def officer(self, tree: Tree, row: ActorMixin) -> OfficerResponse | None:
         """Describe the person who acted. Returns None if a system did."""
-        if row.who_roles is None:
+        if row.who_roles is None:  # Only a system has None. A person without roles has "".
             return None
         unit = tree.get(row.who_unit or "")
         return OfficerResponse(
@@ -240,6 +258,7 @@ class Names:
 
 
 def _remaining_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
+    """Return each id's member, or the member who remains if the id is a merged duplicate's."""
     if not ids:
         return {}
     members = session.scalars(select(Member).where(Member.id.in_(ids))).all()

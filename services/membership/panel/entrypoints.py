@@ -37,6 +37,7 @@ def check_party_wide(caller: Caller, tree: Tree, _: Wave) -> None:
 
 
 PartyWave = Annotated[Wave, check_party_wide]
+"""A route's wave, loaded from the id in its path. Only a party-wide caller gets it."""
 
 
 class PanelEntrypoints(EntrypointsBase):

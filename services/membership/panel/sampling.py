@@ -1,4 +1,9 @@
-"""Samples members randomly for a survey wave, in proportion to district size."""
+"""Samples members randomly for a survey wave, in proportion to district size.
+
+The request's `seed` only identifies a draw, so that a repeated request invites nobody twice. The
+randomness comes from a secret that is never stored. A `Tally` row counts one district's invitations
+and answers in the wave.
+"""
 
 import secrets
 from collections import Counter, defaultdict
@@ -61,8 +66,8 @@ def invite_sample(
                 "seed_in_use", "The seed was used before with another size. Use another seed."
             )
         return Created(earlier, is_new=False)
-    _check(session, wave, request.size)
-    # Use a secret seed, or the caller could search for a seed that picks certain members.
+    _check_may_invite(session, wave, request.size)
+    # If the request's seed chose the members, the caller could search for one that picks Eva.
     secret = secrets.randbits(128)
     members = draw_members(secret, request.size, _members_to_draw(session, tree, wave))
     invited = sum(map(len, members.values()))
@@ -73,14 +78,14 @@ def invite_sample(
     return Created(draw, is_new=True)
 
 
-def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByDistrict:
+def draw_members(secret: int, size: int, members: MembersByDistrict) -> MembersByDistrict:
     """Randomly select `size` members, or all members if there are fewer.
 
-    The result is deterministic for a given seed and set of members.
+    The result is deterministic for a given secret and set of members.
     """
     counts = {district: len(ids) for district, ids in members.items()}
     sizes = apportion(min(size, sum(counts.values())), counts)
-    key = str(seed).encode()
+    key = str(secret).encode()
 
     def order(member_id: UUID) -> bytes:
         return blake2b(member_id.bytes, key=key, digest_size=16).digest()
@@ -90,11 +95,12 @@ def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByD
     }
 
 
-def _check(session: Session, wave: Wave, size: int) -> None:
+def _check_may_invite(session: Session, wave: Wave, size: int) -> None:
     if wave.is_over(clock.today()):
         raise Conflict("wave_over", "The wave is over. Create a new one.")
     query = select(func.sum(Tally.invited)).where(Tally.wave_id == wave.id)
-    if wave.sample is not None and (session.scalar(query) or 0) + size > wave.sample:
+    max_invited = wave.sample
+    if max_invited is not None and (session.scalar(query) or 0) + size > max_invited:
         raise invalid(
             "size",
             "With the earlier invitations, this exceeds the wave's `sample`. Invite fewer members.",
@@ -105,20 +111,23 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     drawn_condition = exists().where(
         SampledMember.wave_id == wave.id, SampledMember.member_id == Member.id
     )
+    # A member also counts as drawn if a duplicate was drawn, and was then merged into them.
+    drawn_as_duplicate = select_merge_targets(drawn_condition)
     query = select(Member.id, Member.unit).where(
         Member.status == "member",
         Member.confirmed_at.is_not(None),
         ~drawn_condition,
-        Member.id.not_in(select_merge_targets(drawn_condition)),
+        Member.id.not_in(drawn_as_duplicate),
         Member.email_index.is_not(None),
         ~bounced_condition(Member.id, Member.email_index),
     )
     by_district: dict[str, list[UUID]] = defaultdict(list)
-    # Use the connection directly, because the session would convert all rows before returning the
-    # first.
+    # Read in chunks, so that other requests can run in between. That needs the connection, because
+    # the session would convert all rows before returning the first.
     for rows in in_chunks(session.connection().execute(query), MEMBERS_PER_PART):
         for member_id, unit in rows:
-            district = tree.path(unit)[-2]
+            # A path such as ("1280", "skane", "SE") ends with the district and the party.
+            *_, district, _party = tree.path(unit)
             by_district[district].append(member_id)
     return by_district
 

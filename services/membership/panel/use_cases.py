@@ -73,6 +73,7 @@ def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None
     Attempts are not rate-limited, because a token's 128-bit signature cannot be guessed.
     """
     wave_id = claimed_wave(request.token)
+    # The token does not name its unit, so each unit's signature is tried.
     units = session.scalars(select(Tally.unit).where(Tally.wave_id == wave_id)).all()
     unit = signed_unit(vault, request.token, units) if units else None
     if unit is None:
@@ -141,6 +142,7 @@ def _close(session: Session, wave: Wave) -> None:
     events = answers_to_publish(
         wave.id, closed_on, {tally.unit: tally.answers for tally in tallies}
     )
+    # Keep no answers by unit, and publish them in random order, so that they cannot be traced.
     for tally in tallies:
         tally.answers = []
     secrets.SystemRandom().shuffle(events)

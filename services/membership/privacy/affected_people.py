@@ -1,9 +1,15 @@
-"""Finds the people whose data an officer or a connection has read, to notify after a breach."""
+"""Finds the people whose data an officer or a connection has read, to notify after a breach.
+
+An operator's command calls these in turn: `find_readers` identifies the reader, `find_readings`
+collects what they read, and `describe_people` makes the rows of a spreadsheet. `find_gaps` says
+where the access log is incomplete.
+"""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -13,6 +19,7 @@ from infra.core.chunks import in_chunks
 from infra.domain.organisation.units import load_tree
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
@@ -59,35 +66,53 @@ class Readings:
     purposes: set[str] = field(default_factory=set)
 
 
-def find_readers(session: Session, vault: Vault, typed: str) -> dict[str, Reader]:
-    """Return the readers in the access log that `typed` may mean, by member id or system name.
+def find_readers(session: Session, vault: Vault, search: str) -> dict[str, Reader]:
+    """Return the readers in the access log that `search` may mean, by member id or system name.
 
-    `typed` is a connection's name, or an officer's e-mail address, id, or present or earlier name.
+    `search` is a connection's name, or an officer's e-mail address, id, or present or earlier name.
     """
     rows = session.execute(select(Access.who, Access.who_roles, Access.who_unit).distinct()).all()
-    if any(row.who == typed and row.who_roles is None for row in rows):
-        return {typed: Reader({typed})}
-    rows = [row for row in rows if row.who_roles]
-    names = Names(session, vault, (UUID(row.who) for row in rows))
-    tree = load_tree(session)
-    words = typed_words(typed)
-    email_index = vault.index("email", typed.casefold())
-    with_email = set(session.scalars(select(Member.id).filter_by(email_index=email_index)))
-    readers: dict[str, Reader] = defaultdict(Reader)
-    matching = set()
+    # `who_roles` is None for a system, and empty for a member who did not act as an officer.
+    systems = {row.who for row in rows if row.who_roles is None}
+    if search in systems:
+        return {search: Reader({search})}
+    officer_rows = [row for row in rows if row.who_roles]
+    names = Names(session, vault, (UUID(row.who) for row in officer_rows))
+    officers = _group_by_officer(load_tree(session), names, officer_rows)
+    email_index = vault.index("email", search.casefold())
+    email_owners = set(session.scalars(select(Member.id).filter_by(email_index=email_index)))
+    matching = {
+        str(member_id): officer
+        for member_id, officer in sorted(officers.items())
+        if member_id in email_owners or _has_id_or_name(names, member_id, officer, search)
+    }
+    if matching:
+        return matching
+    # No officer matched. The e-mail address may belong to a member who never read as an officer.
+    return {str(owner_id): Reader({str(owner_id)}) for owner_id in email_owners}
+
+
+def _group_by_officer(tree: Tree, names: Names, rows: Iterable[Any]) -> dict[UUID, Reader]:
+    """Group rows of (who, roles, unit) by member id. A duplicate counts as the remaining member."""
+    officers: dict[UUID, Reader] = defaultdict(Reader)
     for who, roles, code in rows:
-        member_id = names.remaining_id(UUID(who))
+        officer = officers[names.remaining_id(UUID(who))]
+        officer.subjects.add(who)
         unit = tree.get(code or "")
-        reader = readers[str(member_id)]
-        reader.subjects.add(who)
         place = unit.name if unit else code
-        reader.roles.update(f"{role} in {place}" for role in (roles or "").split())
-        has_name = words and words <= typed_words(names.of_actor(UUID(who)) or "")
-        if has_name or member_id in with_email or typed in (who, str(member_id)):
-            matching.add(str(member_id))
-    # An e-mail address also finds somebody who has read nothing, or nothing as an officer.
-    others = {str(owner_id): Reader({str(owner_id)}) for owner_id in with_email}
-    return {reader_id: readers[reader_id] for reader_id in sorted(matching)} or others
+        officer.roles.update(f"{role} in {place}" for role in roles.split())
+    return officers
+
+
+def _has_id_or_name(names: Names, member_id: UUID, officer: Reader, search: str) -> bool:
+    """Return whether `search` is one of the officer's ids, or only has words from their name."""
+    if search == str(member_id) or search in officer.subjects:
+        return True
+    words = typed_words(search)
+    if not words:
+        return False
+    known_names = (names.of_actor(UUID(subject)) or "" for subject in officer.subjects)
+    return any(words.issubset(typed_words(name)) for name in known_names)
 
 
 def find_readings(
@@ -129,6 +154,8 @@ def find_gaps(
     gaps: list[tuple[datetime | None, datetime]] = [
         (row.starts_at, row.ends_at) for row in rows if clock.day_of(row.starts_at) <= last_day
     ]
+    # Every kind of restore notes its time in `FeedHead`, but only the restore of a backup file then
+    # adds an `AccessLogGap`. If no such row is as recent, it was a point-in-time recovery.
     restored_at = session.scalar(select(FeedHead.restored_at))
     if restored_at and all(row.ends_at < restored_at for row in rows):
         gaps.append((None, restored_at))

@@ -1,29 +1,31 @@
-"""Shows the audit log to chairs, and alerts them if somebody reads too many people's details."""
+"""Shows chairs one list of what has been done in their unit.
 
-from collections.abc import Iterable, Sequence
+The list merges two logs: this service's audit log (`AuditEntry`), and every service's change log
+(`ChangeEntry`). They identify the member whom an entry is about by different rules:
+
+- An audit entry always has the member's id. The name needs the scope `membership:contacts`.
+- A change has the id only if the caller can access the member's current unit. It gets the name in a
+  later step, `name_changed_members`, because that needs a purpose and is logged.
+"""
+
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import datetime
 from functools import partial
 from typing import Annotated
-from uuid import NAMESPACE_OID, UUID, uuid5
+from uuid import UUID
 
-from sqlalchemy import Select, delete, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import insert_ignore
 from infra.database.change_log import ChangeEntry
 from infra.database.change_queries import CHANGE_ORDER, Changes, UnitChangeLogQuery
-from infra.database.job_records import take_batch
 from infra.database.paging import Page, merge_pages, page
 from infra.database.queries import subtree_condition
-from infra.events import outbox
-from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID, ChoiceField
 from infra.validation.schema import from_attributes
-from services.membership.events import MailRequested
-from services.membership.member_details.access_log import Access, UncheckedReading, is_over_limit
 from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
@@ -33,9 +35,8 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, Names, OfficerResponse
-from services.membership.roles.oversight import find_overseers
 
-ABOUT_RECORDS = (
+KINDS_NAMED_ONLY_IN_OWN_UNITS = (
     "address_changed",
     "number_changed",
     "member_merged",
@@ -45,9 +46,11 @@ ABOUT_RECORDS = (
     "erasure_requested",
     "member_erased",
 )
-"""The kinds of audit entry that name a member only if the caller may access the member's unit."""
+"""The kinds of audit entry that name a member only if the caller may access the member's unit.
 
-BATCH_SIZE = 200
+For example, Malmö's chair no longer sees whose e-mail address was changed once that member has
+moved to Lund, but still sees who was appointed in Malmö.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -97,13 +100,17 @@ def list_audit(
     """Return a page of the audit log, merged with the services' `changes` for the same query."""
     statement = select(AuditEntry).where(subtree_condition(AuditEntry.unit, tree, query.unit))
     entries = page(session, statement, (AuditEntry.at, AuditEntry.id), query)
-    ids = [one for entry in entries.items for one in (entry.actor_id, entry.member_id)]
-    is_named = CONTACTS_SCOPE in caller.scopes
-    can_access = partial(caller.can_access, tree)
-    names = Names(session, vault, ids if is_named else ())
+    may_see_names = CONTACTS_SCOPE in caller.scopes
+    ids_to_name: list[UUID | None] = []
+    if may_see_names:
+        for entry in entries.items:
+            ids_to_name += [entry.actor_id, entry.member_id]
+    # `Names` returns None for any id that it was not given.
+    names = Names(session, vault, ids_to_name)
     own = Page([_describe(entry, names, tree, caller) for entry in entries.items], entries.next)
+    can_access = partial(caller.can_access, tree)
     pages = [
-        describe_changes(session, vault, tree, service_changes, can_access, is_named)
+        describe_changes(session, vault, tree, service_changes, can_access, may_see_names)
         for service_changes in changes
     ]
     return merge_pages([own, *pages], CHANGE_ORDER, query)
@@ -115,24 +122,21 @@ def describe_changes(
     tree: Tree,
     changes: Changes,
     can_access: UnitAccessCheck = allow_all_units,
-    is_named: bool = True,
+    may_see_names: bool = True,
 ) -> Page[AuditResponse]:
-    """Describe changes, but identify nobody with a code name, or outside the reader's units."""
+    """Describe one service's changes. The actors are named, but the changed members are not."""
     entries = [ChangeEntry(**vars(change)) for change in changes.items]
-    ids = {entry.id: UUID(entry.record) for entry in entries if HEX_ID.match(entry.record or "")}
-    members = Names(session, vault, ids.values())
-    actors = Names(session, vault, (entry.actor_id for entry in entries if is_named))
-    ordinary = select(Member.id).where(Member.id.in_(ids.values()), ~Member.has_code_name)
-    reached = {
-        member_id
-        for member_id in session.scalars(ordinary)
-        if can_access(members.unit_of(member_id))
+    # `record` is the id of whatever was changed, such as a member, an activity or a unit.
+    record_ids = {
+        entry.id: UUID(entry.record) for entry in entries if HEX_ID.match(entry.record or "")
     }
+    members = Names(session, vault, record_ids.values())
+    actors = Names(session, vault, [entry.actor_id for entry in entries] if may_see_names else [])
+    identifiable = _find_identifiable(session, members, record_ids.values(), can_access)
     items = []
     for entry in entries:
-        name = members.of(ids.get(entry.id))
+        record_id = record_ids.get(entry.id)
         unit = tree.get(entry.unit)
-        is_shown = name and ids[entry.id] in reached
         response = from_attributes(
             AuditResponse,
             entry,
@@ -140,7 +144,7 @@ def describe_changes(
             unit_name=unit.name if unit else None,
             role=None,
             connection=None,
-            member_id=ids[entry.id] if is_shown else None,
+            member_id=record_id if record_id in identifiable else None,
             member_name=None,
             actor=actors.officer(tree, entry),
         )
@@ -148,17 +152,32 @@ def describe_changes(
     return Page(items, changes.next)
 
 
+def _find_identifiable(
+    session: Session, members: Names, record_ids: Collection[UUID], can_access: UnitAccessCheck
+) -> set[UUID]:
+    """Return the ids that belong to members in the caller's units, unless erased or code-named."""
+    query = select(Member.id).where(Member.id.in_(record_ids), ~Member.has_code_name)
+    identifiable = set()
+    for member_id in session.scalars(query):
+        is_erased = not members.of(member_id)
+        if not is_erased and can_access(members.unit_of(member_id)):
+            identifiable.add(member_id)
+    return identifiable
+
+
 def name_changed_members(view: MemberView, entries: Sequence[AuditResponse]) -> list[AuditResponse]:
     """Add the members' names to the changes, and log that, if the caller gave a purpose."""
-    ids = {
-        entry.id: entry.member_id for entry in entries if entry.kind == "change" and entry.member_id
-    }
     if view.vault is None:
         return list(entries)
-    view.log(set(ids.values()), "list")
-    names = Names(view.session, view.vault, ids.values())
+    member_of_change = {
+        entry.id: entry.member_id for entry in entries if entry.kind == "change" and entry.member_id
+    }
+    view.log(set(member_of_change.values()), "list")
+    names = Names(view.session, view.vault, member_of_change.values())
     return [
-        replace(entry, member_name=names.of(ids[entry.id])) if entry.id in ids else entry
+        replace(entry, member_name=names.of(entry.member_id))
+        if entry.id in member_of_change
+        else entry
         for entry in entries
     ]
 
@@ -167,7 +186,7 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
     """Build the response for an audit entry, omitting a name that the caller may not see."""
     name = names.of(entry.member_id)
     unit = tree.get(entry.unit)
-    if name and entry.member_id and entry.kind in ABOUT_RECORDS:
+    if name and entry.member_id and entry.kind in KINDS_NAMED_ONLY_IN_OWN_UNITS:
         name = name if caller.can_access(tree, names.unit_of(entry.member_id)) else None
     return from_attributes(
         AuditResponse,
@@ -178,40 +197,3 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
         operation=None,
         effect=None,
     )
-
-
-def check_readings(session: Session, tree: Tree) -> bool:
-    """Report anybody who read too many people's details in a day. Returns whether work remains."""
-    query = select(UncheckedReading).order_by(UncheckedReading.id).limit(BATCH_SIZE)
-    unchecked = take_batch(
-        session, query.with_for_update(skip_locked=True), id_column=UncheckedReading.who
-    )
-    for day, who in sorted({(reading.day, reading.who) for reading in unchecked}):
-        entry_id = uuid5(NAMESPACE_OID, f"reading/{day}/{who}")
-        readings = select(Access).where(Access.counted_on == day, Access.who == who)
-        if session.get(AuditEntry, entry_id) is None and is_over_limit(session, who, day):
-            _report(session, tree, entry_id, day, readings)
-    ids = [reading.id for reading in unchecked]
-    session.execute(delete(UncheckedReading).where(UncheckedReading.id.in_(ids)))
-    return len(ids) == BATCH_SIZE
-
-
-def _report(
-    session: Session, tree: Tree, entry_id: UUID, day: date, readings: Select[Access]
-) -> None:
-    latest = session.scalars(readings.order_by(Access.at.desc()).limit(1)).one()
-    used = session.scalars(readings.with_only_columns(Access.who_unit).distinct())
-    unit, chair_ids = find_overseers(session, tree, latest.actor_id, [*filter(None, used)])
-    entry = {
-        "id": entry_id,
-        "at": clock.now(),
-        "kind": "reading_limit_passed",
-        "unit": unit,
-        "who": latest.who,
-        "who_roles": latest.who_roles,
-        "who_unit": latest.who_unit,
-    }
-    if insert_ignore(session, AuditEntry, [entry]):
-        outbox.append(
-            session, MailRequested(kind="large_read", to_ids=chair_ids, unit=unit, day=day)
-        )

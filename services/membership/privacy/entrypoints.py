@@ -1,3 +1,15 @@
+"""The routes and jobs for exporting and erasing a person, and for reading their history and logs.
+
+An export or a history also needs the other services' data. Such a route finds the person's ids in
+one transaction, and asks the other services while no transaction is open. `rpc.ask_each` leaves out
+a service that does not answer: an export then fails, whereas a history lists it as `missing`.
+
+The routes that erase must take `lock_identities` before they lock the person's row. They therefore
+take an id, and load the row and check the caller's access themselves, with `get_reachable`. They
+also ask for the passkey themselves, after that check, which is why `needs_recent_passkey` is off.
+They write to the audit log in place of the change log (`change_log_retention=None`).
+"""
+
 from collections.abc import Mapping
 from functools import partial
 from typing import Annotated
@@ -62,11 +74,10 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.support import delete_expired_notes
-from services.membership.privacy import expiry, history
+from services.membership.privacy import expiry, history, log_expiry
 from services.membership.privacy.audit import (
     AuditResponse,
     GatheredAuditPage,
-    check_readings,
     describe_changes,
     list_audit,
     name_changed_members,
@@ -88,6 +99,7 @@ from services.membership.privacy.export import (
     unit_names,
 )
 from services.membership.privacy.history import HistoryResponse
+from services.membership.privacy.large_reads import check_readings
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.references import anonymise_expired_calls
@@ -96,7 +108,7 @@ from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.register.merges import has_voidable_merge
 
 OWN_EXPORT = "Eget registerutdrag"
-"""The purpose that is logged when members export their own data."""
+"""The purpose that is logged when members export their own data: "own extract" in Swedish."""
 
 
 def _own_ids(session: Session) -> list[UUID]:
@@ -173,6 +185,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         self.caller.require_recent_auth()
         prospect.check_not_joined()
         with self.database.read_only() as session:
+            # This is empty if the prospect has a member's id, whose data must not be exported.
             ids = without_members(session, [prospect.id])
         others = self._export_from_others(PersonRequest(ids=ids))
         with self.database.transaction() as session:
@@ -224,13 +237,14 @@ class PrivacyEntrypoints(EntrypointsBase):
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_recent_auth()
-        if member.merged_into and member.digest:
-            # Erasing a duplicate would prevent undoing the merge, delete its warnings, and show its
-            # access log to the member who remains.
+        if member.merged_into and member.has_data_to_erase:
+            # Erasing only the duplicate would prevent undoing the merge, delete the records of its
+            # likely matches, and show its access log to the member who remains.
             raise Conflict(
                 "member_merged", "The member has been merged. Erase the member who remains."
             )
         can_access = partial(self.caller.can_access, self.unit_tree(session))
+        # If the member was an officer, the logs show their name for another year.
         keep_officer_name(session, vault, member)
         erase_member(session, vault, member, can_access)
         day = planned_erasure_day(session, member)
@@ -270,7 +284,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     @timer(interval=3600, eager=True)
     def delete_expired_log_entries(self) -> bool:
         with self.database.transaction() as session:
-            return expiry.delete_expired_log_entries(session)
+            return log_expiry.delete_expired_log_entries(session)
 
     @timer(interval=3600, eager=True)
     def anonymise_expired_calls(self) -> bool:
@@ -346,7 +360,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             page = list_audit(session, vault, tree, query, self.caller, [own, *replies.values()])
             view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
             items = name_changed_members(view, page.items)
-        missing = sorted(calls.keys() - replies)
+        missing = sorted(name for name in calls if name not in replies)
         return GatheredAuditPage(items=items, next=page.next, missing=missing)
 
     @http("GET", "/me/changes", "me")
@@ -390,7 +404,8 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     def _export_from_others(self, request: PersonRequest) -> Mapping[str, object]:
         replies = self.rpc.ask_each(EXPORT_PERSON, request)
-        if missing := [name for name in EXPORT_PERSON if name not in replies]:
+        missing = [name for name in EXPORT_PERSON if name not in replies]
+        if missing:
             raise Unavailable(
                 f"The export would be incomplete, because {', '.join(missing)} did not answer. "
                 "Try again in a few minutes."
@@ -406,12 +421,15 @@ class PrivacyEntrypoints(EntrypointsBase):
     def _complete_history(
         self, tree: Tree, entries: list[HistoryEntry], ids: list[UUID]
     ) -> HistoryResponse:
+        """Add the other services' entries, and keep those in the caller's units, newest first."""
         replies = self.rpc.ask_each(GET_HISTORY, PersonRequest(ids=ids))
         entries = [*entries, *(entry for reply in replies.values() for entry in reply.entries)]
         shown = [
             entry for entry in entries if not entry.unit or self.caller.can_access(tree, entry.unit)
         ]
+        # Reversing the sorted list, unlike `reverse=True`, also reverses the entries of one day.
+        oldest_first = sorted(shown, key=lambda entry: first_day(entry.on))
         return HistoryResponse(
-            entries=sorted(shown, key=lambda entry: first_day(entry.on))[::-1],
+            entries=oldest_first[::-1],
             missing=[name for name in GET_HISTORY if name not in replies],
         )

@@ -1,4 +1,9 @@
-"""Erases the personal data of a former member or a prospect. Statistics are not affected."""
+"""Erases the personal data of a former member or a prospect. Statistics are not affected.
+
+`erase_member` decides whether the member is erased now, or by a job after a wait. `erase_records`
+does the work, for the member and each merged duplicate, and publishes `member_erased`, on which the
+other services erase their own data. The member's row stays, without anything personal.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -71,26 +76,26 @@ def _erase_indexes(session: Session, member_id: UUID) -> None:
 
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
-    keep_step_counts,  # First, because it reads what the others erase.
-    erase_prospects,
+    keep_step_counts,  # Saves anonymous totals, from data that the functions below erase.
+    erase_prospects,  # The member's records from before joining.
     _erase_indexes,
     erase_nominations,
-    erase_name,
+    erase_name,  # The hashes for searching by name.
     erase_roles,
     erase_mentorships,
-    erase_consents,
+    erase_consents,  # Their willingness to take on tasks.
     erase_union_consent,
-    erase_visibility,
+    erase_visibility,  # Their choice about being shown as a contact.
     erase_calls,
-    erase_journey,
+    erase_journey,  # Their first steps as a new member.
     erase_panel,
-    erase_flags,
-    erase_pairs,
-    erase_details,
+    erase_flags,  # Bounces and opt-outs.
+    erase_pairs,  # Their possible duplicates.
+    erase_details,  # The snapshots for undoing merges.
     erase_address_changes,
-    erase_changes,
+    erase_changes,  # Old values that the fee system may still have.
     erase_ended_lapse,
-    erase_references,
+    erase_references,  # Their id in other people's records, such as a recruit's.
 )
 """The functions that erase a member's data, one per feature. The access and audit logs are kept."""
 
@@ -116,8 +121,8 @@ def erase_member(
 ) -> Updated[Member]:
     """Erase the personal data of a former member and of their merged duplicates.
 
-    `has_changed` is False if everything was already erased, or if an officer asks before
-    `earliest_erasure_day`. The request is then stored for a job to carry out.
+    If an officer asks before `earliest_erasure_day`, the request is only stored, and a job carries
+    it out later. `has_changed` is False in that case, and if everything was already erased.
 
     Dates, units, source and reason for leaving are kept for statistics. Keyed hashes of details
     such as the personal number are kept, so that an old import cannot restore the person.
@@ -129,8 +134,7 @@ def erase_member(
             "not_former_member", "The membership has not ended. End it before you erase the member."
         )
     check_may_change(session, member)
-    may_wait = context.current().person is not None and member.status == "left"
-    if may_wait and clock.today() < earliest_erasure_day(session, member):
+    if _must_wait(session, member):
         _store_request(session, member, can_access)
         return Updated(member, has_changed=False)
     has_changed = erase_records(session, vault, member, can_access)
@@ -139,11 +143,21 @@ def erase_member(
     return Updated(member, has_changed=has_changed)
 
 
+def _must_wait(session: Session, member: Member) -> bool:
+    """Return whether an officer asks while the departure or a merge may still prove a mistake."""
+    is_officer = context.current().person is not None
+    if not is_officer or member.status != "left":
+        return False
+    return clock.today() < earliest_erasure_day(session, member)
+
+
 def _store_request(session: Session, member: Member, can_access: UnitAccessCheck) -> None:
     """Store the caller's request to erase, unless one from the same or a higher unit is waiting."""
-    earlier = member.erasure_unit
+    earlier_unit = member.erasure_unit
     unit = context.current().unit
-    if earlier is None or (earlier != unit and can_access(earlier)):
+    # A caller who can access another unit is above it, and so reaches more of the member's data.
+    is_from_higher_unit = earlier_unit and earlier_unit != unit and can_access(earlier_unit)
+    if earlier_unit is None or is_from_higher_unit:
         member.erasure_unit = unit
         record(session, "erasure_requested", member.unit, [member.id])
 
@@ -158,6 +172,9 @@ def erase_records(
 ) -> bool:
     """Erase a locked member and their merged duplicates. Returns False if already erased.
 
+    Prospects and units' contact addresses that have the member's details are erased only in the
+    units that `can_access` allows.
+
     An automatic erasure leaves the prospects, forms, unmatched nominations and uploaded files that
     have the member's details. They may be recent or somebody else's, and expire by themselves.
     """
@@ -165,11 +182,7 @@ def erase_records(
         get_row(session, Member, member_id, lock=True)
         for member_id in merged_ids_of(session, member.id)
     ]
-    # A merged duplicate has no personal data, but the digest of its registration request must still
-    # be erased.
-    not_erased = [
-        member_record for member_record in members if member_record.personal or member_record.digest
-    ]
+    not_erased = [member_record for member_record in members if member_record.has_data_to_erase]
     keep_erased_indexes(session, member, not_erased)
     for member_record in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
@@ -186,7 +199,9 @@ def erase_records(
         session, *(MemberErased(member_id=member_record.id) for member_record in not_erased)
     )
     if not_erased:
-        # Pseudonymising changes the duplicates' unit, and must announce no more than an erasure.
+        # Publish `member_changed` for every record, even one that did not change. `pseudonymise`
+        # calls this function and then changes them all, so other systems could otherwise recognise
+        # a pseudonymising by its additional events.
         note_changed(session, Member, (member_record.id for member_record in members))
     return bool(not_erased)
 

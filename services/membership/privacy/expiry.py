@@ -1,14 +1,17 @@
-"""Erases former members, and deletes old log entries, when their retention periods have passed."""
+"""The job that erases former members when their time has come.
+
+That is either when the retention period has passed, or when an officer has asked for the erasure
+and a short wait is over. `Member.erasure_unit` is then the officer's unit.
+"""
 
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, String, and_, delete, exists, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import ColumnElement, Select, and_, exists, select
+from sqlalchemy.orm import Session
 
-from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.job_records import take_batch
 from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import load_tree
@@ -19,8 +22,7 @@ from infra.security import context
 from services.membership.importing.erasure import in_running_import_condition
 from services.membership.joining.applications.forms import same_sender_condition
 from services.membership.joining.applications.models import Application
-from services.membership.member_details.access_log import Access
-from services.membership.member_details.audit_log import AuditEntry, record
+from services.membership.member_details.audit_log import record
 from services.membership.member_details.identities import is_trusted_in, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
@@ -31,8 +33,6 @@ from services.membership.register.merges import MergeDetails
 
 MEMBERS_PER_BATCH = 10
 """Batches are small, because every registration waits for the lock that an erasure holds."""
-
-ENTRIES_PER_BATCH = 2000
 
 MAX_WAIT_FOR_IMPORTS = timedelta(days=30)
 """How long unfinished imports can postpone an erasure, since a unit may always have one."""
@@ -57,8 +57,10 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
         if member.erasure_unit:
             _erase_as_officer(session, tree, vault, member, member.erasure_unit)
         else:
-            can_access = partial(_is_own_address_in, session, tree, member)
-            erase_records(session, vault, member, can_access, is_automatic=True)
+            # There is no caller whose access could be checked. An automatic erasure uses the check
+            # only to decide which units lose the member's e-mail address as their contact address.
+            loses_address = partial(_loses_contact_address, session, tree, member)
+            erase_records(session, vault, member, can_access=loses_address, is_automatic=True)
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
 
@@ -66,10 +68,10 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
 def _applicants(session: Session, vault: Vault, members: Select[Member]) -> list[UUID]:
     """Return the ids of the `members` whose own application waits, and not only a relative's."""
     waiting = select(Application.email_index).where(Application.status == "waiting")
-    sharing = session.scalars(members.where(Member.email_index.in_(waiting))).all()
+    with_same_email = session.scalars(members.where(Member.email_index.in_(waiting))).all()
     return [
         member.id
-        for member in sharing
+        for member in with_same_email
         if session.scalar(waiting.where(same_sender_condition(vault, member)))
     ]
 
@@ -78,25 +80,27 @@ def _erase_as_officer(
     session: Session, tree: Tree, vault: Vault, member: Member, unit: str
 ) -> None:
     """Erase a member, and the copies of their details that an officer of `unit` can reach."""
-    # The officer's unit may have been merged, or the member's moved, during the wait.
-    top = unit if tree.within(member.unit, unit) else member.unit
-    with context.use_context(replace(context.current(), unit=top)):
-        erase_records(session, vault, member, lambda other: tree.within(other, top))
+    # During the wait, the officer's unit may have been merged, or the member's unit moved.
+    reach = unit if tree.within(member.unit, unit) else member.unit
+    # The functions that erase forms, signatures and files read the caller's unit from the context.
+    with context.use_context(replace(context.current(), unit=reach)):
+        erase_records(session, vault, member, can_access=lambda other: tree.within(other, reach))
 
 
-def _is_own_address_in(session: Session, tree: Tree, member: Member, unit: str) -> bool:
+def _loses_contact_address(session: Session, tree: Tree, member: Member, unit: str) -> bool:
     """Return whether to delete the unit's contact address, which is the erased member's e-mail.
 
-    It is kept if a current member of the unit shares it, or if `is_trusted_in` fails for the unit.
+    It is kept if another unit's officer entered it in the member's record, which may be fake, or if
+    a current member of the unit has the same e-mail address.
     """
-    used_condition = exists().where(
+    if not is_trusted_in(tree, member.identified_by, unit):
+        return False
+    shared_condition = exists().where(
         Member.email_index == member.email_index,
         Member.current_condition(),
         subtree_condition(Member.unit, tree, unit),
     )
-    return is_trusted_in(tree, member.identified_by, unit) and not session.scalar(
-        select(used_condition)
-    )
+    return not session.scalar(select(shared_condition))
 
 
 def _expired_members(session: Session, tree: Tree) -> Select[Member]:
@@ -108,11 +112,14 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
     An officer's request has a shorter wait, which no import extends.
     """
     today = clock.today()
+    # A `MergeDetails` row exists for as long as the merge can be undone.
+    recent_merge_condition = exists().where(MergeDetails.into_id == Member.id)
+    no_import_condition = ~in_running_import_condition(session, tree)
+    long_overdue_condition = _due_condition(today - MAX_WAIT_FOR_IMPORTS)
     expired_condition = and_(
-        _due_condition(today),
-        ~exists().where(MergeDetails.into_id == Member.id),
-        ~in_running_import_condition(session, tree) | _due_condition(today - MAX_WAIT_FOR_IMPORTS),
+        _due_condition(today), ~recent_merge_condition, no_import_condition | long_overdue_condition
     )
+    # ERASURE_WAIT_START is SQL for the day on which the departure, or a later merge, was recorded.
     wait_over_condition = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
     requested_condition = Member.erasure_unit.is_not(None) & wait_over_condition
     return select(Member).where(Member.status == "left", expired_condition | requested_condition)
@@ -121,51 +128,19 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
 def _due_condition(day: date) -> ColumnElement[bool]:
     """SQL condition: the former member's retention period has passed on `day`.
 
-    It starts at the departure or a later last paid day, but at the latest on the day of recording.
+    The period starts at the departure. A fee that lasts longer postpones the start, but not beyond
+    the day on which the departure was recorded. Nobody is erased within 90 days of that recording.
+    For example, with a period of two years, for somebody who left on 1 March 2024:
+
+        paid until    departure recorded   due after
+        31 Dec 2023   1 June 2024          1 March 2026, two years after leaving
+        30 Apr 2024   1 June 2024          30 April 2026, two years after the fee expired
+        31 Dec 2024   1 June 2024          1 June 2026, two years after the recording
+        31 Dec 2023   1 June 2026          30 August 2026, 90 days after the recording
     """
     start = day - RETENTION.former_members
-    return (
-        (Member.left_on < start)
-        & (Member.never_paid_for_condition(start) | (Member.departure_recorded_on < start))
-        & (Member.departure_recorded_on < day - RETENTION.recorded_departures)
+    return and_(
+        Member.left_on < start,
+        Member.never_paid_for_condition(start) | (Member.departure_recorded_on < start),
+        Member.departure_recorded_on < day - RETENTION.recorded_departures,
     )
-
-
-class LogExpiry(Base):
-    """The time before which a log's entries have expired. `log` is the name of the log's table.
-
-    A trigger in the database refuses to delete any later entry.
-    """
-
-    __tablename__ = "log_expiry"
-
-    log: Mapped[str] = mapped_column(String(20), primary_key=True)
-    expired_before: Mapped[datetime] = mapped_column(UtcDateTime)
-
-
-def delete_expired_log_entries(session: Session) -> bool:
-    """Delete a batch of each log's expired entries. Returns whether more may remain."""
-    # An officer's name is saved for the logs only if the audit log shows their appointment.
-    needed_condition = (AuditEntry.kind == "role_started") & exists().where(
-        Member.id == AuditEntry.member_id, Member.status.in_(("member", "left"))
-    )
-    deleted = (
-        _delete_entries(session, Access, clock.now() - RETENTION.access_log),
-        _delete_entries(session, AuditEntry, clock.now() - RETENTION.audit_log, ~needed_condition),
-    )
-    return ENTRIES_PER_BATCH in deleted
-
-
-def _delete_entries(
-    session: Session,
-    log: type[Access | AuditEntry],
-    before: datetime,
-    *conditions: ColumnElement[bool],
-) -> int:
-    expired = select(log.id).where(log.at < before, *conditions).limit(ENTRIES_PER_BATCH)
-    ids = take_batch(session, expired, id_column=log.id)
-    if ids:
-        expiry = {"log": log.__tablename__, "expired_before": before}
-        upsert_all(session, LogExpiry, [expiry], overwrite=["expired_before"])
-        session.execute(delete(log).where(log.id.in_(ids)))
-    return len(ids)

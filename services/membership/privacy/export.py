@@ -1,8 +1,16 @@
-"""Exports everything that the membership service stores about one person."""
+"""Exports everything that the membership service stores about one person.
+
+An export is a JSON object of named sections, most of which are lists of rows:
+
+    {"member": {"id": ..., "personal": {"name": ...}}, "transfers": [...], "calls": [...], ...}
+
+Each feature supplies its own section, through EXPORTS. The route then adds an object for each other
+service, and `unit_names`. The two response classes only describe this shape in the API's
+documentation. They are generated from the lists of sections, so that a new section appears there.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import make_dataclass
-from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select
@@ -30,6 +38,7 @@ from services.membership.member_details.audit_log import export_audit
 from services.membership.member_details.contact_flags import export_flags
 from services.membership.member_details.member import (
     COLUMNS,
+    NOTHING_PAID,
     Member,
     PastMembership,
     Transfer,
@@ -79,7 +88,8 @@ FORMS = {"applications": export_applications, "signatures": export_signatures}
 """The functions that export the joining forms and petition signatures that a person has sent."""
 
 
-_OF_EVERY_EXPORT = [
+# The fields that the route adds: one for each other service, and the names of the units.
+_COMMON_FIELDS = [
     *((name, Mapping[str, Rows]) for name in EXPORT_PERSON),
     ("unit_names", Mapping[str, str]),
 ]
@@ -89,8 +99,8 @@ ProspectExportResponse = make_dataclass(
     [
         ("prospect", Mapping[str, object]),
         *((name, Rows) for name in (*PROSPECT_SECTIONS, *FORMS, "contact_flags", "access_log")),
-        ("changes", Rows),
-        *_OF_EVERY_EXPORT,
+        ("changes", Rows),  # `read_sections` always adds the change log.
+        *_COMMON_FIELDS,
     ],
 )
 
@@ -162,30 +172,50 @@ def export_member(
     """
     ids = merged_ids_of(session, member_id)
     members = [_member_fields(vault, get_row(session, Member, record_id)) for record_id in ids]
-    rows = {
-        name: [row for record_id in ids for row in export_rows(session, vault, record_id)]
-        for name, export_rows in EXPORTS.items()
-    }
-    records = [get_row(session, Member, record_id) for record_id in ids]
-    for name, export in FORMS.items():
-        rows[name] = [
-            row for record in records for row in export(session, vault, record, is_own=is_own)
-        ]
-    as_prospect = without_members(session, prospect_ids_of(session, ids))
-    for name, earlier in _flags_and_log(session, vault, as_prospect).items():
-        rows[name] = [*earlier, *rows[name]]
+    rows = {name: _export_section(session, vault, name, ids) for name in EXPORTS}
+    rows |= _export_forms(session, vault, ids, is_own=is_own)
+    # Bounces and readings from before the person joined are stored under their id as a prospect.
+    prospect_ids = without_members(session, prospect_ids_of(session, ids))
+    for name, prospect_rows in _flags_and_log(session, vault, prospect_ids).items():
+        rows[name] = [*prospect_rows, *rows[name]]
     if not is_own:
-        readings = [access for access in rows["access_log"] if is_by_officer(access)]
-        rows = by_day({**rows, "access_log": readings, "address_requests": [], "nominations": []})
-    request = PersonRequest(ids=[*ids, *as_prospect], is_own=is_own)
-    references = read_sections(session, SECTIONS, request)
-    return {"member": members[0], "merged": members[1:], **rows, "mentions": references}
+        rows = _hide_from_officers(rows)
+    request = PersonRequest(ids=[*ids, *prospect_ids], is_own=is_own)
+    mentions = read_sections(session, SECTIONS, request)
+    return {"member": members[0], "merged": members[1:], **rows, "mentions": mentions}
+
+
+def _export_section(session: Session, vault: Vault, name: str, ids: Collection[UUID]) -> Rows:
+    return [row for person_id in ids for row in EXPORTS[name](session, vault, person_id)]
+
+
+def _export_forms(
+    session: Session, vault: Vault, ids: Collection[UUID], *, is_own: bool
+) -> dict[str, Rows]:
+    records = [get_row(session, Member, record_id) for record_id in ids]
+    return {
+        name: [row for record in records for row in export(session, vault, record, is_own=is_own)]
+        for name, export in FORMS.items()
+    }
+
+
+def _hide_from_officers(rows: Mapping[str, Rows]) -> dict[str, Rows]:
+    """Leave out what only the member may see.
+
+    That is their nominations, their requests for a new e-mail address, and the readings by
+    themselves, by other ordinary members and by Samtal's services. `by_day` also reduces all times
+    to dates, so that the officer cannot see when the member was online.
+    """
+    readings = [access for access in rows["access_log"] if is_by_officer(access)]
+    return by_day({**rows, "access_log": readings, "address_requests": [], "nominations": []})
 
 
 def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mapping[str, object]:
     """Return what this service stores about a prospect, for their personal data export."""
     columns = _columns(prospect).items()
+    # Export every column that has a value, except the binary ones: hashes and encrypted data.
     fields = {name: value for name, value in columns if not isinstance(value, bytes | None)}
+    # The owner of the personal link is secret, because it would reveal that they are a member.
     fields.pop("invited_by", None)
     return {
         "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
@@ -196,10 +226,9 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
 
 
 def _flags_and_log(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[str, Rows]:
-    return {
-        name: [row for member_id in ids for row in EXPORTS[name](session, vault, member_id)]
-        for name in ("contact_flags", "access_log")
-    }
+    """Return the two sections that prospects and members have in common."""
+    names = ("contact_flags", "access_log")
+    return {name: _export_section(session, vault, name, ids) for name in names}
 
 
 def unit_names(tree: Tree, export: object) -> dict[str, str]:
@@ -209,6 +238,7 @@ def unit_names(tree: Tree, export: object) -> dict[str, str]:
 
 
 def _unit_codes(value: object, name: str = "") -> Iterator[str]:
+    """Yield the value of every field that is named like `unit` or `from_unit`, at any depth."""
     if isinstance(value, Mapping):
         for key, child in value.items():
             yield from _unit_codes(child, key)
@@ -221,10 +251,11 @@ def _unit_codes(value: object, name: str = "") -> Iterator[str]:
 
 def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
     names = [column.key for column in Member.__table__.columns if COLUMNS[column.key].exported]
+    has_no_own_payment = member.own_paid_until == NOTHING_PAID
     return {
         **{name: getattr(member, name) for name in names},
         "joined_on": member.joined,
-        "own_paid_until": None if member.own_paid_until == date.min else member.own_paid_until,
+        "own_paid_until": None if has_no_own_payment else member.own_paid_until,
         "personal": personal_values(vault.decrypt(member.personal)),
     }
 
@@ -239,7 +270,7 @@ ExportResponse = make_dataclass(
         ("member", Mapping[str, object]),
         *((name, Rows) for name in ("merged", *EXPORTS, *FORMS)),
         ("mentions", Mapping[str, Rows]),
-        *_OF_EVERY_EXPORT,
+        *_COMMON_FIELDS,
     ],
 )
 """Everything stored about a member: a list for each feature, and an object for each service."""

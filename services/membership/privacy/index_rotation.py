@@ -1,4 +1,10 @@
-"""Replaces the key for blind indexes, so that a stolen data key no longer finds anybody."""
+"""Replaces the key for blind indexes, so that a stolen data key no longer finds anybody.
+
+The index keys are stored encrypted with the data key, so a thief of the data key has them too. When
+the operator replaces the data key, `next_index_keys` adds an index key. `advance_indexes` then
+hashes every stored index once more, with that key: hash(k1, value) becomes
+hash(k2, hash(k1, value)). This needs no original values, so it also works for erased people.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -65,13 +71,17 @@ INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
 }
 """The columns that store a result of `Vault.index` or `Vault.digest`, outside the primary key."""
 
-INDEXED_KEYS: dict[type[Base], tuple[str, ColumnElement[bool]]] = {
+INDEXED_PRIMARY_KEYS: dict[type[Base], tuple[str, ColumnElement[bool]]] = {
     NameWord: ("blind_index", true()),
     ProspectNameWord: ("blind_index", true()),
     BouncedAddress: ("email_index", true()),
+    # `former` is the old value of a member's field. It is a hash except for these fields.
     UnsentChange: ("former", UnsentChange.field.not_in((*PLAIN_FIELDS, RETIRED_NUMBERS))),
 }
-"""The primary key columns that store such a result, each with a condition on the rows."""
+"""The primary key columns that store such a result, each with a condition on the rows.
+
+The other columns of each primary key begin with the id of the member or prospect.
+"""
 
 BATCH_SIZE = 2000
 
@@ -80,7 +90,8 @@ def next_index_keys(session: Session, cipher: Cipher) -> IndexKeys | None:
     """Return the index keys with a new one added, or None if the data key is still the same.
 
     The new key is derived from the current data key. Rotating a restored backup therefore gives the
-    same key as rotating the original did, and the links that were made in between work again.
+    same key as rotating the original did. Links that depend on the key, such as members' personal
+    links, therefore still work if they were made between the first rotation and the restore.
     """
     stored = read_index_keys(session, cipher)
     if stored is None or stored["data_key"] == fingerprint(cipher):
@@ -99,20 +110,25 @@ def advance_indexes(session: Session, cipher: Cipher, keys: IndexKeys) -> None:
         # A service that starts now must wait for the new keys.
         session.execute(text("LOCK TABLE blind_key"))
     stored = read_index_keys(session, cipher)
-    added = keys["keys"][len(stored["keys"]) if stored else 0 :]
+    stored_count = len(stored["keys"]) if stored else 0
+    added = keys["keys"][stored_count:]
     if not added:
         return
     hasher = blind_index_of_keys(added)
     for model, names in INDEXED_COLUMNS.items():
         _rehash_columns(session, hasher, model, names)
-    for model, (name, condition) in INDEXED_KEYS.items():
-        _rehash_key(session, hasher, model, name, condition)
+    for model, (name, condition) in INDEXED_PRIMARY_KEYS.items():
+        _rehash_primary_key(session, hasher, model, name, condition)
     _renew_finding_ids(session, Vault(cipher, blind_index_of_keys(keys["keys"])))
     store_index_keys(session, cipher, keys)
 
 
 def _rehash(hasher: BlindIndex, stored: bytes | str | None) -> bytes | str | None:
-    """Hash a stored index, which may be in hexadecimal, or be several indexes sorted and joined."""
+    """Hash a stored index once more.
+
+    Most are 32 bytes. A text column has the index in hexadecimal, and `ImportRow.name_index` has
+    the indexes of all of a name's words, sorted and joined.
+    """
     if not stored:
         return stored
     if isinstance(stored, str):
@@ -124,16 +140,16 @@ def _rehash(hasher: BlindIndex, stored: bytes | str | None) -> bytes | str | Non
 def _rehash_columns(
     session: Session, hasher: BlindIndex, model: type[Base], names: Sequence[str]
 ) -> None:
-    (key,) = inspect(model).primary_key
-    first_rows = select(key, *(getattr(model, name) for name in names)).order_by(key)
-    query = first_rows
-    while rows := session.execute(query.limit(BATCH_SIZE)).mappings().all():
+    (id_column,) = inspect(model).primary_key
+    all_rows = select(id_column, *(getattr(model, name) for name in names)).order_by(id_column)
+    remaining = all_rows
+    while rows := session.execute(remaining.limit(BATCH_SIZE)).mappings().all():
         changes = [{**row, **{name: _rehash(hasher, row[name]) for name in names}} for row in rows]
         update_all(session, model, changes, *names)
-        query = first_rows.where(key > rows[-1][key.name])
+        remaining = all_rows.where(id_column > rows[-1][id_column.name])
 
 
-def _rehash_key(
+def _rehash_primary_key(
     session: Session,
     hasher: BlindIndex,
     model: type[Base],
@@ -143,22 +159,24 @@ def _rehash_key(
     """Delete the rows and insert them again, because a bulk update cannot change a primary key."""
     columns: list[Any] = list(inspect(model).columns)
     # Work person by person, because a large register's name words do not all fit in memory.
-    person = next(
-        getattr(model, key.name) for key in inspect(model).primary_key if key.name != name
-    )
-    ids = session.scalars(select(person).where(condition).distinct()).all()
+    other_names = [column.name for column in inspect(model).primary_key if column.name != name]
+    person_id = getattr(model, other_names[0])
+    ids = session.scalars(select(person_id).where(condition).distinct()).all()
     for part in in_chunks(ids, BATCH_SIZE):
-        in_part_condition = and_(condition, person.in_(part))
+        in_part_condition = and_(condition, person_id.in_(part))
         rows = session.execute(select(*columns).where(in_part_condition)).mappings().all()
         session.execute(delete(model).where(in_part_condition))
         insert_all(session, model, [{**row, name: _rehash(hasher, row[name])} for row in rows])
 
 
 def _renew_finding_ids(session: Session, vault: Vault) -> None:
-    """Compute the ids of the imported rows' warnings again, since they are shortened hashes."""
+    """Compute the ids of the imported rows' findings (warnings and questions) from scratch.
+
+    An id is only the beginning of a blind index, so it cannot be hashed once more like the others.
+    """
     ids = session.scalars(select(ImportRow.id).where(ImportRow.finding_ids != "")).all()
     for part in in_chunks(ids, BATCH_SIZE):
         for row in session.scalars(select(ImportRow).where(ImportRow.id.in_(part))):
-            keys = {finding.key for finding in findings_of(row.read_content(vault))}
-            row.finding_ids = " ".join(id_of(vault, key) for key in keys)
+            finding_keys = {finding.key for finding in findings_of(row.read_content(vault))}
+            row.finding_ids = " ".join(id_of(vault, key) for key in finding_keys)
         session.flush()

@@ -81,7 +81,7 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
     Each batch is committed before it is yielded, so rotation can be interrupted and restarted while
     other transactions write. Rows that no key can decrypt are counted and left unchanged.
     """
-    _record_first_key(database, cipher)
+    _record_current_key(database, cipher)
     for column in ENCRYPTED_COLUMNS:
         row_id = column.class_.id
         first_rows = select(row_id, column).order_by(row_id).limit(BATCH_SIZE)
@@ -96,7 +96,7 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
             query = first_rows.where(row_id > rows[-1][0])
 
 
-def _record_first_key(database: Database, cipher: Cipher) -> None:
+def _record_current_key(database: Database, cipher: Cipher) -> None:
     """Record that the current encryption key is in use, so that the service requires it to start.
 
     Opening a vault does that, by adding a BlindKey row. Does nothing if no data is encrypted yet.
@@ -127,6 +127,7 @@ def _rotate(
         else:
             if renewed != encrypted:
                 changes.append({"id": row_id, column.key: renewed})
+    # The decrypted values stay the same, so `watched=False` publishes no change events.
     update_all(session, cast("type[Base]", column.class_), changes, column.key, watched=False)
     return RotatedBatch(_name(column), len(rows), len(changes), unreadable)
 

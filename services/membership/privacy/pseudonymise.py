@@ -1,11 +1,13 @@
 """Replaces the record of a member whose identity is protected with one that has only a code name.
 
-No events are published about the new record, so statistics keep counting the member under the old
-id, and do not show a departure or a new member.
+The old record is erased, and nothing links it to the new one. Pseudonymising publishes neither a
+departure for the old record nor a new membership for the new one, so statistics keep counting the
+member under the old id. Events name the new record only later, for example when it leaves.
 """
 
 import secrets
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -58,28 +60,35 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
             "Only a current member can be pseudonymised. Erase a former member instead.",
         )
     member.check_no_code_name()
+    # `moves_roles` turns off the exception that lets officers change their own record.
     check_may_change(session, member, moves_roles=True)
     ids = merged_ids_of(session, member.id)
-    top = caller_unit()
     _check_oversees(session, tree, ids)
     erase_officer_names(session, ids)
     end_roles_and_mentorships(session, member.id, clock.today())
     branch = _count_in_branch(session, tree, member)
-    erase_records(session, vault, member, lambda unit: top is None or tree.within(unit, top))
-    # The erased records must not point to the branch.
+    erase_records(session, vault, member, can_access=partial(_is_in_callers_units, tree))
+    # Move the erased records out of the branch, so that its officers cannot read them any more.
     session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
     record(session, "member_pseudonymised", branch, [None])
     year = str(member.joined_on.year) if member.joined else None
     return _add_code_name(session, vault, branch, year)
 
 
+def _is_in_callers_units(tree: Tree, unit: str) -> bool:
+    own_unit = caller_unit()
+    return own_unit is None or tree.within(unit, own_unit)
+
+
 def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     """Raise Forbidden if the member was recently an officer and the caller does not oversee them.
 
-    Pseudonymising removes an officer's name from the logs, so only a chair above them may do it.
+    Pseudonymising removes an officer's name from the logs, so it could hide who did something.
+    For example, Malmö's chair may pseudonymise Malmö's treasurer, but Malmö's vice chair needs the
+    district's chair. No officer may pseudonymise themselves.
     """
     request = context.current()
-    if request.unit is None:
+    if request.unit is None:  # A job or a command, which has no token.
         return
     held = select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION, HeldRole.member_id.in_(ids))
     recent = select(AuditEntry.unit, AuditEntry.role).where(
@@ -87,14 +96,22 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
         AuditEntry.role.is_not(None),
         AuditEntry.at > clock.now() - RETENTION.officer_names,
     )
-    may_decide = APPOINT_SCOPE in request.scopes and request.caller not in set(map(str, ids))
-    for unit, role in (*session.execute(held), *session.execute(recent)):
-        is_peer = role in LEADERS and unit == request.unit != ROOT
-        if is_peer or not (may_decide and tree.within(unit, request.unit)):
+    is_self = request.caller in {str(member_id) for member_id in ids}
+    may_decide = APPOINT_SCOPE in request.scopes and not is_self
+    for role_unit, role in (*session.execute(held), *session.execute(recent)):
+        if not may_decide or not _is_above(tree, request.unit, role_unit, role):
             raise Forbidden(
                 "The member was an officer in the last year. Ask the chair above them.",
                 code="member_was_officer",
             )
+
+
+def _is_above(tree: Tree, chair_unit: str, role_unit: str, role: str | None) -> bool:
+    """Return whether a chair of `chair_unit` is above somebody who has `role` in `role_unit`."""
+    if role in LEADERS and role_unit == chair_unit:
+        # A unit's chairs are equals. The party's chairs have nobody above, and oversee each other.
+        return chair_unit == ROOT
+    return tree.within(role_unit, chair_unit)
 
 
 def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
@@ -111,7 +128,8 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
             "on": clock.today(),
         }
         session.add(Transfer(**move))
-        # No `republish_if_outdated`: its `member_joined` would link the member to the code name.
+        # An ordinary transfer may first publish the member's history again. This one must not,
+        # because that `member_joined` would link the member to the code name.
         outbox.append(session, MemberTransferred(**move, revision=member.revision))
     return branch
 
@@ -119,6 +137,10 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
 def _add_code_name(
     session: Session, vault: Vault, branch: str, year: str | None
 ) -> CodeNameResponse:
+    """Add the new record. It has only the branch and the year of joining.
+
+    Its source and its time of confirmation are made up, as the real ones could identify the member.
+    """
     word = secrets.choice(CODE_NAMES["words"])
     name = f"{CODE_NAMES['prefix']} {word} {secrets.randbelow(9000) + 1000}"
     request = MemberRequest(name=name, unit=branch, joined_on=year, source="import")

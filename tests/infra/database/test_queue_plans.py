@@ -21,7 +21,7 @@ from services.mail.sending.preparation import find_due_messages
 from services.membership.importing.applying import next_rows
 from services.membership.importing.comparison import count_absent
 from services.membership.importing.models import Import
-from services.membership.privacy.audit import check_readings
+from services.membership.privacy.large_reads import check_readings
 from services.membership.register.lapses.endings import advance_endings
 from tests.servers import PostgresServer
 from tests.support.databases import clone_database

@@ -17,7 +17,7 @@ from infra.security import context
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.audit import check_readings
+from services.membership.privacy.large_reads import check_readings
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.officers import acting_as, officer

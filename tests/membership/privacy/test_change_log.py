@@ -14,7 +14,7 @@ from infra.programme.retention import RETENTION
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.expiry import LogExpiry
+from services.membership.privacy.log_expiry import LogExpiry
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import create_member
 from tests.membership.factories.uploads import Upload, line

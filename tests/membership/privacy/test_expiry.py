@@ -17,7 +17,7 @@ from services.membership.member_details.access_log import Access, log_access
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault, WrongDataKey
-from services.membership.privacy import expiry
+from services.membership.privacy import expiry, log_expiry
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
 from services.membership.register.lapses import endings
 from services.membership.welcome.calls import MemberCall
@@ -230,7 +230,7 @@ def test_only_expired_log_entries_can_be_deleted(
                 record(session, kind, "1280", [officer])
 
     with any_database.transaction() as session:
-        assert not expiry.delete_expired_log_entries(session)
+        assert not log_expiry.delete_expired_log_entries(session)
         accesses = session.scalars(select(Access.at).filter_by(member_id=officer)).all()
         kinds = session.scalars(select(AuditEntry.kind).filter_by(member_id=officer)).all()
 

@@ -29,7 +29,7 @@ from services.membership.member_details.vault import (
 )
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.privacy.index_rotation import INDEXED_COLUMNS, INDEXED_KEYS
+from services.membership.privacy.index_rotation import INDEXED_COLUMNS, INDEXED_PRIMARY_KEYS
 from services.membership.privacy.key_rotation import (
     ENCRYPTED_COLUMNS,
     RotatedBatch,
@@ -212,5 +212,5 @@ def test_every_encrypted_or_indexed_column_is_listed_for_rotation() -> None:
     listed = {f"{column.class_.__tablename__}.{column.key}" for column in ENCRYPTED_COLUMNS}
     for model, names in INDEXED_COLUMNS.items():
         listed |= {f"{model.__tablename__}.{name}" for name in names}
-    listed |= {f"{model.__tablename__}.{name}" for model, (name, _) in INDEXED_KEYS.items()}
+    listed |= {f"{model.__tablename__}.{name}" for model, (name, _) in INDEXED_PRIMARY_KEYS.items()}
     assert of_bytes - UNKEYED == listed - {"unsent_change.former"}

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from itertools import permutations
+from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
@@ -11,6 +13,8 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from services.campaign.activities.boards import (
+    SeatData,
+    StartedSeatData,
     boards_of_member,
 )
 from services.campaign.activities.kinds import find_faults
@@ -22,7 +26,7 @@ from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
 from services.campaign.members.signups import release_signups
 from tests.access.client import ok, signed_in
-from tests.campaign.activities.boards import appoint, deliver
+from tests.campaign.activities.boards import DAY, appoint, deliver
 from tests.campaign.activities.participants import activities, sign_up
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA, BO
@@ -92,6 +96,27 @@ def test_seat_follows_merge_void_and_erasure(session: Session) -> None:
     erase_members(session, {ANNA})
     appoint(session, ANNA, "treasurer")
     assert boards_of_member(session, ANNA) == set()
+
+
+@frozen
+@pytest.mark.parametrize("order", list(permutations(["anna_starts", "anna_voided", "bo_starts"])))
+def test_corrected_role_goes_to_its_new_holder_in_any_event_order(
+    session: Session, order: tuple[str, ...]
+) -> None:
+    # A correction publishes a void and a new start, which both have the next revision.
+    annas = SeatData(role_id=uuid4(), member_id=ANNA, unit="1280", role="treasurer")
+    start = StartedSeatData(**vars(annas), started_on=DAY)
+    events = {
+        "anna_starts": ("started", start),
+        "anna_voided": ("voided", replace(annas, revision=1)),
+        "bo_starts": ("started", replace(start, member_id=BO, revision=1)),
+    }
+
+    for name in order:
+        deliver(session, *events[name])
+
+    assert boards_of_member(session, ANNA) == set()
+    assert boards_of_member(session, BO) == {"1280"}
 
 
 @frozen

@@ -121,6 +121,15 @@ def test_moved_date_keeps_its_time_when_series_changes(session: Session) -> None
     assert {(activity.title, activity.leader_id) for activity in dates} == {("Ny", ANNA)}
 
 
+def test_series_can_be_postponed_by_a_whole_week(session: Session) -> None:
+    dates = plan(session, tuesdays(count=2))
+
+    next_tuesday = ActivityChange(**times("2026-10-20 18:00", "2026-10-20 20:00"))
+    change_series(session, load_tree(session), dates[0], next_tuesday)
+
+    assert shown(dates) == ["20 18:00-20:00", "27 18:00-20:00"]
+
+
 def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> None:
     dates = plan(session, tuesdays())
     tree = load_tree(session)

@@ -1,10 +1,13 @@
-"""Series of repeating activities. Each date is a separate activity, at the same local time."""
+"""Series of repeating activities. Each date is a separate activity, at the same local time.
 
-from collections import Counter
-from collections.abc import Callable, Container, Sequence
+No row describes the series as a whole. Its dates share a `series_id`, which is the id of the first
+date. An officer can change or cancel one date, or that date together with all later dates.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
-from functools import partial
 from typing import Annotated, Any, Literal, NamedTuple, Self
 from uuid import UUID, uuid5
 
@@ -31,9 +34,13 @@ MAX_DATES = 53
 
 Interval = Literal["week", "two_weeks", "month"]
 WEEK = timedelta(weeks=1)
+FieldGroup = tuple[str, ...]
 TIMES = ("starts_at", "ends_at")
 GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
-"""Groups of interdependent fields. A change to a series updates a whole group or none of it."""
+"""Groups of interdependent fields. A change to a series updates a whole group or none of it.
+
+Every other field, such as `title`, is a group by itself.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,10 +64,14 @@ class Hours(NamedTuple):
 
     @classmethod
     def between(cls, starts_at: datetime, ends_at: datetime) -> Self:
-        start, end = (instant.astimezone(clock.TIME_ZONE) for instant in (starts_at, ends_at))
-        # The clock goes back when summer time ends, so a short activity can end "before" it starts.
-        length = end - start if end > start else ends_at.astimezone(UTC) - starts_at.astimezone(UTC)
-        return cls(start.time(), length)
+        start = starts_at.astimezone(clock.TIME_ZONE)
+        end = ends_at.astimezone(clock.TIME_ZONE)
+        # Python compares and subtracts two times in the same zone as a wall clock shows them.
+        if end > start:
+            return cls(start.time(), end - start)
+        # When summer time ends, the clock goes back an hour, so a half-hour activity can run from
+        # 02:45 to 02:15. Use the time that really passes instead.
+        return cls(start.time(), ends_at.astimezone(UTC) - starts_at.astimezone(UTC))
 
     def on(self, day: date) -> dict[str, datetime]:
         """Return the start and end on `day`. Times that daylight saving skips are moved forward."""
@@ -72,12 +83,22 @@ class Hours(NamedTuple):
 
 def nth_day(first: date, every: Interval, number: int) -> date:
     """Return the date of repetition `number` of a series, where `first` is repetition 0."""
-    if every != "month":
-        return first + number * WEEK * (1 if every == "week" else 2)
-    month = clock.add_months(first.replace(day=1), number)
-    day = month + timedelta(days=(first.weekday() - month.weekday()) % 7)
-    day += (first.day - 1) // 7 * WEEK
-    return day if day.month == month.month else day - WEEK
+    if every == "week":
+        return first + number * WEEK
+    if every == "two_weeks":
+        return first + 2 * number * WEEK
+    # If `first` is the second Tuesday of its month, find the first Tuesday and add one week.
+    month_start = clock.add_months(first.replace(day=1), number)
+    days_to_weekday = (first.weekday() - month_start.weekday()) % 7
+    weeks_into_month = (first.day - 1) // 7
+    day = month_start + timedelta(days=days_to_weekday, weeks=weeks_into_month)
+    # A month without a fifth Tuesday gets its fourth.
+    return day if day.month == month_start.month else day - WEEK
+
+
+def _id_of_repetition(series_id: UUID, number: int) -> UUID:
+    """Derive a later date's id, so that a retried request gives every date the same id again."""
+    return uuid5(series_id, str(number))
 
 
 def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> Created[Activity]:
@@ -93,91 +114,124 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> Created
         times: dict[str, Any] = hours.on(nth_day(first_day, request.every, number))
         if times["ends_at"] > LAST_INSTANT:
             raise invalid("count", "The series goes on after 2099. Use fewer dates.")
-        later = replace(first, id=uuid5(request.id, str(number)), **times)
+        later = replace(first, id=_id_of_repetition(request.id, number), **times)
         plan_activity(session, tree, later, request.id, request.every)
     return created
 
 
-def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:
-    """Change an activity and the later activities in its series.
+def change_series(session: Session, tree: Tree, edited: Activity, request: ActivityChange) -> None:
+    """Change an activity, and copy the change to the later dates of its series.
 
-    If a later activity has a value that differs from most of the series, it was edited individually
-    and keeps that value. For example, an activity that was moved is not moved again.
+    A later date that was given its own value keeps it. For example, a circle meets in the library
+    on 3, 10, 17 and 24 March, except that 17 March was moved to the school. Changing the place and
+    the title from 3 March on gives all four the new title, but 17 March stays at the school.
     """
-    later = lock_later_dates(session, first)
-    groups = {_group_of(name) for name in dict(provided_fields(request))}
-    followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
-    before = {group: _values(group, first) for group in groups}
-    old_day = first.held_on
+    later = lock_later_dates(session, edited)
+    requested_groups = {_group_of(name) for name in provided_fields(request)}
+    # These three must be read before `edited` changes.
+    followers = {group: _find_followers(group, edited, later) for group in requested_groups}
+    old_keys = {group: _comparison_key(group, edited) for group in requested_groups}
+    old_day = edited.held_on
+
     with grouped_announcements(session):
-        change_activity(session, tree, first, request)
-        changed = [
-            field_group
-            for field_group in groups
-            if _values(field_group, first) != before[field_group]
-        ]
-        if first.held_on != old_day and TIMES not in changed:
-            changed.append(TIMES)
-        days = _new_days(first, old_day, followers.get(TIMES, []))
+        change_activity(session, tree, edited, request)
+        changed_groups = {
+            group for group in requested_groups if _comparison_key(group, edited) != old_keys[group]
+        }
+        if edited.held_on != old_day:
+            # The key has only the weekday and hours, so it does not show a move by whole weeks.
+            changed_groups.add(TIMES)
+        new_days = _new_days(edited, old_day, followers.get(TIMES, []))
         for activity in later:
+            day = new_days.get(activity.id, activity.held_on)
             values: dict[str, Any] = {}
-            for group in changed:
+            for group in changed_groups:
                 if activity in followers[group]:
-                    values |= _new_values(group, first, days.get(activity.id, activity.held_on))
+                    values |= _values_to_copy(group, edited, day)
             change_activity(session, tree, activity, replace(ActivityChange(), **values))
 
 
-def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict[UUID, date]:
-    """Map each later activity in a series to its new day, after `first` moved from `old_day`."""
-    if first.held_on == old_day or first.series_id is None or not later:
-        return {}
-    shift = _shift_of_later(old_day, first.held_on, later[0].held_on)
-    days = {activity.id: activity.held_on + shift for activity in later}
-    if first.series_every == "month":
-        numbers = {uuid5(first.series_id, str(number)): number for number in range(1, MAX_DATES)}
-        for activity in later:
-            months = numbers.get(activity.id, 0) - numbers.get(first.id, 0)
-            if months > 0:
-                days[activity.id] = nth_day(first.held_on, "month", months)
-    return days
+def _group_of(name: str) -> FieldGroup:
+    for group in GROUPS:
+        if name in group:
+            return group
+    return (name,)
 
 
-def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
-    """Return how far to move a series' later activities, so that they get `new_day`'s weekday."""
-    if old_day.weekday() == later_day.weekday():
-        return new_day - old_day
-    # The changed date was already on another weekday than the series, so shift the later dates to
-    # the nearest day with the new weekday.
-    return timedelta(days=(new_day.weekday() - later_day.weekday() + 3) % 7 - 3)
+def _comparison_key(group: FieldGroup, activity: Activity) -> str:
+    """Return a key that is equal for two dates if they agree in the group's fields.
 
-
-def _group_of(name: str) -> tuple[str, ...]:
-    return next((group for group in GROUPS if name in group), (name,))
-
-
-def _values(group: tuple[str, ...], activity: Activity) -> str:
-    """Return the activity's values for the fields in `group`, as a key for comparing activities."""
+    For TIMES, they agree if they have the same weekday and hours. The key is text, because some
+    fields hold lists, which a Counter cannot count.
+    """
     if group == TIMES:
         hours = Hours.between(activity.starts_at, activity.ends_at)
         return repr((activity.held_on.weekday(), hours.start.isoformat(), hours.length))
     return repr([getattr(activity, name) for name in group])
 
 
-def _followers(
-    first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
+def _find_followers(
+    group: FieldGroup, edited: Activity, later: Sequence[Activity]
 ) -> list[Activity]:
-    """Return the `later` activities that nobody edited: their `values_of` is the most common."""
-    [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
-    return [activity for activity in later if values_of(activity) == usual]
+    """Return the later dates that follow a change of the group, as they have the usual values.
+
+    Nothing records which dates were changed individually, so the values that most dates have are
+    taken to be the series' own.
+    """
+    counts = Counter(_comparison_key(group, activity) for activity in (edited, *later))
+    [(usual_key, _)] = counts.most_common(1)
+    return [activity for activity in later if _comparison_key(group, activity) == usual_key]
 
 
-def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str, Any]:
+def _values_to_copy(group: FieldGroup, edited: Activity, day: date) -> dict[str, Any]:
+    """Return the edited activity's values in the group, for a later date that falls on `day`."""
     if group != TIMES:
-        return {name: getattr(first, name) for name in group}
-    times = Hours.between(first.starts_at, first.ends_at).on(day)
+        return {name: getattr(edited, name) for name in group}
+    times = Hours.between(edited.starts_at, edited.ends_at).on(day)
     if times["ends_at"] > LAST_INSTANT:
         raise invalid("starts_at", "The series would go on after 2099. Use an earlier day.")
     return times
+
+
+def _new_days(edited: Activity, old_day: date, later: Sequence[Activity]) -> dict[UUID, date]:
+    """Map each later date's id to its new day, after `edited` has moved from `old_day`.
+
+    The dates of a weekly series all move equally far. A monthly series is laid out again: if
+    `edited` is now on a third Thursday, the later dates get the third Thursday of their months.
+    """
+    if edited.held_on == old_day or edited.series_id is None or not later:
+        return {}
+    shift = _shift_of_later(old_day, edited.held_on, later[0].held_on)
+    days = {activity.id: activity.held_on + shift for activity in later}
+    if edited.series_every == "month":
+        numbers = _repetition_numbers(edited.series_id)
+        for activity in later:
+            months_after_edited = numbers[activity.id] - numbers[edited.id]
+            # If dates were moved past each other, a later date can have a lower number.
+            if months_after_edited > 0:
+                days[activity.id] = nth_day(edited.held_on, "month", months_after_edited)
+    return days
+
+
+def _repetition_numbers(series_id: UUID) -> defaultdict[UUID, int]:
+    """Map the id of each date to its number in the series, which is not stored.
+
+    The first date has no derived id, and gets the default number, 0.
+    """
+    numbers: defaultdict[UUID, int] = defaultdict(int)
+    for number in range(1, MAX_DATES):
+        numbers[_id_of_repetition(series_id, number)] = number
+    return numbers
+
+
+def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
+    """Return how far to move a series' later activities, so that they get `new_day`'s weekday."""
+    if old_day.weekday() == later_day.weekday():
+        return new_day - old_day
+    # The edited date was already on another weekday than the series, so move the later dates to the
+    # nearest day with the new weekday. From Tuesday, Friday is 3 days on and Saturday 3 days back.
+    days_forward = (new_day.weekday() - later_day.weekday()) % 7
+    return timedelta(days=days_forward if days_forward <= 3 else days_forward - 7)
 
 
 def cancel_series(session: Session, first: Activity, reason: str) -> None:
@@ -190,7 +244,9 @@ def cancel_series(session: Session, first: Activity, reason: str) -> None:
 def take_down_series(session: Session, activity: Activity, units: Container[str]) -> None:
     """Overwrite the texts of an activity and its other dates in `units`, and delete the picture.
 
-    Coming dates are cancelled, which stops waiting invitations and updates participants' calendars.
+    Officers take an activity down when its content must not stay published, and `units` are the
+    units in which they may do so. Coming dates are cancelled, which stops waiting invitations
+    and updates participants' calendars.
     """
     dates = [
         series_date for series_date in lock_series(session, activity) if series_date.unit in units
@@ -198,7 +254,8 @@ def take_down_series(session: Session, activity: Activity, units: Container[str]
     with grouped_announcements(session):
         for series_date in dates:
             series_date.title = REMOVED
-            series_date.closed_reason = series_date.closed_reason and REMOVED
+            if series_date.closed_reason:
+                series_date.closed_reason = REMOVED
             series_date.description = None
             series_date.place = None
             series_date.link = None

@@ -1,4 +1,18 @@
-"""Records who attended an activity. Members and prospects have ids; other guests are counted."""
+"""Records who attended an activity. Members and prospects have ids; other guests are counted.
+
+Each member's attendance is published as ActivityAttended, and taken back with AttendanceVoided. A
+prospect's attendance is published only once they have joined, under their new member id.
+
+A void must name the same id as the event that it takes back, so a member's row keeps that id in
+`recorded_for`. For example, Anna and Bo both attend, and Anna is then merged into Bo:
+
+    member_id   recorded_for
+    Bo          Anna
+    Bo          Bo
+
+They are now one person, so only the row with the lowest `recorded_for` counts, and the other row's
+event is voided. If the merge is undone, Anna gets her row back, and both rows count again.
+"""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -53,6 +67,7 @@ class ProspectAttendance(Base):
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
 
 
+# Publish ActivityChanged whenever a row of these two tables changes.
 track_changes(Activity, Attendance.activity_id, "member_id")
 track_changes(Activity, ProspectAttendance.activity_id, "prospect_id")
 
@@ -94,44 +109,70 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         activity.signatures = request.signatures
     if not {*request.member_ids, *request.prospect_ids}.isdisjoint(request.absent):
         raise invalid("absent", "A person is both present and absent. Name them only once.")
-    is_first = activity.hold(request.held_on)
-    ids_by_field = {
-        f"member_ids.{index}": member_id for index, member_id in enumerate(request.member_ids)
-    }
-    members = set(resolve_known_members(session, ids_by_field).values()) - {None}
-    removed = _remove_attendees(session, activity, request.absent, members)
-    members -= _counted_attendance(session, activity).keys()
+    is_first_report = activity.hold(request.held_on)
+    present_ids = _resolve_present_members(session, request.member_ids)
+
+    voided_ids: Sequence[UUID] = []
+    if request.absent:
+        _remove_prospects(session, activity, ProspectAttendance.prospect_id.in_(request.absent))
+        voided_ids = _remove_members(session, activity, request.absent, present_ids)
+    new_member_ids = _add_members(session, activity, present_ids)
+    new_prospect_ids = _add_prospects(session, activity, request.prospect_ids)
+
+    guests = activity.guests if request.guests is None else request.guests
+    if is_first_report or new_member_ids or voided_ids or guests != activity.guests:
+        activity.members += len(new_member_ids) - len(voided_ids)
+        activity.guests = guests
+        publish_activity(session, activity, corrected=not is_first_report)
+        _publish_attendees(session, AttendanceVoided, activity, voided_ids)
+        _publish_attendees(session, ActivityAttended, activity, new_member_ids)
+    # Prospects count among the guests, so naming one changes none of the activity's numbers.
+    joined_ids = _member_ids_of_joined(session, new_prospect_ids)
+    _publish_attendees(session, ActivityAttended, activity, joined_ids)
+
+
+def _resolve_present_members(session: Session, member_ids: Sequence[UUID]) -> set[UUID]:
+    """Return the members' ids after merges, without erased members. Refuses unknown ids."""
+    ids_by_field = {f"member_ids.{index}": member_id for index, member_id in enumerate(member_ids)}
+    current_ids = resolve_known_members(session, ids_by_field).values()
+    return {current_id for current_id in current_ids if current_id is not None}
+
+
+def _add_members(session: Session, activity: Activity, member_ids: set[UUID]) -> Collection[UUID]:
+    """Store these members' attendance, and return the ids of those who had none before."""
+    uncounted_ids = member_ids - _published_ids(session, activity).keys()
     rows = [
         {"activity_id": activity.id, "member_id": member_id, "recorded_for": member_id}
-        for member_id in members
+        for member_id in uncounted_ids
     ]
-    new_members = insert_ignore(session, Attendance, rows, returning="member_id")
-    prospects = [
-        {"activity_id": activity.id, "prospect_id": prospect_id}
-        for prospect_id in request.prospect_ids
-    ]
-    new_prospects = insert_ignore(session, ProspectAttendance, prospects, returning="prospect_id")
-    guests = activity.guests if request.guests is None else request.guests
-    if is_first or new_members or removed or guests != activity.guests:
-        activity.members += len(new_members) - len(removed)
-        activity.guests = guests
-        publish_activity(session, activity, corrected=not is_first)
-        _publish_attendees(session, AttendanceVoided, activity, removed)
-        _publish_attendees(session, ActivityAttended, activity, new_members)
-    _publish_attendees(session, ActivityAttended, activity, _joined(session, new_prospects))
+    return insert_ignore(session, Attendance, rows, returning="member_id")
 
 
-def link_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
+def _add_prospects(
+    session: Session, activity: Activity, prospect_ids: Sequence[UUID]
+) -> Collection[UUID]:
+    """Store these prospects' attendance, and return the ids of those who had none before."""
+    rows = [
+        {"activity_id": activity.id, "prospect_id": prospect_id} for prospect_id in prospect_ids
+    ]
+    return insert_ignore(session, ProspectAttendance, rows, returning="prospect_id")
+
+
+def link_prospects(session: Session, member_by_prospect: Mapping[UUID, UUID]) -> None:
     """Link prospects to the members they became, and publish events for their past attendance."""
-    links = [{"prospect_id": old, "member_id": new} for old, new in member_ids.items()]
-    linked = insert_ignore(session, JoinedProspect, links, returning="prospect_id")
+    links = [
+        {"prospect_id": prospect_id, "member_id": member_id}
+        for prospect_id, member_id in member_by_prospect.items()
+    ]
+    newly_linked = insert_ignore(session, JoinedProspect, links, returning="prospect_id")
     query = select(Activity, ProspectAttendance.prospect_id).join_from(Activity, ProspectAttendance)
-    attended = session.execute(query.where(ProspectAttendance.prospect_id.in_(linked)))
+    attended = session.execute(query.where(ProspectAttendance.prospect_id.in_(newly_linked)))
     for activity, prospect_id in attended.all():
-        _publish_attendees(session, ActivityAttended, activity, [member_ids[prospect_id]])
+        _publish_attendees(session, ActivityAttended, activity, [member_by_prospect[prospect_id]])
 
 
-def _joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
+def _member_ids_of_joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
+    """Return the member ids of those among the prospects who have joined the party."""
     if not prospect_ids:
         return []
     query = select(JoinedProspect.member_id).where(JoinedProspect.prospect_id.in_(prospect_ids))
@@ -141,31 +182,31 @@ def _joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
 def _remove_prospects(
     session: Session, activity: Activity, *conditions: ColumnElement[bool]
 ) -> None:
+    """Delete the matching prospects' attendance, and void it for those who have joined since."""
     rows = delete(ProspectAttendance).filter_by(activity_id=activity.id).where(*conditions)
     removed = session.scalars(rows.returning(ProspectAttendance.prospect_id)).all()
-    _publish_attendees(session, AttendanceVoided, activity, _joined(session, removed))
+    _publish_attendees(session, AttendanceVoided, activity, _member_ids_of_joined(session, removed))
 
 
-def _remove_attendees(
-    session: Session, activity: Activity, ids: list[UUID], present: set[UUID | None]
+def _remove_members(
+    session: Session, activity: Activity, absent_ids: list[UUID], present_ids: set[UUID]
 ) -> Sequence[UUID]:
-    """Delete these people's attendance, and return the member ids that it was published under.
+    """Delete the absent members' attendance, and return the ids that the caller must void.
 
-    Members in `present` are kept, even if `ids` has one of their ids, such as a merged duplicate's.
+    If Anna was merged into Bo, and a request has Anna as absent and Bo as present, Bo is kept.
     """
-    if not ids:
-        return []
-    _remove_prospects(session, activity, ProspectAttendance.prospect_id.in_(ids))
-    member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None} - present
-    counted = _counted_attendance(session, activity)
-    members = delete(Attendance).filter_by(activity_id=activity.id)
-    session.execute(members.where(Attendance.member_id.in_(member_ids)))
-    return [counted[member_id] for member_id in counted if member_id in member_ids]
+    current_ids = set(resolve_member_ids(session, set(absent_ids)).values())
+    removed_ids = current_ids - {None} - present_ids
+    published_ids = _published_ids(session, activity)
+    rows = delete(Attendance).filter_by(activity_id=activity.id)
+    session.execute(rows.where(Attendance.member_id.in_(removed_ids)))
+    return [published_ids[member_id] for member_id in published_ids if member_id in removed_ids]
 
 
-def _counted_attendance(session: Session, activity: Activity) -> dict[UUID, UUID]:
-    """Map each member who attended to the id under which their attendance is published."""
+def _published_ids(session: Session, activity: Activity) -> dict[UUID, UUID]:
+    """Map each member who attended to the `recorded_for` of their row that counts."""
     query = select(Attendance.member_id, Attendance.recorded_for).filter_by(activity_id=activity.id)
+    # A member's lowest `recorded_for` comes last, and so overwrites the others in the dict.
     return dict(session.execute(query.order_by(Attendance.recorded_for.desc())).all())
 
 
@@ -176,13 +217,14 @@ def void_attendance(session: Session, activity: Activity) -> None:
     """
     if activity.status != "held":
         return
-    member_ids = _counted_attendance(session, activity).values()
+    member_ids = _published_ids(session, activity).values()
     session.execute(delete(Attendance).where(Attendance.activity_id == activity.id))
     _remove_prospects(session, activity)
     activity.reopen()
     activity.version = next_version(session, activity.version)
     outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
     _publish_attendees(session, AttendanceVoided, activity, member_ids)
+    # The events above name the day on which the attendance counted, so reset the day only now.
     activity.held_on = clock.day_of(activity.starts_at)
     if activity.rules.conference:
         reserve_conference_year(session, activity.id, activity.held_on)
@@ -231,18 +273,18 @@ def list_regulars(session: Session, activity: Activity) -> Regulars:
     return Regulars([member_id for member_id in member_ids if member_id not in former])
 
 
-def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
+def erase_attendance(session: Session, person_ids: Collection[UUID]) -> None:
     """Delete the attendance rows of these members or prospects.
 
     The activities' attendance counts do not change.
     """
-    session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
-    prospects_condition = ProspectAttendance.prospect_id.in_(member_ids)
+    session.execute(delete(Attendance).where(Attendance.member_id.in_(person_ids)))
+    prospects_condition = ProspectAttendance.prospect_id.in_(person_ids)
     session.execute(delete(ProspectAttendance).where(prospects_condition))
-    linked_condition = JoinedProspect.member_id.in_(
-        with_merged_ids(session, member_ids)
-    ) | JoinedProspect.prospect_id.in_(member_ids)
-    session.execute(delete(JoinedProspect).where(linked_condition))
+    # A merge updates Attendance but not JoinedProspect, which may thus still have a duplicate's id.
+    member_condition = JoinedProspect.member_id.in_(with_merged_ids(session, person_ids))
+    prospect_condition = JoinedProspect.prospect_id.in_(person_ids)
+    session.execute(delete(JoinedProspect).where(member_condition | prospect_condition))
 
 
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
@@ -260,13 +302,14 @@ def return_attendance(session: Session, member_id: UUID) -> None:
 
 
 def _move_attendance(session: Session, condition: ColumnElement[bool], member_id: UUID) -> None:
+    """Give the matching rows to the member, and publish which rows begin or cease to count."""
     query = select(Attendance.activity_id).where(condition).distinct()
     for activity_id in session.scalars(query.order_by(Attendance.activity_id)).all():
         activity = get_activity(session, activity_id, lock=True)
-        before = set(_counted_attendance(session, activity).values())
+        before = set(_published_ids(session, activity).values())
         moved = update(Attendance).where(condition, Attendance.activity_id == activity_id)
         session.execute(moved.values(member_id=member_id))
-        after = set(_counted_attendance(session, activity).values())
+        after = set(_published_ids(session, activity).values())
         if after != before:
             activity.members += len(after) - len(before)
             publish_activity(session, activity, corrected=True)

@@ -1,7 +1,13 @@
-"""Who can be asked to lead an activity, and who may know the leader's name."""
+"""Who can be asked to lead an activity, and who may know the leader's name.
+
+An officer can ask any confirmed member of the organising unit. A member who holds public office,
+such as a councillor, can also offer to lead activities, and can then be asked by every unit. The
+member accepts or declines, and chooses whether to be named on the public page.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass
+from enum import Enum, auto
 from typing import Annotated
 from uuid import UUID
 
@@ -101,15 +107,21 @@ def _owner_condition(session: Session, member_ids: Collection[UUID]) -> ColumnEl
 
 
 def _current_offers(session: Session, *conditions: ColumnElement[bool]) -> dict[UUID, LeaderOffer]:
-    """Return one offer for each member, by their id after merges."""
+    """Return one offer for each member, by their id after merges.
+
+    If Anna was merged into Bo, Bo's own offer applies. Anna's applies only if Bo has none.
+    """
     query = select(LeaderOffer).where(*conditions).order_by(LeaderOffer.member_id)
     stored = session.scalars(query.execution_options(populate_existing=True)).all()
     current_ids = resolve_member_ids(session, [offer.member_id for offer in stored])
     offers: dict[UUID, LeaderOffer] = {}
     for offer in stored:
-        member_id = current_ids[offer.member_id]
-        if member_id and (member_id == offer.member_id or member_id not in offers):
-            offers[member_id] = offer
+        current_id = current_ids[offer.member_id]
+        if current_id is None:  # The member was erased.
+            continue
+        is_own_offer = offer.member_id == current_id
+        if is_own_offer or current_id not in offers:
+            offers[current_id] = offer
     return offers
 
 
@@ -125,7 +137,9 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
         raise invalid("leader_id", "A board meeting has no leader. Leave the field out.")
     unit = _confirmed_unit(session, member_id)
     offer = get_offer(session, member_id)
-    if not unit or not (tree.within(unit, activity.unit) or (offer.is_offered and offer.can_offer)):
+    is_unit_member = unit is not None and tree.within(unit, activity.unit)
+    has_valid_offer = unit is not None and offer.is_offered and offer.can_offer
+    if not (is_unit_member or has_valid_offer):
         text = "Choose a confirmed member of the unit, or a representative who has offered to lead."
         raise recheck_after_pending_events(invalid("leader_id", text))
 
@@ -133,7 +147,9 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
 def _confirmed_unit(session: Session, member_id: UUID) -> str | None:
     """Return the unit of a current, confirmed member who has not been merged into another."""
     member = find_current_member(session, member_id)
-    return member.unit if member and member.id == member_id and member.confirmed_at else None
+    if member is None or member.id != member_id or member.confirmed_at is None:
+        return None
+    return member.unit
 
 
 def announce_request(session: Session, activity: Activity) -> None:
@@ -143,24 +159,52 @@ def announce_request(session: Session, activity: Activity) -> None:
 
 
 def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[Leader]:
-    """Return the leaders of the requested activities, if the reader may see the leaders' names.
-
-    Organisers see every leader whom they asked, and members see leaders who have accepted. The
-    public sees only leaders who have also agreed to be named.
-    """
-    home = request.reader_id and _confirmed_unit(session, request.reader_id)
-    officer_unit = request.officer_unit
+    """Return the leaders of the requested activities, if the reader may see the leaders' names."""
+    reader_unit = _confirmed_unit(session, request.reader_id) if request.reader_id else None
     leaders = []
     for activity in session.scalars(select(Activity).where(Activity.id.in_(request.activity_ids))):
-        is_coming = activity.status == "planned" and activity.ends_at > clock.now()
-        will_lead = activity.has_leader and is_coming
-        is_officer = bool(officer_unit and tree.within(activity.unit, officer_unit))
-        is_local = will_lead and (is_officer or bool(home and tree.within(home, activity.unit)))
-        is_open = will_lead and activity.open and bool(home or activity.leader_is_public)
-        if activity.leader_id and (is_officer or is_local or is_open):
-            ids = {"activity_id": activity.id, "member_id": activity.leader_id}
-            leaders.append(Leader(**ids, has_accepted=activity.has_leader, shows_details=is_local))
+        if activity.leader_id is None:
+            continue
+        visibility = _leader_visibility(tree, activity, reader_unit, request.officer_unit)
+        if visibility is not _Visibility.HIDDEN:
+            leader = Leader(
+                activity_id=activity.id,
+                member_id=activity.leader_id,
+                has_accepted=activity.has_leader,
+                shows_details=visibility is _Visibility.NAME_AND_DETAILS,
+            )
+            leaders.append(leader)
     return leaders
+
+
+class _Visibility(Enum):
+    HIDDEN = auto()
+    NAME = auto()
+    NAME_AND_DETAILS = auto()
+
+
+def _leader_visibility(
+    tree: Tree, activity: Activity, reader_unit: str | None, officer_unit: str | None
+) -> _Visibility:
+    """Return how much a reader may know about the activity's leader.
+
+    `reader_unit` is the reader's unit if they are a confirmed member. `officer_unit` is the unit
+    whose calendar they manage, if any. A visitor to the public page has neither.
+    """
+    is_organiser = officer_unit is not None and tree.within(activity.unit, officer_unit)
+    is_upcoming = activity.status == "planned" and activity.ends_at > clock.now()
+    has_accepted = activity.has_leader
+    if not (has_accepted and is_upcoming):
+        return _Visibility.NAME if is_organiser else _Visibility.HIDDEN
+
+    is_unit_member = reader_unit is not None and tree.within(reader_unit, activity.unit)
+    if is_organiser or is_unit_member:
+        return _Visibility.NAME_AND_DETAILS
+
+    is_party_member = reader_unit is not None
+    if activity.open and (is_party_member or activity.leader_is_public):
+        return _Visibility.NAME
+    return _Visibility.HIDDEN
 
 
 def release_leaders(

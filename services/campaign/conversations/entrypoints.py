@@ -1,4 +1,12 @@
+"""The routes for conversation reports, campaigns' progress and workplaces.
+
+Here, a "volunteer" is any caller whose token has `campaign:report` but not `campaign:write`.
+Volunteers can only log and void reports in their own name, which is their token's subject. Those
+who signed in with a canvass link are also held to the link's days and to daily limits.
+"""
+
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -87,7 +95,7 @@ class ConversationEntrypoints(Service):
         If the token lacks the `campaign:write` scope, `logged_by` is set to the token's subject.
         """
         self._check_reporter(body)
-        [outcome] = self._log(session, tree, [body])
+        [outcome] = self._log_as_caller(session, tree, [body])
         created = outcome.result()
         return Created(_response(body, created.value), is_new=created.is_new)
 
@@ -101,7 +109,14 @@ class ConversationEntrypoints(Service):
     )
     def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
         """Log up to 1,000 conversation reports and return a result for each."""
-        return self._log_all(body.items)
+        dropped_topics: dict[UUID, list[str]] = {}
+        # `store_items` validates the items, and calls `store` for one part of the batch at a time.
+        # If an item needs an event that is late, it waits with `event_wait` and tries it again.
+        store = partial(self._store_batch_part, dropped_topics=dropped_topics)
+        response = batch.store_items(
+            schemas.ConversationRequest, body.items, store, self.event_wait
+        )
+        return schemas.with_dropped_topics(response, dropped_topics)
 
     @http(
         "GET",
@@ -158,8 +173,12 @@ class ConversationEntrypoints(Service):
 
         If the report came from a visit to a door, the visit is voided too.
         """
+        # The report is loaded UNLOCKED, because the use case must lock its area first.
+        # A volunteer can only void their own reports, from the days of their link. The request has
+        # no date field to blame for a wrong day, so that error names the report's `id`.
         check_own(self.caller, conversation.logged_by)
-        check_day(self.caller, "id", conversation.held_on)
+        check_day(self.caller, field="id", day=conversation.held_on)
+        # This voids any report, and also the visit if the report came from a door.
         return void_conversation_at_door(session, conversation.id, body.reason)
 
     @http(
@@ -312,6 +331,7 @@ class ConversationEntrypoints(Service):
         workplaces.delete_workplace(session, workplace)
         return workplace
 
+    # Publishes each unit's numbers of distinct volunteers and workplaces in a year.
     @timer(interval=600, eager=True)
     def count_years(self) -> bool:
         with self.database.read_only() as session:
@@ -319,36 +339,39 @@ class ConversationEntrypoints(Service):
         for year in skip_failed_records(years, "year"):
             with self.database.transaction() as session:
                 count_year(session, year)
-        return False
+        return False  # No further batch is waiting.
 
     def _check_reporter(self, report: schemas.ConversationRequest) -> None:
         """Raise Invalid if a volunteer reports on behalf of another person."""
         check_reference(self.caller, "logged_by", report.logged_by)
 
-    def _log(
+    def _log_as_caller(
         self, session: Session, tree: Tree, reports: list[schemas.ConversationRequest]
     ) -> list[CreateResult[Conversation]]:
+        """Log the reports. A volunteer's reports get their name, and count towards their limits."""
         if is_volunteer(self.caller):
             reports = [replace(report, logged_by=self.caller.subject) for report in reports]
         limits = DailyLimits(session, self.caller, Conversation, reports)
-        return use_cases.log_conversations(session, tree, reports, None, limits.add_conversations)
+        # `add_conversations` counts a report towards the day's limit, and raises if it is exceeded.
+        return use_cases.log_conversations(
+            session, tree, reports, check_limits=limits.add_conversations
+        )
 
-    def _log_all(self, items: list[Any]) -> schemas.ConversationReportsResponse:
-        dropped: dict[UUID, list[str]] = {}
+    def _store_batch_part(
+        self, part: LoadedItems[schemas.ConversationRequest], dropped_topics: dict[UUID, list[str]]
+    ) -> list[CreateResult[Conversation]]:
+        """Log one part of a batch in its own transaction.
 
-        def store(
-            part: LoadedItems[schemas.ConversationRequest],
-        ) -> list[CreateResult[Conversation]]:
-            with self.database.transaction() as session:
-                tree = self.units.tree(session)
-                part.check(lambda report: self.caller.require_access(tree, report.unit))
-                part.check(self._check_reporter)
-                outcomes = self._log(session, tree, part.valid_items)
-                dropped.update(schemas.dropped_by_id(part.valid_items, outcomes))
-            return outcomes
-
-        response = batch.store_items(schemas.ConversationRequest, items, store, self.event_wait)
-        return schemas.with_dropped_topics(response, dropped)
+        Adds each report's unlisted topics, which were not counted, to `dropped_topics`.
+        """
+        with self.database.transaction() as session:
+            tree = self.units.tree(session)
+            # An item that fails a check is marked as rejected, and leaves `part.valid_items`.
+            part.check(lambda report: self.caller.require_access(tree, report.unit))
+            part.check(self._check_reporter)
+            outcomes = self._log_as_caller(session, tree, part.valid_items)
+            dropped_topics.update(schemas.dropped_by_id(part.valid_items, outcomes))
+        return outcomes
 
 
 def _response(request: schemas.ConversationRequest, stored: Conversation) -> schemas.LoggedResponse:

@@ -62,6 +62,7 @@ def log_conversation(
     report = ConversationRequest(
         **vars(request), unit=member.require_confirmed_unit(), logged_by=str(member.id)
     )
+    # Run the member's requests one at a time. Otherwise two could both pass the daily limit.
     lock_phone(session, str(member.id))
     [outcome] = log_conversations(
         session,

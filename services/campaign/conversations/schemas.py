@@ -74,7 +74,8 @@ class ConversationResponse(ConversationFields):
     void_reason: str | None
 
 
-# A second event for each new report would double the busiest feed.
+# Publish ConversationChanged when a stored report changes. `inserts=False` leaves out new reports,
+# because a second event besides ConversationLogged would double the busiest feed.
 announce_changes(
     Conversation,
     lambda key: ConversationChanged(conversation_id=key),

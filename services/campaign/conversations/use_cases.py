@@ -1,9 +1,22 @@
-"""Logs, voids and corrects conversation reports, and handles erased and merged volunteers."""
+"""Logs, voids and corrects conversation reports, and handles erased and merged volunteers.
+
+Logging a report stores it, adds it to the totals of its campaign and area, and publishes
+ConversationLogged. Voiding reverses the totals and publishes ConversationVoided. What a report
+counts is never edited, so a correction voids the report and logs a new one.
+
+`logged_by` is a "reference" to the volunteer: a text that holds a member's id, the id of a phone,
+or another system's name or number for the volunteer.
+
+Door-knocking creates reports too (`DoorConversations`), which have an `area_id`. Their topics are
+only added to the sums of a `topic_group` that many reports share, and are not stored in the report,
+so that nobody can tell what was said at one door.
+"""
 
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence, Set
 from dataclasses import replace
+from datetime import datetime
 from functools import partial
 from uuid import UUID, uuid5
 
@@ -37,7 +50,8 @@ MEMBER_ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 def log_conversation(
     session: Session, tree: Tree, report: ConversationRequest, corrects: UUID | None = None
 ) -> Created[Conversation]:
-    return log_conversations(session, tree, [report], corrects)[0].result()
+    [outcome] = log_conversations(session, tree, [report], corrects)
+    return outcome.result()
 
 
 def log_conversations(
@@ -50,7 +64,8 @@ def log_conversations(
     """Store a batch of reports of conversations with voters, and return an outcome for each.
 
     When logging a correction, pass the id of the voided report as `corrects`. Topics that the party
-    or the campaign does not list are dropped without an error.
+    or the campaign does not list are dropped without an error. `check_limits` can refuse a valid
+    report by raising a Problem, for example because the volunteer has reached a daily limit.
     """
     batch = _ReportBatch(session, tree, reports, corrects)
 
@@ -58,6 +73,9 @@ def log_conversations(
         batch.check(report)
         check_limits(report)
 
+    # `create_all` checks each report, and inserts the valid ones together. For the reports that it
+    # did not insert, it loads any stored report with the same id. If `is_replay` finds that the
+    # client merely sent that report again, it is the outcome. Otherwise the outcome is a problem.
     return create_all(
         reports,
         check=check,
@@ -89,7 +107,8 @@ class _ReportBatch:
             session, {topic for report in reports for topic in report.topics}
         )
         self._workplaces: set[str] = set()
-        if names := {report.workplace for report in reports if report.workplace is not None}:
+        names = {report.workplace for report in reports if report.workplace is not None}
+        if names:
             # The lock keeps the workplaces from being renamed or deleted meanwhile.
             query = select(Workplace.name).where(Workplace.name.in_(names))
             query = query.with_for_update(read=True)
@@ -113,39 +132,49 @@ class _ReportBatch:
             raise invalid("workplace", "There is no such workplace. `GET /workplaces` lists them.")
 
     def insert(self, reports: list[ConversationRequest]) -> dict[UUID, Conversation]:
+        """Store and count the reports whose ids are new, and return those by id."""
         now = clock.now()
-        changed = _changed_references(self._session, {report.logged_by for report in reports})
-        reports = [self._drop_topics(report) for report in reports]
-        conversations = []
-        for report in reports:
-            conversation = Conversation(**vars(report), logged_at=now, corrects=self._corrects)
-            conversation.logger_changed = None
-            if isinstance(report, DoorConversations):
-                conversation.topics = []
-            elif report.topics:
-                conversation.topic_group = uuid5(report.id, "topics")
-            if report.logged_by in changed:
-                conversation.logged_by = changed[report.logged_by]
-                conversation.logger_changed = True
-            conversations.append(conversation)
-        new_ids = insert_ignore(self._session, Conversation, conversations)
-        new = [conversation for conversation in conversations if conversation.id in new_ids]
-        add_to_totals(self._session, new, 1)
-        count_topics(self._session, new, {report.id: report.topics for report in reports})
+        new_references = _changed_references(
+            self._session, {report.logged_by for report in reports}
+        )
+        reports = [self._drop_unlisted_topics(report) for report in reports]
+        rows = [self._build_row(report, now, new_references) for report in reports]
+        inserted_ids = insert_ignore(self._session, Conversation, rows)
+        inserted = [row for row in rows if row.id in inserted_ids]
+        add_to_totals(self._session, inserted, sign=1)
+        count_topics(self._session, inserted, {report.id: report.topics for report in reports})
         events = [
-            from_attributes(
-                ConversationLogged, new_conversation, conversation_id=new_conversation.id
-            )
-            for new_conversation in new
+            from_attributes(ConversationLogged, row, conversation_id=row.id) for row in inserted
         ]
         outbox.append(self._session, *events)
-        return {conversation.id: conversation for conversation in new}
+        return {row.id: row for row in inserted}
+
+    def _build_row(
+        self,
+        report: ConversationRequest,
+        now: datetime,
+        new_references: Mapping[str | None, str | None],
+    ) -> Conversation:
+        conversation = Conversation(
+            **vars(report), logged_at=now, corrects=self._corrects, logger_changed=None
+        )
+        if isinstance(report, DoorConversations):
+            # The report has brought its shared `topic_group`, and must not keep its own topics.
+            conversation.topics = []
+        elif report.topics:
+            # Any other report's topics are counted in a group of their own.
+            conversation.topic_group = uuid5(report.id, "topics")
+        if report.logged_by in new_references:
+            conversation.logged_by = new_references[report.logged_by]
+            # This lets a retry, which still has the old reference, be recognised as a replay.
+            conversation.logger_changed = True
+        return conversation
 
     def is_replay(self, stored: Conversation, report: ConversationRequest) -> bool:
         # The campaign's topics may have changed since the first request.
-        return stored.is_replay(report) or stored.is_replay(self._drop_topics(report))
+        return stored.is_replay(report) or stored.is_replay(self._drop_unlisted_topics(report))
 
-    def _drop_topics(self, report: ConversationRequest) -> ConversationRequest:
+    def _drop_unlisted_topics(self, report: ConversationRequest) -> ConversationRequest:
         campaign = self._campaigns.get(report.campaign_id) if report.campaign_id else None
         return replace(report, topics=allowed_topics(self._topics, campaign, report.topics))
 
@@ -193,7 +222,9 @@ def add_to_totals(session: Session, reports: Collection[Conversation], sign: int
             sums[report.campaign_id, report.unit, volunteer] += sign * report.count
     add_participation(session, sums)
     at_doors = [
-        RoundProgress(report.area_id, report.round, 0, 0, sign * report.count)
+        RoundProgress(
+            report.area_id, report.round, doors=0, reached=0, conversations=sign * report.count
+        )
         for report in reports
         if report.area_id is not None and report.round is not None
     ]
@@ -204,8 +235,8 @@ def add_to_totals(session: Session, reports: Collection[Conversation], sign: int
 def add_participation(session: Session, sums: Mapping[tuple[UUID, str, str], int]) -> None:
     """Increment the conversation totals by campaign, unit and volunteer."""
     rows = [
-        {"campaign_id": key, "unit": unit, "volunteer": volunteer, "conversations": count}
-        for (key, unit, volunteer), count in sums.items()
+        {"campaign_id": campaign_id, "unit": unit, "volunteer": volunteer, "conversations": count}
+        for (campaign_id, unit, volunteer), count in sums.items()
     ]
     increment_all(session, Participation, rows, "conversations")
 
@@ -234,7 +265,8 @@ def void_door_reports(session: Session, report_ids: Collection[UUID], reason: st
 def _lock_conversation(session: Session, conversation_id: UUID) -> Conversation:
     conversation = get_row(session, Conversation, conversation_id)
     if conversation.area_id is not None:
-        # Lock the area first, as visits do, to avoid a deadlock.
+        # This call is only for its lock. Visits lock the area before its reports, so the opposite
+        # order here could deadlock.
         area_summaries(session, [conversation.area_id], lock=True)
     return get_row(session, Conversation, conversation_id, lock=True)
 
@@ -242,7 +274,7 @@ def _lock_conversation(session: Session, conversation_id: UUID) -> Conversation:
 def _void_locked(session: Session, conversation: Conversation, reason: str | None) -> bool:
     was_valid = conversation.void(reason)
     if was_valid:
-        add_to_totals(session, [conversation], -1)
+        add_to_totals(session, [conversation], sign=-1)
         event = from_attributes(ConversationVoided, conversation, conversation_id=conversation.id)
         outbox.append(session, event)
     return was_valid
@@ -254,38 +286,55 @@ def correct_conversation(
     """Void a conversation report as a mistake, and store `report` as its replacement."""
     lock_merges(session)
     mistake = _lock_conversation(session, conversation_id)
-    # The mistaken report may have another system's subject, which its replacement may keep.
-    if report.logged_by and report.logged_by != mistake.logged_by:
-        try:
-            report = replace(report, logged_by=normalise_reference(report.logged_by))
-        except ValueError as error:
-            raise invalid("logged_by", str(error)) from None
+    if report.logged_by != mistake.logged_by:
+        # An unchanged reference is not validated. It may be the name of the system that sent the
+        # mistaken report, such as "atlas", which no other caller would be allowed to give.
+        report = _normalise_logged_by(report)
+
     stored = session.get(Conversation, report.id)
     if stored is not None:
         if stored.corrects != conversation_id:
             raise Conflict("id_in_use", ID_IN_USE)
-        return log_conversation(session, tree, report, conversation_id)
+        # The correction was sent before. This returns the stored report if the two are the same,
+        # and refuses it otherwise.
+        return log_conversation(session, tree, report, corrects=conversation_id)
+
     if mistake.voided_at is not None:
         raise Conflict(
             "conversation_voided", "The conversation was voided or corrected before. Log a new one."
         )
-    if mistake.area_id is not None and report.topics:
+    is_from_door_knocking = mistake.area_id is not None
+    if is_from_door_knocking and report.topics:
+        # The mistaken report's topics are only in the shared sums, so they cannot be replaced.
         message = "Topics in an area are tied to no report, so none can change. Leave them out."
         raise invalid("topics", message)
     _void_locked(session, mistake, "mistake")
-    if mistake.area_id is not None and report.arena == "door":
-        report = from_attributes(
-            DoorConversations,
-            mistake,
-            **vars(report),
-            round=not_none(mistake.round),
-            door_report_id=not_none(mistake.door_report_id),
-            topic_group=not_none(mistake.topic_group),
-        )
-    correction = log_conversation(session, tree, report, conversation_id)
-    if not correction.is_new:
+    if is_from_door_knocking and report.arena == "door":
+        report = _place_in_same_area(report, mistake)
+    correction = log_conversation(session, tree, report, corrects=conversation_id)
+    if not correction.is_new:  # A concurrent request has just used the id.
         raise Conflict("id_in_use", ID_IN_USE)
     return correction
+
+
+def _normalise_logged_by(report: ConversationRequest) -> ConversationRequest:
+    if not report.logged_by:
+        return report
+    try:
+        return replace(report, logged_by=normalise_reference(report.logged_by))
+    except ValueError as error:
+        raise invalid("logged_by", str(error)) from None
+
+
+def _place_in_same_area(report: ConversationRequest, mistake: Conversation) -> DoorConversations:
+    """Return the correction with the mistaken report's links to door-knocking."""
+    return DoorConversations(
+        **vars(report),
+        area_id=not_none(mistake.area_id),
+        round=not_none(mistake.round),
+        door_report_id=not_none(mistake.door_report_id),
+        topic_group=not_none(mistake.topic_group),
+    )
 
 
 def erase_volunteers(session: Session, member_ids: Collection[UUID]) -> None:
@@ -300,6 +349,7 @@ def reassign_conversations(session: Session, member_id: UUID, into_id: UUID) -> 
 def _replace_references(
     session: Session, member_ids: Collection[UUID], reference: str | None
 ) -> None:
+    """Credit the members' reports and campaign totals to `reference`, or to nobody if None."""
     # A member's own phone sends the member id as `logged_by`.
     references = [str(member_id) for member_id in member_ids]
     change = update(Conversation).values(logged_by=reference, logger_changed=True)

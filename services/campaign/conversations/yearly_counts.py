@@ -95,6 +95,8 @@ def _count_distinct(
     Each count includes the units below. The database does the counting, because the values may not
     fit in memory.
     """
+    # `path` pairs each unit with itself and with every unit above it: (1280, 1280), (1280, skane)
+    # and (1280, SE).
     unit = select(Unit.code.label("unit"), Unit.code.label("ancestor")).cte("path", recursive=True)
     parent = select(unit.c.unit, Unit.parent).join(Unit, Unit.code == unit.c.ancestor)
     path = unit.union(parent.where(Unit.parent.is_not(None)))

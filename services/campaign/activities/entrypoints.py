@@ -72,6 +72,7 @@ class ActivityEntrypoints(Service):
         check_may_plan(self.caller, body)
         created = use_cases.plan_activity(session, tree, body)
         if created.is_new:
+            # The use case may not import annual plans. A refusal here rolls the activity back.
             check_entry(session, tree, body.entry_id, body.unit)
             check_template(session, tree, body.template_id, body.unit)
         return created

@@ -27,6 +27,7 @@ ActivityKind = Annotated[
 Guests = Annotated[int, StrictInt(0, MAX_GUESTS)]
 
 
+# The base of the events from which the mail service writes to an activity's participants.
 @dataclass(frozen=True, kw_only=True)
 class AnnouncedEvent(CampaignEvent):
     activity_id: UUID

@@ -21,7 +21,7 @@ from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.queries import get_activity, lock_later_dates
+from services.campaign.activities.queries import get_activity, lock_series
 from services.campaign.activities.signups.use_cases import cancel_signup
 
 WRONG_LINK = "`token` is wrong or too old. Use the whole link of your latest message."
@@ -85,7 +85,7 @@ def withdraw_guest_signup(
     """Cancel the sign-up in a guest's link, and with `series` its later dates. Idempotent."""
     signup = _find_signup(session, cipher, token)
     activity = get_activity(session, signup.activity_id)
-    lock_later_dates(session, activity)
+    lock_series(session, activity)
     session.refresh(signup)
     dates = _later_signups(session, activity, signup) if series else []
     if signup.status != "cancelled":
@@ -97,6 +97,7 @@ def withdraw_guest_signup(
     with grouped_announcements(session):
         for series_date, its_signup in dates:
             cancel_signup(session, series_date, its_signup.id)
+            # The mark lets the guest restore this date by sending the public form again.
             its_signup.cancelled_by_guest = True
     return _describe(session, activity, signup)
 
@@ -123,6 +124,7 @@ def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:
         signup = session.get(Signup, UUID(cipher.decrypt_as(GuestToken, token.encode())["signup"]))
     except (InvalidToken, KeyError):
         signup = None
+    # A sign-up without either id belonged to a person who was erased.
     if signup is None or not (signup.prospect_id or signup.member_id):
         raise NotFound(WRONG_LINK)
     return signup

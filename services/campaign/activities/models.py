@@ -85,10 +85,12 @@ class Activity(Replayable):
     improve: Mapped[str | None] = mapped_column(String(1000))
     version: Mapped[int]
     seat_changes: Mapped[int] = mapped_column(server_default="0")
+    # A hash of the request that created the activity, to recognise a retry after later changes.
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
+        """Keep the order of locks: this is called before an activity's row is locked."""
         lock_merges(session)
 
     @property
@@ -108,6 +110,7 @@ class Activity(Replayable):
 
     @property
     def has_leader(self) -> bool:
+        """Whether the leader has accepted. `leader_id` is set as soon as somebody is asked."""
         return self.leader_answer == "accepted"
 
     @property
@@ -204,7 +207,9 @@ class Signup(Replayable):
     remote: Mapped[bool]
     status: Mapped[str] = mapped_column(String(20))
     public: Mapped[bool] = mapped_column(server_default=false())
+    # Set if the member's departure cancelled the sign-up. Voiding the departure restores it.
     cancelled_by_departure: Mapped[bool] = mapped_column(server_default=false())
+    # Set if a guest cancelled through their link. Sending the public form again restores it.
     cancelled_by_guest: Mapped[bool] = mapped_column(server_default=false())
     status_at_cancellation: Mapped[str | None] = mapped_column(String(20))
     merged_from: Mapped[UUID | None]

@@ -50,6 +50,7 @@ STAGES = ("upcoming", "unreported", "held", "cancelled")
 LAST_INSTANT = datetime(2100, 1, 1, tzinfo=UTC)
 
 
+# In Python, `$` also matches before a final newline, whereas `\Z` matches only at the very end.
 KindWord = Annotated[
     str,
     Text(max_length=MAX_KIND_LENGTH),
@@ -64,7 +65,8 @@ Time = Annotated[
 ]
 
 
-# The id in a meeting's link can look like a telephone number or an e-mail address.
+# The id in a meeting's link can look like a telephone number or an e-mail address, so unlike
+# other texts, a link is not checked for contact details.
 Link = Annotated[
     str,
     Text(max_length=500),
@@ -183,6 +185,8 @@ class ListedActivity(ActivityResponse):
     """The number of prospects who signed up, excluding those on the waiting list."""
 
 
+# Publish ActivityChanged whenever a field of ActivityResponse or a sign-up changes, except for
+# board meetings.
 announce_changes(
     Activity,
     lambda key: ActivityChanged(activity_id=key),

@@ -81,6 +81,7 @@ def change_activity(
 
     Participants keep their seats, so a capacity below their number raises Conflict.
     """
+    # Apply the request to an unsaved copy first, so that the result can be checked as a whole.
     changed = Activity(**{name: getattr(activity, name) for name in REQUEST_FIELDS})
     for name, value in _columns(request).items():
         setattr(changed, name, value)

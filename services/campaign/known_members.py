@@ -1,7 +1,14 @@
 """This service's copy of each member's unit, and of which members left or were erased or merged.
 
-The membership service's events can arrive in any order, and phones keep sending the id of a merged
-or erased member long afterwards.
+The membership service's events fill the tables, and can arrive in any order. Phones also keep
+sending the id of a merged or erased member long afterwards, so an id is resolved before it is used.
+If Anna's record was merged into Bo's, and Cilla was erased:
+
+    resolve_member_ids([Anna, Bo, Cilla])   {Anna: Bo, Bo: Bo, Cilla: None}
+    with_merged_ids([Bo])                   {Bo, Anna}
+
+One advisory lock, MEMBER_MERGES, keeps such answers valid until the commit. Event handlers take it
+exclusively, and requests take it shared, with `lock_merges`.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -49,6 +56,8 @@ class MemberUnit(Base):
     since: Mapped[date]
     revision: Mapped[int] = mapped_column(server_default="0")
     unit: Mapped[str] = mapped_column(String(64))
+    # A consultation asks those who were in the unit when it opened. It goes by this time, because
+    # an officer could backdate `since` in order to add voters.
     recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
@@ -61,6 +70,8 @@ class MemberConfirmation(Base):
     confirmed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
+# Whoever changes a member's e-mail address could sign in and vote as that member. The member
+# therefore cannot answer the consultations that were already open at the change.
 class ImposedAddress(Base):
     """When somebody else changed the e-mail address or number with which a member signs in."""
 
@@ -70,6 +81,8 @@ class ImposedAddress(Base):
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
+# Despite its name, this table is not about members who have left, who are in `MemberDeparture`.
+# It says what has become of an id. An id that was never merged or erased has no row.
 class FormerMember(Base):
     """A member who was merged or erased, or a prospect who was erased.
 
@@ -82,9 +95,17 @@ class FormerMember(Base):
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     into_id: Mapped[UUID | None]
     merged_on: Mapped[date | None]
+    # The member's revision in the latest merge or undoing. An undoing has a higher revision than
+    # the merge that it undoes, and the next merge can have the same revision as that undoing.
     revision: Mapped[int] = mapped_column(server_default="0")
 
+    @property
+    def is_erased(self) -> bool:
+        return self.into_id is None
 
+
+# `left_on` is a member's latest departure, and `rejoined_after` is the date of the latest departure
+# from which they came back, or `date.min`. The member has left if `left_on` is the later date.
 class MemberDeparture(Departure, Base):
     __tablename__ = "member_departure"
 
@@ -92,7 +113,8 @@ class MemberDeparture(Departure, Base):
 def store_membership_changes(
     session: Session, events: Sequence[Event[JoinedData | LeftData]]
 ) -> Changes:
-    if any(map(affects_departures, events)):
+    """Store joins and departures, and return who left, rejoined or had a departure voided."""
+    if any(affects_departures(event) for event in events):
         advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     return store_departures(session, MemberDeparture, events)
 
@@ -103,7 +125,9 @@ def has_left(session: Session, member_id: UUID) -> bool:
     For a merged member, the surviving member is checked.
     """
     current_id = resolve_member_ids(session, [member_id])[member_id]
-    return current_id is None or bool(departed(session, MemberDeparture, [current_id]))
+    if current_id is None:
+        return True
+    return current_id in departed(session, MemberDeparture, [current_id])
 
 
 def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
@@ -124,11 +148,8 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
     upsert_all(session, FormerMember, [row], overwrite=["into_id", "revision", "merged_on"])
 
 
-def is_erased(session: Session, member_id: UUID) -> bool:
-    """Return whether a member or prospect was erased.
-
-    Takes a lock that blocks erasures until this transaction ends.
-    """
+def lock_and_check_erased(session: Session, member_id: UUID) -> bool:
+    """Block erasures until the commit, and return whether this member or prospect was erased."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     return resolve_member_ids(session, [member_id])[member_id] is None
 
@@ -140,7 +161,10 @@ def is_merge_outdated(session: Session, member_id: UUID, revision: int) -> bool:
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
-    return member is not None and (member.into_id is None or member.revision > revision)
+    if member is None:
+        return False
+    # An equal revision is not outdated, because a new merge can follow an undoing at its revision.
+    return member.is_erased or member.revision > revision
 
 
 def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
@@ -150,8 +174,11 @@ def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
-    if member is not None and (member.into_id is None or member.revision >= revision):
-        return False
+    if member is not None:
+        # An equal revision means that this undoing, or the merge after it, is already stored.
+        is_outdated = member.revision >= revision
+        if member.is_erased or is_outdated:
+            return False
     row = {"member_id": member_id, "into_id": member_id, "revision": revision}
     upsert_all(session, FormerMember, [row], overwrite=["into_id", "revision"])
     return True
@@ -167,10 +194,12 @@ def lock_merges(session: Session) -> None:
 
 def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
     """Map each member id to its current id after merges, or to None if it was erased."""
-    ends = follow_merges(session, FormerMember, ids)
-    return {
-        member_id: None if end.has_null_target else end.last_id for member_id, end in ends.items()
-    }
+    current_ids: dict[UUID, UUID | None] = {}
+    # Merges form chains, such as Anna into Bo and Bo into Cilla, so follow each to its last member.
+    for member_id, chain_end in follow_merges(session, FormerMember, ids).items():
+        is_last_member_erased = chain_end.has_null_target
+        current_ids[member_id] = None if is_last_member_erased else chain_end.last_id
+    return current_ids
 
 
 def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
@@ -179,10 +208,10 @@ def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
 
 
 def own_ids(session: Session, member_id: UUID) -> set[UUID]:
-    """Return the member's id, and the ids of the duplicates that were merged into the member.
+    """Return the ids whose secret data, such as written proposals, the member may see as their own.
 
-    Merges that can still be undone are ignored, because a mistaken merge would show the member
-    another person's data.
+    This is `with_merged_ids` without the merges that can still be undone, because a mistaken merge
+    would show the member another person's data.
     """
     final_merge_condition = FormerMember.merged_on < clock.today() - RETENTION.merged_duplicates
     return with_duplicates(session, FormerMember, [member_id], final_merge_condition)
@@ -241,12 +270,16 @@ def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None
 def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
     """Delete the rows that late events have stored about any erased members among `member_ids`.
 
-    Handlers call this last, because its lock makes requests wait until the commit.
+    A handler calls this after it has stored its events, as its last step, because the exclusive
+    lock makes requests wait from here until the commit.
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    query = select(FormerMember.member_id).where(FormerMember.member_id.in_(member_ids))
-    if erased := session.scalars(query.where(FormerMember.into_id.is_(None))).all():
-        delete_known_members(session, erased)
+    query = select(FormerMember.member_id).where(
+        FormerMember.member_id.in_(member_ids), FormerMember.into_id.is_(None)
+    )
+    erased_ids = session.scalars(query).all()
+    if erased_ids:
+        delete_known_members(session, erased_ids)
 
 
 def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID, str]:
@@ -256,6 +289,7 @@ def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID,
         .where(MemberUnit.member_id.in_(member_ids))
         .order_by(MemberUnit.revision, MemberUnit.since, MemberUnit.event_id)
     )
+    # The rows come oldest first, so each member's latest unit overwrites the earlier ones.
     return dict(session.execute(query).all())
 
 
@@ -264,15 +298,16 @@ def resolve_known_members(
 ) -> dict[UUID, UUID | None]:
     """Resolve merged ids like `resolve_member_ids`, but reject unknown members.
 
-    Raises Invalid, naming each field that holds an unknown id.
+    `ids_by_field` has the ids from a request, such as {"member_ids.0": Anna}. Raises Invalid,
+    naming each field that holds an unknown id.
     """
     current_ids = resolve_member_ids(session, set(ids_by_field.values()))
+    # A merged or erased id is known for that reason. Any other id is known if it has a unit.
     unchanged = {member_id for member_id, current in current_ids.items() if current == member_id}
     unknown = unchanged - units_of_members(session, unchanged).keys()
     if unknown:
-        raise unknown_member(
-            *(field for field, member_id in ids_by_field.items() if member_id in unknown)
-        )
+        fields = [field for field, member_id in ids_by_field.items() if member_id in unknown]
+        raise unknown_member(*fields)
     return current_ids
 
 
@@ -290,17 +325,16 @@ def unit_recorded_at(session: Session, member_id: UUID, at: datetime) -> str | N
     return session.scalar(_RECORDED_UNIT, {"id": member_id, "at": at})
 
 
-_STANDING = select(
-    _LATEST_UNIT.scalar_subquery(),
-    select(func.max(MemberConfirmation.confirmed_at))
-    .where(MemberConfirmation.member_id == bindparam("id"))
-    .scalar_subquery(),
-    exists().where(
-        MemberDeparture.member_id == bindparam("id"),
-        MemberDeparture.left_on > MemberDeparture.rejoined_after,
-    ),
+_LATEST_CONFIRMATION = select(func.max(MemberConfirmation.confirmed_at)).where(
+    MemberConfirmation.member_id == bindparam("id")
 )
-"""A member's latest unit, the time of their confirmation, and whether they have left."""
+_HAS_LEFT_CONDITION = exists().where(
+    MemberDeparture.member_id == bindparam("id"),
+    MemberDeparture.left_on > MemberDeparture.rejoined_after,
+)
+_MEMBER_STATUS = select(
+    _LATEST_UNIT.scalar_subquery(), _LATEST_CONFIRMATION.scalar_subquery(), _HAS_LEFT_CONDITION
+)
 
 
 class CurrentMember(NamedTuple):
@@ -336,8 +370,8 @@ def find_current_member(session: Session, member_id: UUID) -> CurrentMember | No
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None:
         return None
-    unit, confirmed_at, is_former = session.execute(_STANDING, {"id": current_id}).one()
-    return None if is_former else CurrentMember(current_id, unit, confirmed_at)
+    unit, confirmed_at, has_departed = session.execute(_MEMBER_STATUS, {"id": current_id}).one()
+    return None if has_departed else CurrentMember(current_id, unit, confirmed_at)
 
 
 def signed_in_member(session: Session, caller: Caller) -> CurrentMember:

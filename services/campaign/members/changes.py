@@ -1,4 +1,18 @@
-"""Updates campaign data when a member leaves, is erased or is merged."""
+"""Updates campaign's records when a member joins, leaves, is erased or is merged.
+
+The membership service's events can arrive in any order. Each function therefore first stores the
+event in `known_members`, and then brings the sign-ups, attendance, areas and so on into line with
+everything that is known about the member by now.
+
+Merges are ordered by the merged member's `revision`, which rises when a merge is undone:
+
+    1. member_merged   Anna into Bo      revision 0
+    2. merge_voided    Anna into Bo      revision 1
+    3. member_merged   Anna into Cilla   revision 1
+
+If event 3 arrives before event 2, its revision shows that the first merge was undone. It then takes
+Anna's records back from Bo before it moves them to Cilla, and event 2 is ignored when it arrives.
+"""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -41,13 +55,12 @@ from services.campaign.known_members import (
     void_merge,
     with_merged_ids,
 )
+from services.campaign.members.merged_signups import reassign_signups, return_signups
 from services.campaign.members.signups import (
     erase_signups,
     make_cancellations_final,
-    reassign_signups,
     release_signups,
     restore_signups,
-    return_signups,
     transfer_prospect_signups,
 )
 
@@ -81,7 +94,8 @@ class LinkedData:
 
 
 @dataclass(frozen=True, kw_only=True)
-class JoinedProspectData(JoinedData):
+class MemberJoinedData(JoinedData):
+    # `prospect_id` is set if the new member was a prospect before.
     confirmed_at: datetime | None = None
     prospect_id: UUID | None = None
 
@@ -103,13 +117,14 @@ def apply_membership_changes(
     """
     changes = store_membership_changes(session, events)
     if changes.left:
-        _release(session, changes.left)
+        _release_commitments(session, changes.left)
     if changes.reinstated:
         restore_signups(session, changes.reinstated)
     if changes.rejoined:
         make_cancellations_final(session, changes.rejoined)
-    joins = [event.data for event in events if isinstance(event.data, JoinedProspectData)]
-    if links := [(join.prospect_id, join.member_id) for join in joins if join.prospect_id]:
+    joins = [event.data for event in events if isinstance(event.data, MemberJoinedData)]
+    links = [(join.prospect_id, join.member_id) for join in joins if join.prospect_id]
+    if links:
         move_prospect_records(session, links)
 
 
@@ -121,25 +136,35 @@ def move_prospect_records(session: Session, links: Sequence[tuple[UUID, UUID]]) 
     """
     # Take the lock exclusively, so that attendance that is recorded concurrently is not missed.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    ids = resolve_member_ids(session, {member for _, member in links})
-    if erased := {prospect for prospect, member in links if ids[member] is None}:
-        erase_signups(session, erased)
-    # A prospect's first link counts.
-    members = {
-        prospect: current_id for prospect, member in reversed(links) if (current_id := ids[member])
-    }
-    query = select(Signup.prospect_id).where(Signup.prospect_id.in_(members))
-    for prospect_id in sorted(members.keys() & session.scalars(query).all()):
-        transfer_prospect_signups(session, prospect_id, members[prospect_id])
-    link_prospects(
-        session, {prospect: member for prospect, member in reversed(links) if ids[member]}
-    )
-    if left := departed(session, MemberDeparture, {*members.values()}):
-        release_signups(session, left)
+    current_ids = resolve_member_ids(session, {member_id for _, member_id in links})
+    erased_prospects = set()
+    joined_as: dict[UUID, UUID] = {}  # The member id in each prospect's first link.
+    current_member: dict[UUID, UUID] = {}  # The same member's id after any merges.
+    for prospect_id, member_id in links:
+        current_id = current_ids[member_id]
+        if current_id is None:
+            erased_prospects.add(prospect_id)
+        elif prospect_id not in joined_as:
+            joined_as[prospect_id] = member_id
+            current_member[prospect_id] = current_id
+
+    if erased_prospects:
+        erase_signups(session, erased_prospects)
+    with_signups = select(Signup.prospect_id).where(Signup.prospect_id.in_(current_member))
+    for prospect_id in sorted(current_member.keys() & session.scalars(with_signups).all()):
+        transfer_prospect_signups(session, prospect_id, current_member[prospect_id])
+    # The link is permanent, whereas a merge can be undone, so it gets the id from before merges.
+    link_prospects(session, joined_as)
+    departed_ids = departed(session, MemberDeparture, set(current_member.values()))
+    if departed_ids:
+        release_signups(session, departed_ids)
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
-    """Erase these members or prospects, but keep the totals. `erase_authors` handles proposals."""
+    """Erase these members or prospects, but keep the totals to which they contributed.
+
+    The authors of proposals are encrypted, so the caller, which has the key, erases those.
+    """
     store_erased(session, member_ids)
     delete_known_members(session, member_ids)
     _erase_records(session, member_ids)
@@ -148,9 +173,11 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
 def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
-    with_duplicates = with_merged_ids(session, member_ids)
-    erase_respondents(session, with_duplicates)
-    erase_seats(session, with_duplicates)
+    # A merge leaves consultations' respondents and board seats under the duplicate's id, so these
+    # two need the duplicates' ids as well.
+    ids_with_duplicates = with_merged_ids(session, member_ids)
+    erase_respondents(session, ids_with_duplicates)
+    erase_seats(session, ids_with_duplicates)
     cancel_hosted_by(session, member_ids)
     release_leaders(session, member_ids)
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))
@@ -161,20 +188,25 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
     """Store a merge, and move the merged member's records to the surviving member, `into_id`."""
-    if not is_merge_outdated(session, member_id, revision):
-        # A higher revision means that an earlier merge was undone, even if that event is late.
-        if revision and void_merge(session, member_id, revision):
-            _return_records(session, member_id)
-        store_merge(session, member_id, into_id, revision)
-        move_to_survivor(session, member_id)
+    if is_merge_outdated(session, member_id, revision):
+        return
+    # This may be event 3 of the example above, so first do the work of event 2. That is skipped if
+    # event 2 has arrived, and finds no records to return if the member was never merged before.
+    may_follow_undone_merge = revision > 0
+    if may_follow_undone_merge and void_merge(session, member_id, revision):
+        _return_records(session, member_id)
+    store_merge(session, member_id, into_id, revision)
+    move_to_survivor(session, member_id)
 
 
 def undo_merge(session: Session, member_id: UUID, into_id: UUID, revision: int) -> None:
     """Undo a merge, and give the member their sign-ups and attendance back."""
-    if not void_merge(session, member_id, revision):
+    is_voided_now = void_merge(session, member_id, revision)
+    if not is_voided_now:
         return
     _return_records(session, member_id)
-    # The two may have been merged the other way round since.
+    # Suppose that Anna's merge into Bo was undone, and Bo was then merged into Anna. If that second
+    # merge arrived before this undoing, Bo's records may not have moved yet, so move them now.
     move_to_survivor(session, into_id)
 
 
@@ -189,12 +221,13 @@ def _return_records(session: Session, member_id: UUID) -> None:
 
 
 def move_to_survivor(session: Session, member_id: UUID) -> None:
-    """Move a merged member's records to the surviving member, or erase them with that member."""
+    """Move a merged member's records to the surviving member. Does nothing if not merged."""
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id == member_id:
         return
     if current_id is None:
-        # The member is not marked as erased, because a later event may void the merge.
+        # The surviving member was erased, so these records must go too. Unlike `erase_members`,
+        # this does not mark the id as erased, so it can be used again if the merge is undone.
         _erase_records(session, {member_id})
         return
     reassign_areas(session, member_id, current_id)
@@ -202,15 +235,17 @@ def move_to_survivor(session: Session, member_id: UUID) -> None:
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
     reassign_leader(session, member_id, current_id)
-    # A mistaken merge must not publish the surviving member's name.
+    # The duplicate may have agreed to be named publicly as a host. That consent is dropped, because
+    # the surviving member is another person if the merge is a mistake.
     offers = update(HostOffer).filter_by(member_id=member_id)
     session.execute(offers.values(member_id=current_id, leader_is_public=False))
     replace_creators(session, {member_id}, current_id)
     if has_left(session, current_id):
-        _release(session, {current_id})
+        _release_commitments(session, {current_id})
 
 
-def _release(session: Session, member_ids: Collection[UUID]) -> None:
+def _release_commitments(session: Session, member_ids: Collection[UUID]) -> None:
+    """Free members who have left from their areas, sign-ups, and activities to host or lead."""
     release_areas_of(session, member_ids)
     release_signups(session, member_ids)
     cancel_hosted_by(session, member_ids)

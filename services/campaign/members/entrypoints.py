@@ -19,7 +19,7 @@ from services.campaign.activities.boards import EndedSeatData, SeatData, Started
 from services.campaign.annual_plans.calendars import revoke_tokens_of
 from services.campaign.known_members import (
     forget_erased,
-    is_erased,
+    lock_and_check_erased,
     store_confirmations,
     store_imposed_addresses,
     store_units,
@@ -28,8 +28,8 @@ from services.campaign.members.changes import (
     AddressData,
     ConfirmedData,
     ErasedData,
-    JoinedProspectData,
     LinkedData,
+    MemberJoinedData,
     TransferredData,
     WithdrawnData,
     apply_membership_changes,
@@ -70,7 +70,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "member_joined")
     def store_new_memberships(
-        self, session: Session, events: list[Event[JoinedProspectData]]
+        self, session: Session, events: list[Event[MemberJoinedData]]
     ) -> None:
         apply_membership_changes(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
@@ -137,7 +137,8 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
             merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
-            if is_erased(session, event.data.member_id):
+            # A member who is merged into an erased member counts as erased too.
+            if lock_and_check_erased(session, event.data.member_id):
                 erase_authors(session, self.data_cipher(), [event.data.member_id])
 
     @event_handler("membership", "merge_voided")

@@ -1,9 +1,17 @@
-"""Updates activity sign-ups after departures, returns, merges, erasures and changes of a board."""
+"""Updates sign-ups when a member leaves, returns or is erased, or when a board changes.
+
+For example, when Anna leaves the party, her upcoming sign-ups are cancelled, and her seats go to
+those who wait. The sign-ups are marked `cancelled_by_departure`, so that they can be restored if
+the departure turns out to be a mistake. A prospect's sign-ups also follow them when they join.
+
+`announce_signup` and `announce_release` publish the events from which the mail service tells a
+person that they are signed up, or have lost their seat. Merges are in `merged_signups.py`.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, func, select, update
+from sqlalchemy import ColumnElement, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
@@ -17,10 +25,10 @@ from services.campaign.activities.signups.use_cases import (
     announce_release,
     announce_signup,
     fill_free_seats,
-    is_participant,
+    holder_may_see,
     release_seat,
 )
-from services.campaign.known_members import has_left, resolve_member_ids, with_merged_ids
+from services.campaign.known_members import resolve_member_ids
 
 ACTIVE_CONDITION = Signup.status != "cancelled"
 SEATED_CONDITION = Signup.status == "signed_up"
@@ -29,14 +37,18 @@ SEATED_CONDITION = Signup.status == "signed_up"
 def release_signups(
     session: Session, member_ids: Collection[UUID], *, is_erased: bool = False
 ) -> None:
-    """Cancel these people's upcoming sign-ups. With `is_erased`, SeatReleased is not published."""
+    """Cancel the upcoming sign-ups of these members or prospects, and pass their seats on.
+
+    A person who loses a seat is told so, unless `is_erased` says that they are being erased.
+    """
     person_condition = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
     with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, person_condition & ACTIVE_CONDITION):
             for signup in signups:
-                if not is_erased:
+                if is_erased:
+                    signup.status = "cancelled"
+                else:
                     release_seat(session, activity, signup)
-                signup.status = "cancelled"
                 signup.cancelled_by_departure = True
             fill_free_seats(session, activity)
 
@@ -50,13 +62,22 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     released_condition = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
     with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, released_condition):
-            for signup in signups:
-                signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
-            fill_free_seats(session, activity, restored=signups)
+            reactivate_signups(session, activity, signups)
     make_cancellations_final(session, member_ids)
 
 
+def reactivate_signups(session: Session, activity: Activity, signups: Sequence[Signup]) -> None:
+    """Give these sign-ups of a locked activity seats again, as far as there are free seats.
+
+    They first join the waiting list, from which `fill_free_seats` hands out the free seats.
+    """
+    for signup in signups:
+        signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
+    fill_free_seats(session, activity, restored=signups)
+
+
 def make_cancellations_final(session: Session, member_ids: Collection[UUID]) -> None:
+    """Clear `cancelled_by_departure`, so that `restore_signups` no longer finds these sign-ups."""
     released_condition = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
     session.execute(update(Signup).where(released_condition).values(cancelled_by_departure=False))
 
@@ -67,106 +88,39 @@ def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
     Sign-ups for activities that have not ended are cancelled first.
     """
     release_signups(session, member_ids, is_erased=True)
-    for column in (Signup.member_id, Signup.prospect_id, Signup.merged_from):
-        theirs = update(Signup).where(column.in_(member_ids))
-        session.execute(theirs.values({column: None, Signup.merged_from: None}))
-
-
-def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's sign-ups to the surviving member, `into_id`.
-
-    If both signed up for an activity, the sign-up with a seat is kept, or else the earlier one.
-    """
-    own = update(Signup).where(Signup.member_id == member_id, Signup.merged_from.is_(None))
-    session.execute(own.values(merged_from=member_id))
-    either_member_condition = Signup.member_id.in_((member_id, into_id)) & ACTIVE_CONDITION
-    shared_activities = (
-        select(Signup.activity_id)
-        .where(either_member_condition)
-        .group_by(Signup.activity_id)
-        .having(func.count() > 1)
-        .order_by(Signup.activity_id)
-    )
-    with grouped_announcements(session):
-        for activity_id in session.scalars(shared_activities).all():
-            activity = get_activity(session, activity_id, lock=True)
-            query = select(Signup).where(either_member_condition, Signup.activity_id == activity_id)
-            for duplicate in session.scalars(
-                query.order_by(~SEATED_CONDITION, Signup.number)
-            ).all()[1:]:
-                duplicate.status_before_merge = duplicate.status
-                duplicate.status = "cancelled"
-            if activity.status != "held":
-                fill_free_seats(session, activity)
-    of_member = update(Signup).where(Signup.member_id == member_id)
-    session.execute(of_member.values(member_id=into_id, cancelled_by_departure=False))
-
-
-def return_signups(session: Session, member_id: UUID) -> None:
-    """Give a member their sign-ups back after their merge is undone.
-
-    A sign-up that the merge cancelled as a duplicate is restored. If its seat has been taken since,
-    it goes on the waiting list. Whoever loses a seat gets a SeatReleased.
-    """
-    moved = select(Signup).where(Signup.merged_from.in_(with_merged_ids(session, [member_id])))
-    activity_ids = {signup.activity_id for signup in session.scalars(moved)}
-    with grouped_announcements(session):
-        for activity_id in sorted(activity_ids):
-            activity = get_activity(session, activity_id, lock=True)
-            signups = session.scalars(moved.where(Signup.activity_id == activity_id)).all()
-            former_seats = {
-                signup.member_id: signup for signup in signups if signup.status == "signed_up"
-            }
-            holder_ids = {signup.member_id for signup in signups if signup.member_id}
-            for signup in signups:
-                signup.member_id = member_id
-                if signup.merged_from == member_id:
-                    signup.merged_from = None
-            session.flush()
-            for person_id in sorted({member_id, *holder_ids}):
-                _restore_duplicate(session, activity, person_id, former_seats.get(person_id))
-
-
-def _restore_duplicate(
-    session: Session, activity: Activity, member_id: UUID, former_seat: Signup | None
-) -> None:
-    """Restore the sign-up that a merge cancelled, if the member now has none at the activity."""
-    own = select(Signup).filter_by(activity_id=activity.id, member_id=member_id)
-    if session.scalar(own.where(ACTIVE_CONDITION)) or has_left(session, member_id):
-        return
-    duplicates = own.where(Signup.status_before_merge.is_not(None))
-    signup = session.scalar(duplicates.order_by(Signup.number))
-    if signup and signup.status_before_merge:
-        signup.status = signup.status_before_merge
-        signup.status_before_merge = None
-        if signup.status == "signed_up":
-            former_seat = signup
-        if activity.status != "held" and activity.starts_at > clock.now():
-            signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
-            fill_free_seats(session, activity, restored=[signup])
-    is_seated = signup is not None and signup.status == "signed_up"
-    if former_seat and not is_seated:
-        announce_release(session, activity, former_seat, member_id)
+    # `merged_from` is the member who made a sign-up that a merge has moved. It is cleared together
+    # with the holder's id too, because it is another id of the same person.
+    for id_column in (Signup.member_id, Signup.prospect_id, Signup.merged_from):
+        their_signups = update(Signup).where(id_column.in_(member_ids))
+        session.execute(their_signups.values({id_column: None, Signup.merged_from: None}))
 
 
 def apply_board_changes(session: Session, events: Sequence[Event[SeatData]]) -> None:
-    """Store who joined or left a unit's board, and publish seats gained or lost at its meetings."""
+    """Store who joined or left a unit's board, and tell those who are signed up for its meetings.
+
+    Only the board may see a board meeting. A treasurer who resigns keeps her sign-up for the next
+    meeting, but is told that she has lost her seat. If she is elected again, she is told that she
+    is signed up.
+    """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     board_meeting_condition = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))
-    person_condition = Signup.member_id.in_(member_ids) & SEATED_CONDITION & board_meeting_condition
-    seats = [
-        (activity, signup, is_participant(session, activity, signup))
-        for activity, signups in _lock_upcoming(session, person_condition)
-        for signup in signups
-    ]
+    condition = Signup.member_id.in_(member_ids) & SEATED_CONDITION & board_meeting_condition
+    before_change = []
+    for meeting, signups in _lock_upcoming(session, condition):
+        for signup in signups:
+            was_on_board = holder_may_see(session, meeting, signup)
+            before_change.append((meeting, signup, was_on_board))
+
     store_seats(session, events)
+
     with grouped_announcements(session):
-        for activity, signup, was_participant in seats:
-            if is_participant(session, activity, signup) != was_participant:
-                (announce_release if was_participant else announce_signup)(
-                    session, activity, signup
-                )
+        for meeting, signup, was_on_board in before_change:
+            is_on_board = holder_may_see(session, meeting, signup)
+            if was_on_board and not is_on_board:
+                announce_release(session, meeting, signup)
+            elif is_on_board and not was_on_board:
+                announce_signup(session, meeting, signup)
 
 
 def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UUID) -> None:
@@ -175,11 +129,10 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
     If the member then has several sign-ups for one activity, only one is kept. Sign-ups made on the
     public page have the lowest priority. Among equals, the earliest is kept.
     """
-    person_condition = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
+    prospect_condition = Signup.prospect_id == prospect_id
+    person_condition = prospect_condition | (Signup.member_id == member_id)
     with grouped_announcements(session):
-        for activity, _ in _lock_upcoming(
-            session, (Signup.prospect_id == prospect_id) & ACTIVE_CONDITION
-        ):
+        for activity, _ in _lock_upcoming(session, prospect_condition & ACTIVE_CONDITION):
             query = select(Signup).where(
                 Signup.activity_id == activity.id, person_condition, ACTIVE_CONDITION
             )
@@ -205,7 +158,8 @@ def _lock_upcoming(
     """
     upcoming = select(Activity.id).where(
         Activity.id.in_(select(Signup.activity_id).where(condition)),
-        Activity.status != "held",  # A cancelled activity can be restored.
+        # Cancelled activities are included, because they can be restored with their sign-ups.
+        Activity.status != "held",
         Activity.ends_at > clock.now(),
     )
     for activity_id in session.scalars(upcoming.order_by(Activity.id)).all():

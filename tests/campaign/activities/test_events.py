@@ -12,6 +12,7 @@ from infra.contracts.occasions import Participants
 from services.campaign.activities import use_cases
 from services.campaign.activities.mail_lookups.queries import participants_of
 from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.signups import public_signups
 from services.campaign.activities.signups import use_cases as signups
 from services.campaign.members.changes import erase_members, merge_members, undo_merge
 from services.campaign.members.signups import (
@@ -49,7 +50,7 @@ def test_new_signups_are_published_but_replays_are_not(session: Session) -> None
     sign_up(session, activity, member_id=ANNA, id=first.id)
     sign_up(session, activity, member_id=BO)
     for _ in range(2):
-        signups.sign_up_prospect(session, activity.id, prospect_id, public_id)
+        public_signups.sign_up_prospect(session, activity.id, prospect_id, public_id)
     assert recorded(session) == [(str(ANNA), False), (str(BO), True), (str(prospect_id), False)]
 
 
@@ -115,7 +116,7 @@ def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None
     prospect_id = uuid4()
     for member_id in (BO, ANNA):
         sign_up(session, activity, member_id=member_id)
-    signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())
+    public_signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())
     transfer_prospect_signups(session, prospect_id, ANNA)
     assert released(session) == [ANNA]
 

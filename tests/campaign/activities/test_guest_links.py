@@ -12,11 +12,11 @@ from services.campaign.activities.guest_links import (
     withdraw_guest_signup,
 )
 from services.campaign.activities.models import Activity
+from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.signups.use_cases import (
     SignupRequest,
     count_signups,
     sign_up,
-    sign_up_prospect,
 )
 from tests.campaign.activities.participants import CIPHER, GUEST, guest_token
 from tests.campaign.factories.activities import NOW, make_activity

@@ -26,7 +26,7 @@ from services.campaign.activities.series import (
     nth_day,
     plan_series,
 )
-from services.campaign.activities.signups import use_cases as signups
+from services.campaign.activities.signups import public_signups
 from services.campaign.activities.use_cases import cancel_activity, change_activity
 from services.campaign.members.signups import release_signups
 from services.campaign.members.unit_merges import hand_over
@@ -236,7 +236,7 @@ def test_outsiders_get_only_the_open_dates_of_a_series(session: Session) -> None
     dates = plan(session, tuesdays(unit="1281"))
     change_activity(session, load_tree(session), dates[2], ActivityChange(**CLOSED))
     sign_up(session, ANNA, dates[0])
-    signups.sign_up_prospect(session, dates[0].id, uuid4(), new_id(), series=True)
+    public_signups.sign_up_prospect(session, dates[0].id, uuid4(), new_id(), series=True)
     assert announced(session, "signup_recorded", dates) == [[0, 1, 3]] * 2
     assert later_dates(session, dates[0]) == [dates[1], dates[3]]
 
@@ -246,8 +246,10 @@ def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_l
     dates = plan(session, tuesdays())
     signup_id = new_id()
     steps = [
-        lambda: signups.sign_up_prospect(session, dates[0].id, uuid4(), signup_id, series=True),
-        lambda: signups.withdraw_public_signup(session, dates[0].id, signup_id),
+        lambda: public_signups.sign_up_prospect(
+            session, dates[0].id, uuid4(), signup_id, series=True
+        ),
+        lambda: public_signups.withdraw_public_signup(session, dates[0].id, signup_id),
     ]
     for step in reversed(steps) if is_late else steps:
         step()
@@ -260,10 +262,10 @@ def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_l
 def test_guest_withdraws_from_later_dates_and_signs_up_again(session: Session) -> None:
     dates = plan(session, tuesdays())
     signup_id = new_id()
-    signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
+    public_signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
     token = guest_token(session, dates[1])
     assert withdraw_guest_signup(session, CIPHER, token, series=True).later_dates == 0
     for _ in range(2):
-        signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
+        public_signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
     assert announced(session, "seat_released", dates) == [[1, 2, 3]]
     assert announced(session, "signup_recorded", dates) == [[0, 1, 2, 3], [1, 2, 3]]

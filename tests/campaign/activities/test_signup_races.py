@@ -14,7 +14,8 @@ from infra.database import Database
 from services.campaign.activities.attendance import Attendance, get_attendees
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
-from services.campaign.activities.signups.use_cases import cancel_signup, sign_up_prospect
+from services.campaign.activities.signups.public_signups import sign_up_prospect
+from services.campaign.activities.signups.use_cases import cancel_signup
 from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO

@@ -15,6 +15,10 @@ from infra.localisation import clock
 from infra.validation.schema import load
 from services.campaign.activities.models import Activity
 from services.campaign.activities.signups import use_cases as activities_signups
+from services.campaign.activities.signups.public_signups import (
+    sign_up_prospect,
+    withdraw_public_signup,
+)
 from services.campaign.activities.signups.use_cases import (
     SignupRequest,
     SignupsQuery,
@@ -22,8 +26,6 @@ from services.campaign.activities.signups.use_cases import (
     count_signups,
     count_waiting,
     list_signups,
-    sign_up_prospect,
-    withdraw_public_signup,
 )
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.members.changes import erase_members

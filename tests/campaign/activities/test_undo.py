@@ -20,11 +20,12 @@ from services.campaign.activities.attendance import (
 from services.campaign.activities.models import ConferenceYear
 from services.campaign.activities.queries import StageCounts, count_stages, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, OrganiserQuery
-from services.campaign.activities.signups.use_cases import count_signups, withdraw_public_signup
+from services.campaign.activities.signups.public_signups import withdraw_public_signup
+from services.campaign.activities.signups.use_cases import count_signups
 from services.campaign.activities.use_cases import cancel_activity, restore_activity
 from services.campaign.hosting.queries import get_hosting
 from services.campaign.known_members import store_merge
-from services.campaign.members.signups import reassign_signups
+from services.campaign.members.merged_signups import reassign_signups
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_events

@@ -20,7 +20,7 @@ from infra.validation.schema import not_none
 from services.campaign.activities.mail_lookups.queries import participants_of
 from services.campaign.activities.models import Activity
 from services.campaign.activities.public_pages import list_public_activities
-from services.campaign.activities.signups.use_cases import sign_up_prospect
+from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.use_cases import restore_activity
 from services.campaign.annual_plans.templates import Template, TemplateRequest, add_template
 from services.campaign.hosting import offers

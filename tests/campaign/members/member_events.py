@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.departures import JoinedData, LeftData
 from infra.events.event import Event
-from services.campaign.members.changes import JoinedProspectData, apply_membership_changes
+from services.campaign.members.changes import MemberJoinedData, apply_membership_changes
 from tests.campaign.factories.organisation import ANNA
 
 DAY = date(2026, 5, 1)
@@ -19,7 +19,7 @@ def event(name: str, member_id: UUID = ANNA, **fields: Any) -> Event[JoinedData 
     if name == "member_left":
         data = LeftData(member_id=member_id, **fields)
     else:
-        data = JoinedProspectData(member_id=member_id, unit="1280", joined_on=DAY, **fields)
+        data = MemberJoinedData(member_id=member_id, unit="1280", joined_on=DAY, **fields)
     return Event(uuid4(), "membership", f"membership.{name}.v1", "", data, 1, "one")
 
 

@@ -15,7 +15,7 @@ from services.campaign.activities.attendance import Attendance
 from services.campaign.activities.leaders import LeaderOffer, list_offers
 from services.campaign.known_members import units_of_members, void_merge
 from services.campaign.members.changes import (
-    JoinedProspectData,
+    MemberJoinedData,
     apply_membership_changes,
     erase_members,
     merge_members,
@@ -166,7 +166,7 @@ def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> No
 def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -> None:
     member_id = uuid4()
     for unit, since, revision in (("1281", "2026-03-01", 1), ("1280", "2026-05-01", 0)):
-        data = JoinedProspectData(
+        data = MemberJoinedData(
             member_id=member_id, unit=unit, revision=revision, joined_on=date.fromisoformat(since)
         )
         time = f"{since}T12:00:00Z"

@@ -26,7 +26,7 @@ from services.campaign.activities.own_activities import (
     OwnSignupRequest,
 )
 from services.campaign.activities.permissions import OrganisedActivity, check_open_or_reachable
-from services.campaign.activities.signups import use_cases
+from services.campaign.activities.signups import public_signups, use_cases
 from services.campaign.activities.signups.use_cases import SignupResponse
 from services.campaign.known_members import lock_merges, signed_in_member, units_of_members
 from services.campaign.members.changes import move_prospect_records
@@ -134,23 +134,27 @@ class SignupEntrypoints(Service):
 
     @event_handler("membership", "prospect_signed_up")
     def sign_up_prospects(
-        self, session: Session, events: list[Event[use_cases.SignedUpData]]
+        self, session: Session, events: list[Event[public_signups.SignedUpData]]
     ) -> None:
         # Lock activities in a fixed order, so that two batches cannot deadlock.
         for event in sorted(events, key=lambda event: event.data.activity_id):
             data = event.data
-            use_cases.sign_up_prospect(
+            public_signups.sign_up_prospect(
                 session, data.activity_id, data.prospect_id, data.signup_id, series=data.series
             )
-            if joined := session.get(JoinedProspect, data.prospect_id):
+            # The event that the prospect has joined may have arrived before this one.
+            joined = session.get(JoinedProspect, data.prospect_id)
+            if joined is not None:
                 move_prospect_records(session, [(data.prospect_id, joined.member_id)])
 
     @event_handler("membership", "prospect_signup_withdrawn")
     def withdraw_public_signups(
-        self, session: Session, events: list[Event[use_cases.WithdrawnSignupData]]
+        self, session: Session, events: list[Event[public_signups.WithdrawnSignupData]]
     ) -> None:
         for event in sorted(events, key=lambda event: event.data.activity_id):
-            use_cases.withdraw_public_signup(session, event.data.activity_id, event.data.signup_id)
+            public_signups.withdraw_public_signup(
+                session, event.data.activity_id, event.data.signup_id
+            )
 
     def _can_access_signup(
         self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None

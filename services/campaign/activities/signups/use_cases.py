@@ -1,4 +1,10 @@
-"""Sign-ups to activities, with a waiting list."""
+"""Sign-ups to activities, with a waiting list.
+
+A sign-up is `signed_up` (it has a seat), `waiting` or `cancelled`. When a seat becomes free,
+`fill_free_seats` gives it to the first person who waits. To announce a change is to publish the
+event from which the mail service tells the person. Sign-ups from the public page are made in
+`public_signups.py`, and do not count towards the activity's capacity.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -9,7 +15,7 @@ from marshmallow import ValidationError
 from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Invalid, NotFound, invalid, recheck_after_pending_events
+from infra.core.errors import Conflict, NotFound, invalid, recheck_after_pending_events
 from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
@@ -18,28 +24,13 @@ from infra.database.queries import equality_filters
 from infra.localisation import clock
 from infra.validation.fields import ChoiceField, NewId, StrictInt
 from infra.validation.query_strings import Paging
-from services.campaign.activities.announcements import announce, grouped_announcements
+from services.campaign.activities.announcements import announce
 from services.campaign.activities.boards import is_hidden_from_member
 from services.campaign.activities.events import SeatAssigned, SeatReleased, SignupRecorded
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.queries import get_activity, lock_later_dates
-from services.campaign.known_members import has_left, is_erased, resolve_known_members
+from services.campaign.known_members import has_left, resolve_known_members
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
-public_id = func.coalesce(Signup.first_signup_id, Signup.id)
-"""SQL for the id of a public sign-up. A sign-up for a series has this id on every date."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class WithdrawnSignupData:
-    activity_id: UUID
-    signup_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignedUpData(WithdrawnSignupData):
-    prospect_id: UUID
-    series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -90,7 +81,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Cre
     signup = Signup(
         id=request.id,
         activity_id=activity.id,
-        number=_next_number(session, activity),
+        number=next_signup_number(session, activity),
         member_id=member_id,
         prospect_id=request.prospect_id,
         remote=activity.mode == "remote" or bool(request.remote),
@@ -100,7 +91,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Cre
     created = create_one(
         session,
         signup,
-        check=lambda: _check_signup(session, activity, signup),
+        check=lambda: check_signup(session, activity, signup),
         is_replay=lambda stored: matches_request(
             stored, request, activity_id=activity.id, member_id=member_id, remote=signup.remote
         ),
@@ -111,37 +102,53 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Cre
 
 
 def announce_signup(session: Session, activity: Activity, signup: Signup) -> None:
-    event = SignupRecorded(**_count_change(activity, signup), waiting=signup.status == "waiting")
+    activity.seat_changes += 1
+    event = SignupRecorded(**_event_ids(activity, signup), waiting=signup.status == "waiting")
     announce(session, activity, event)
 
 
-def announce_release(
-    session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
-) -> None:
-    """Publish SeatReleased for `member_id` or the sign-up's holder, if the activity is upcoming."""
-    if activity.status == "planned" and activity.ends_at > clock.now():
-        ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
-        announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
-
-
-def _count_change(activity: Activity, signup: Signup) -> dict[str, Any]:
-    """Count one more sign-up event for the activity, and return the ids to put in that event."""
+def _announce_seat(session: Session, activity: Activity, signup: Signup) -> None:
     activity.seat_changes += 1
-    person = {"member_id": signup.member_id, "prospect_id": signup.prospect_id}
-    return {"activity_id": activity.id, "signup_id": signup.id, **person}
+    announce(session, activity, SeatAssigned(**_event_ids(activity, signup)))
+
+
+def announce_release(
+    session: Session, activity: Activity, signup: Signup, *, member_id: UUID | None = None
+) -> None:
+    """Announce that the sign-up's holder has lost their seat, if the activity is upcoming.
+
+    Pass `member_id` if the seat was lost by another member, who held it until a merge was undone.
+    """
+    if activity.status != "planned" or activity.ends_at <= clock.now():
+        return
+    activity.seat_changes += 1
+    ids = _event_ids(activity, signup)
+    if member_id is not None:
+        ids["member_id"] = member_id
+    announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
+
+
+def _event_ids(activity: Activity, signup: Signup) -> dict[str, Any]:
+    return {
+        "activity_id": activity.id,
+        "signup_id": signup.id,
+        "member_id": signup.member_id,
+        "prospect_id": signup.prospect_id,
+    }
 
 
 def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
     """Cancel a sign-up, and publish SeatReleased if it had a seat."""
-    if signup.status == "signed_up" and is_participant(session, activity, signup):
+    if signup.status == "signed_up" and holder_may_see(session, activity, signup):
         announce_release(session, activity, signup)
     signup.status = "cancelled"
 
 
-def is_participant(session: Session, activity: Activity, signup: Signup) -> bool:
-    """Return whether the sign-up belongs to somebody who is allowed to see the activity.
+def holder_may_see(session: Session, activity: Activity, signup: Signup) -> bool:
+    """Return whether the person who holds the sign-up may see the activity, and be told about it.
 
-    It may not, because a member who leaves a unit's board keeps their sign-ups for board meetings.
+    This is false if the person was erased. It is also false for a board meeting if the member has
+    left the board, because they keep their sign-ups.
     """
     person_id = signup.member_id or signup.prospect_id
     return person_id is not None and not is_hidden_from_member(session, activity, person_id)
@@ -150,92 +157,17 @@ def is_participant(session: Session, activity: Activity, signup: Signup) -> bool
 def store_participants(session: Session, activity: Activity) -> None:
     """Record who is signed up when an activity is cancelled, so that they can be told by mail."""
     for signup in session.scalars(select(Signup).where(Signup.activity_id == activity.id)).all():
-        is_told = is_participant(session, activity, signup)
+        is_told = holder_may_see(session, activity, signup)
         signup.status_at_cancellation = signup.status if is_told else None
 
 
-def sign_up_prospect(
-    session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID, *, series: bool = False
-) -> None:
-    """Sign up a prospect from the public page. With `series`, also for the activity's later dates.
-
-    Invalid sign-ups are silently ignored, because anyone can submit any ids on that page. A
-    repeated `signup_id` does nothing, unless the guest has cancelled a date through their link.
-    """
-    if is_erased(session, prospect_id) or (first := session.get(Activity, activity_id)) is None:
-        return
-    later = lock_later_dates(session, first) if series else []
-    first = get_activity(session, activity_id, lock=True)
-    same_signup_condition = Signup.activity_id.in_(
-        [activity.id for activity in (first, *later)]
-    ) & (public_id == signup_id)
-    stored = {
-        stored_signup.activity_id: stored_signup
-        for stored_signup in session.scalars(select(Signup).where(same_signup_condition))
-    }
-    if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
-        return
-    with grouped_announcements(session):
-        for activity in (first, *later):
-            row_id = signup_id if activity is first else new_id()
-            if earlier := stored.get(activity.id):
-                row_id = earlier.id
-            if earlier is None or earlier.cancelled_by_guest:
-                signup = Signup(id=row_id, prospect_id=prospect_id, first_signup_id=signup_id)
-                _add_public(session, activity, signup)
-
-
-def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
-    # A new sign-up replaces an earlier one, whose withdrawal event may still be on its way.
-    earlier_condition = Signup.public & (public_id < (signup.first_signup_id or signup.id))
-    theirs = _active_signups(activity).where(Signup.prospect_id == signup.prospect_id)
-    replaced = session.scalars(theirs.where(earlier_condition)).all()
-    for earlier in replaced:
-        earlier.status = "cancelled"
-    signup.number = _next_number(session, activity)
-    signup.activity_id = activity.id
-    signup.remote = activity.mode == "remote"
-    signup.status = "signed_up"
-    signup.public = True
-    try:
-        _check_signup(session, activity, signup)
-    except (Conflict, Invalid):
-        for earlier in replaced:
-            announce_release(session, activity, earlier)
-        return
-    signup.cancelled_by_guest = False
-    session.merge(signup)
-    announce_signup(session, activity, signup)
-
-
-def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
-    """Cancel a sign-up made on the public page, for every activity in the series that it covers.
-
-    Held activities are skipped. If the sign-up has not arrived yet, a cancelled row blocks its id.
-    """
-    if (first := session.get(Activity, activity_id)) is None:
-        return
-    lock_later_dates(session, first)
-    if session.get(Signup, signup_id) is None:
-        number = _next_number(session, first)
-        values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
-        session.add(Signup(id=signup_id, activity_id=activity_id, **values))
-    series_condition = Activity.id == first.id
-    if first.series_id:
-        series_condition = Activity.series_id == first.series_id
-    query = select(Activity, Signup).join(Signup).where(series_condition, public_id == signup_id)
-    with grouped_announcements(session):
-        for activity, signup in session.execute(query.where(Activity.status != "held")).all():
-            release_seat(session, activity, signup)
-            signup.cancelled_by_guest = False
-
-
-def _next_number(session: Session, activity: Activity) -> int:
+def next_signup_number(session: Session, activity: Activity) -> int:
     last_number = select(func.max(Signup.number)).where(Signup.activity_id == activity.id)
     return (session.scalar(last_number) or 0) + 1
 
 
-def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
+def check_signup(session: Session, activity: Activity, signup: Signup) -> None:
+    """Raise Conflict or Invalid unless this person can sign up for the activity now."""
     activity.check_planned()
     if activity.ends_at <= clock.now():
         raise Conflict("activity_over", "The activity is over. Choose a later one.")
@@ -252,11 +184,14 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     same_person_condition = Signup.member_id == signup.member_id
     if signup.member_id is None:
         same_person_condition = Signup.prospect_id == signup.prospect_id
-    if session.scalars(_active_signups(activity).where(same_person_condition)).first() is not None:
+    if (
+        session.scalars(select_active_signups(activity).where(same_person_condition)).first()
+        is not None
+    ):
         raise Conflict("already_signed_up", "The person has signed up before.")
 
 
-def _active_signups(activity: Activity) -> Select[Signup]:
+def select_active_signups(activity: Activity) -> Select[Signup]:
     return select(Signup).where(Signup.activity_id == activity.id, Signup.status != "cancelled")
 
 
@@ -305,15 +240,29 @@ def fill_free_seats(
     event. The caller must have locked the activity.
     """
     session.flush()
-    waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    closes_at = max(activity.starts_at, clock.start_of(clock.day_of(activity.ends_at)))
-    free = count_free_seats(session, activity) if closes_at > clock.now() else 0
-    for signup in session.scalars(waiting.limit(free)).all():
+    waiting = (
+        select_active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
+    )
+    if _is_too_late_to_come(activity):
+        waiting = waiting.limit(0)
+    elif activity.capacity is not None:
+        waiting = waiting.limit(count_free_seats(session, activity))
+    for signup in session.scalars(waiting).all():
         signup.status = "signed_up"
         if signup not in restored:
-            announce(session, activity, SeatAssigned(**_count_change(activity, signup)))
+            _announce_seat(session, activity, signup)
     for signup in restored:
         announce_signup(session, activity, signup)
+
+
+def _is_too_late_to_come(activity: Activity) -> bool:
+    """Return whether the activity has started, and its last day has begun (in UTC).
+
+    For a meeting from 18:00 to 20:00, that is at 18:00. For a conference from Friday to Sunday,
+    seats are still handed out on Saturday.
+    """
+    last_day_begins_at = clock.start_of(clock.day_of(activity.ends_at))
+    return clock.now() >= max(activity.starts_at, last_day_begins_at)
 
 
 def update_signups(session: Session, activity: Activity) -> None:
@@ -333,10 +282,9 @@ def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID
     counts = dict.fromkeys(activity_ids, SignupCounts(0, 0))
     query = select(Signup.activity_id, func.count(Signup.member_id), func.count(Signup.prospect_id))
     signed_up_condition = Signup.activity_id.in_(activity_ids) & (Signup.status == "signed_up")
-    for activity_id, *numbers in session.execute(
-        query.where(signed_up_condition).group_by(Signup.activity_id)
-    ):
-        counts[activity_id] = SignupCounts(*numbers)
+    query = query.where(signed_up_condition).group_by(Signup.activity_id)
+    for activity_id, members, prospects in session.execute(query):
+        counts[activity_id] = SignupCounts(members, prospects)
     return counts
 
 

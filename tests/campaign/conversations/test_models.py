@@ -58,10 +58,10 @@ REPORTS = st.builds(
 
 
 @dataclass
-class Kept:
+class ModelReport:
     """A report in the reference model: its request and whether it is voided."""
 
-    said: ConversationRequest
+    request: ConversationRequest
     void: bool = False
     reason: str | None = None
     corrects: UUID | None = None
@@ -71,67 +71,67 @@ class Kept:
 class Model:
     """An in-memory reference model of logging, voiding and correcting reports."""
 
-    kept: dict[UUID, Kept] = field(default_factory=dict)
+    reports: dict[UUID, ModelReport] = field(default_factory=dict)
 
-    def log(self, said: ConversationRequest, corrects: UUID | None = None) -> str:
+    def log(self, request: ConversationRequest, corrects: UUID | None = None) -> str:
         """Log a report and return the expected status."""
-        known = self.kept.get(said.id)
+        known = self.reports.get(request.id)
         if known is None:
-            self.kept[said.id] = Kept(said, corrects=corrects)
+            self.reports[request.id] = ModelReport(request, corrects=corrects)
             return "created"
-        return "exists" if known.said == said else "refused"
+        return "exists" if known.request == request else "refused"
 
-    def void(self, wanted: UUID, reason: str | None) -> str:
+    def void(self, report_id: UUID, reason: str | None) -> str:
         """Void a report and return the expected status."""
-        known = self.kept[wanted]
+        known = self.reports[report_id]
         if known.void:
             return "exists" if known.reason == reason else "refused"
         known.void = True
         known.reason = reason
         return "created"
 
-    def correct(self, wanted: UUID, said: ConversationRequest) -> str:
+    def correct(self, report_id: UUID, request: ConversationRequest) -> str:
         """Correct a report and return the expected status."""
-        other = self.kept.get(said.id)
+        other = self.reports.get(request.id)
         if other is not None:
-            same = other.said == said and other.corrects == wanted
+            same = other.request == request and other.corrects == report_id
             return "exists" if same else "refused"
-        if self.kept[wanted].void:
+        if self.reports[report_id].void:
             return "refused"
-        self.void(wanted, "mistake")
-        return self.log(said, wanted)
+        self.void(report_id, "mistake")
+        return self.log(request, report_id)
 
     def sums(self) -> Sums:
         """Return the conversation totals, excluding voided reports."""
         totals: Sums = Counter()
-        for report in self.kept.values():
+        for report in self.reports.values():
             if not report.void:
-                totals[report.said.unit, report.said.held_on.year] += report.said.count
+                totals[report.request.unit, report.request.held_on.year] += report.request.count
         return totals
 
 
-class Telephones(RuleBasedStateMachine):
+class ReportMachine(RuleBasedStateMachine):
     """A state machine that sends the same requests to the database and the model."""
 
     def __init__(self, database: Database) -> None:
         super().__init__()
         # The transaction is never committed, so each example starts with no reports.
-        self.looking = database.read_only()
-        self.session = self.looking.__enter__()
+        self.transaction = database.read_only()
+        self.session = self.transaction.__enter__()
         self.tree = units.load_tree(self.session)
         self.model = Model()
-        self.told: Sums = Counter()
-        self.heard = len(published_events(self.session))
+        self.event_totals: Sums = Counter()
+        self.events_read = len(published_events(self.session))
 
     def teardown(self) -> None:
         """Roll back the example's transaction."""
-        self.looking.__exit__(None, None, None)
+        self.transaction.__exit__(None, None, None)
 
-    def any_of(self, data: st.DataObject) -> Kept:
+    def draw_report(self, data: st.DataObject) -> ModelReport:
         """Pick a random report from the model."""
-        return data.draw(st.sampled_from(list(self.model.kept.values())))
+        return data.draw(st.sampled_from(list(self.model.reports.values())))
 
-    def done(self, work: Any) -> str:
+    def status_of(self, work: Any) -> str:
         """Run `work` in a savepoint and return "created", "exists" or "refused".
 
         `work` returns whether it had any effect.
@@ -142,79 +142,82 @@ class Telephones(RuleBasedStateMachine):
         except Conflict:
             return "refused"
 
-    @rule(said=REPORTS)
-    def log_one(self, said: ConversationRequest) -> None:
+    @rule(request=REPORTS)
+    def log_one(self, request: ConversationRequest) -> None:
         """Log one report, whose id may already be in use."""
-        status = self.done(lambda: log_conversation(self.session, self.tree, said).is_new)
-        assert status == self.model.log(said)
+        status = self.status_of(lambda: log_conversation(self.session, self.tree, request).is_new)
+        assert status == self.model.log(request)
 
-    @rule(said=st.lists(REPORTS, max_size=6), data=st.data())
-    def sync(self, said: list[ConversationRequest], data: st.DataObject) -> None:
+    @rule(new=st.lists(REPORTS, max_size=6), data=st.data())
+    def sync(self, new: list[ConversationRequest], data: st.DataObject) -> None:
         """Log a shuffled batch of new reports and replays, like a phone that was offline."""
-        before = [report.said for report in self.model.kept.values()]
+        before = [report.request for report in self.model.reports.values()]
         again = data.draw(st.lists(st.sampled_from(before), max_size=4)) if before else []
-        sent = data.draw(st.permutations(said + again))
+        sent = data.draw(st.permutations(new + again))
         with self.session.begin_nested():
             outcomes = log_conversations(self.session, self.tree, sent)
         for request, outcome in zip(sent, outcomes, strict=True):
             status = "refused" if outcome.problem else "created" if outcome.created else "exists"
             assert status == self.model.log(request)
 
-    @precondition(lambda self: self.model.kept)
+    @precondition(lambda self: self.model.reports)
     @rule(data=st.data(), reason=REASONS)
     def void(self, data: st.DataObject, reason: str | None) -> None:
         """Void a report, which may already be voided."""
-        report_id = self.any_of(data).said.id
-        status = self.done(lambda: void_conversation(self.session, report_id, reason).has_changed)
+        report_id = self.draw_report(data).request.id
+        status = self.status_of(
+            lambda: void_conversation(self.session, report_id, reason).has_changed
+        )
         assert status == self.model.void(report_id, reason)
 
-    @precondition(lambda self: self.model.kept)
-    @rule(data=st.data(), said=REPORTS)
-    def correct(self, data: st.DataObject, said: ConversationRequest) -> None:
+    @precondition(lambda self: self.model.reports)
+    @rule(data=st.data(), request=REPORTS)
+    def correct(self, data: st.DataObject, request: ConversationRequest) -> None:
         """Correct a report, with a replacement whose id may already be in use."""
-        self.correct_with(self.any_of(data).said.id, said)
+        self.correct_with(self.draw_report(data).request.id, request)
 
-    @precondition(lambda self: any(report.corrects for report in self.model.kept.values()))
+    @precondition(lambda self: any(report.corrects for report in self.model.reports.values()))
     @rule(data=st.data())
     def correct_again(self, data: st.DataObject) -> None:
         """Replay an earlier correction."""
-        sent = [report for report in self.model.kept.values() if report.corrects]
+        sent = [report for report in self.model.reports.values() if report.corrects]
         again = data.draw(st.sampled_from(sent))
         assert again.corrects is not None
-        self.correct_with(again.corrects, again.said)
+        self.correct_with(again.corrects, again.request)
 
-    @precondition(lambda self: self.model.kept)
+    @precondition(lambda self: self.model.reports)
     @rule(data=st.data())
-    def correct_with_what_was_sent(self, data: st.DataObject) -> None:
+    def correct_with_stored_report(self, data: st.DataObject) -> None:
         """Correct a report, using an already stored report as the replacement."""
-        corrections = [report for report in self.model.kept.values() if report.corrects]
-        sent = data.draw(st.sampled_from(corrections)) if corrections else self.any_of(data)
-        self.correct_with(self.any_of(data).said.id, sent.said)
+        corrections = [report for report in self.model.reports.values() if report.corrects]
+        sent = data.draw(st.sampled_from(corrections)) if corrections else self.draw_report(data)
+        self.correct_with(self.draw_report(data).request.id, sent.request)
 
-    def correct_with(self, wanted: UUID, said: ConversationRequest) -> None:
+    def correct_with(self, report_id: UUID, request: ConversationRequest) -> None:
         """Apply the correction to the database and the model, and compare the results."""
-        status = self.done(
-            lambda: correct_conversation(self.session, self.tree, wanted, said).is_new
+        status = self.status_of(
+            lambda: correct_conversation(self.session, self.tree, report_id, request).is_new
         )
-        assert status == self.model.correct(wanted, said)
+        assert status == self.model.correct(report_id, request)
 
     @invariant()
-    def events_and_table_say_what_the_model_says(self) -> None:
+    def events_and_table_match_model(self) -> None:
         """Check that the events, the table and the model have the same totals."""
         expected = self.model.sums()
-        self.hear()
-        assert all(amount >= 0 for amount in self.told.values())
-        assert +self.told == expected
-        assert self.in_the_table() == expected
+        self.read_new_events()
+        assert all(amount >= 0 for amount in self.event_totals.values())
+        # The unary plus drops the totals that voids have brought back to zero.
+        assert +self.event_totals == expected
+        assert self.table_totals() == expected
 
-    def hear(self) -> None:
+    def read_new_events(self) -> None:
         """Add newly published events to the running totals."""
-        events = published_events(self.session, skip=self.heard)
-        self.heard += len(events)
+        events = published_events(self.session, skip=self.events_read)
+        self.events_read += len(events)
         for name, data in events:
-            self.told[data["unit"], int(data["held_on"][:4])] += SIGNS[name] * data["count"]
+            self.event_totals[data["unit"], int(data["held_on"][:4])] += SIGNS[name] * data["count"]
 
-    def in_the_table(self) -> Sums:
+    def table_totals(self) -> Sums:
         """Return the conversation totals from the table, excluding voided reports."""
         totals: Sums = Counter()
         columns = (Conversation.unit, Conversation.held_on, Conversation.count)
@@ -228,7 +231,7 @@ class Telephones(RuleBasedStateMachine):
 def test_random_operation_sequences_match_reference_model(
     database: Database,
 ) -> None:
-    machine: Any = partial(Telephones, database)
+    machine: Any = partial(ReportMachine, database)
     run_state_machine_as_test(
         machine,
         settings=settings(

@@ -1,4 +1,8 @@
-"""Tests for race conditions between two concurrent transactions on PostgreSQL."""
+"""Tests for race conditions between two concurrent transactions on PostgreSQL.
+
+`run_overlapping` runs the second function while the first one's transaction is still open, and
+gives the second function's outcome.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -100,7 +104,7 @@ def test_second_concurrent_correction_raises_conflict(postgresql: Database, tree
 
     with pytest.raises(Conflict):
         run_overlapping(postgresql, correcting(0), correcting(1)).result()
-    assert len(events_of(postgresql, wrong, *ids)) == 3
+    assert len(events_of(postgresql, wrong, *ids)) == 3  # Logged, voided, and one correction.
 
 
 def test_correction_is_rolled_back_if_its_id_is_taken(postgresql: Database, tree: Tree) -> None:

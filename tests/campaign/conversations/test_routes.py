@@ -1,4 +1,7 @@
-"""Tests for the conversation and topic routes."""
+"""Tests for the conversation and topic routes.
+
+The tests share one database, so a test finds its own reports by their day or unit.
+"""
 
 import csv
 import io
@@ -24,6 +27,7 @@ from tests.support.process import eventually
 TODAY = clock.today()
 NOBODY = "00000000-0000-4000-8000-000000000000"
 MANY = 2500
+"""Enough reports for an export to be read and sent in several pieces."""
 
 
 @pytest.fixture(scope="module")
@@ -61,16 +65,17 @@ def export_rows(campaign: Client, query: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(response.content.decode(), newline="")))
 
 
-BAD: list[tuple[Row, str]] = [
+# Each entry has an invalid change to a report, and the field that the error must name.
+INVALID_CHANGES: list[tuple[Row, str]] = [
     ({"count": 0}, "count"),
     ({"count": -1}, "count"),
-    ({"count": 501}, "count"),
+    ({"count": 501}, "count"),  # A report has at most 500 conversations.
     ({"count": 1.5}, "count"),
-    ({"held_on": "2014-12-31"}, "held_on"),
+    ({"held_on": "2014-12-31"}, "held_on"),  # The earliest day is 1 January 2015.
     ({"held_on": str(TODAY + timedelta(days=1))}, "held_on"),
     ({"logged_by": "070-174 06 05"}, "logged_by"),
     ({"logged_by": "anna@exempel.se"}, "logged_by"),
-    ({"logged_by": "19900101-0017"}, "logged_by"),
+    ({"logged_by": "19900101-0017"}, "logged_by"),  # A personal identity number.
     ({"workplace": "Anna, 0701740605"}, "workplace"),
     ({"topics": ["skola", "0701740605"]}, "topics.1"),
     ({"voter": "Anna"}, "voter"),
@@ -83,7 +88,7 @@ def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Client, 
     unit = {"one": "1280", "batch": "1281", "correction": "skane"}[way]
     _, stored = campaign.post("/conversations", body(unit=unit))
     assert stored.pop("dropped_topics") == []
-    for changes, field in BAD:
+    for changes, field in INVALID_CHANGES:
         sent = body(unit=unit, **changes)
         if way == "batch":
             _, response = campaign.post("/conversations/batch", {"items": [sent]})
@@ -126,7 +131,7 @@ def test_every_report_is_exported_with_csv_formulas_escaped(campaign: Client) ->
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
     assert {row["logged_by"] for row in rows} == {"'=1+1"}
-    assert rows[0]["count"] == "3"
+    assert rows[0]["count"] == "3"  # The default of `conversation_request`.
     assert rows[0]["voided_at"] == ""
 
 
@@ -144,26 +149,52 @@ def test_correction_replaces_original_report(campaign: Client) -> None:
     _, wrong = campaign.post("/conversations", body(held_on="2022-02-02", count=50))
     right = body(held_on="2022-02-02", count=5, topics=["skola"])
     path = f"/conversations/{wrong['id']}/correct"
+
     status, made = campaign.post(path, right)
-    again = campaign.post(path, right)
-    other = campaign.post(path, {**right, "count": 6})
-    second = campaign.post(path, body())
 
     assert status == 201
     assert made["id"] == right["id"]
     assert made["corrects"] == wrong["id"]
-    status, replayed = again
-    assert status == 200
-    assert replayed == made
-    assert other[0] == 409
-    assert second[0] == 409
     rows = list_items(campaign, "from=2022-02-02&to=2022-02-02")
     assert {row["id"]: row["void_reason"] for row in rows} == {
         wrong["id"]: "mistake",
         right["id"]: None,
     }
-    assert campaign.post(f"/conversations/{NOBODY}/correct", right)[0] == 404
-    assert set(campaign.post(path, {**right, "id": None})[1]["errors"]) == {"id"}
+
+
+def test_corrected_report_accepts_only_a_replay_of_its_correction(campaign: Client) -> None:
+    _, wrong = campaign.post("/conversations", body(held_on="2022-02-03", count=50))
+    right = body(held_on="2022-02-03", count=5, topics=["skola"])
+    path = f"/conversations/{wrong['id']}/correct"
+    _, made = campaign.post(path, right)
+
+    replay_status, replayed = campaign.post(path, right)
+    changed_status, _ = campaign.post(path, {**right, "count": 6})
+    second_correction_status, _ = campaign.post(path, body())
+
+    assert replay_status == 200
+    assert replayed == made
+    assert changed_status == 409
+    assert second_correction_status == 409
+    rows = list_items(campaign, "from=2022-02-03&to=2022-02-03")
+    assert {row["id"]: row["void_reason"] for row in rows} == {
+        wrong["id"]: "mistake",
+        right["id"]: None,
+    }
+
+
+def test_correction_of_unknown_report_is_not_found(campaign: Client) -> None:
+    status, _ = campaign.post(f"/conversations/{NOBODY}/correct", body())
+
+    assert status == 404
+
+
+def test_correction_needs_an_id(campaign: Client) -> None:
+    _, wrong = campaign.post("/conversations", body(held_on="2022-02-04"))
+
+    _, problem = campaign.post(f"/conversations/{wrong['id']}/correct", body(id=None))
+
+    assert set(problem["errors"]) == {"id"}
 
 
 @pytest.mark.parametrize(
@@ -187,15 +218,19 @@ def test_reversed_date_range_is_rejected(campaign: Client, path: str) -> None:
 
 
 def test_unknown_topic_is_reported_as_dropped(campaign: Client) -> None:
-    early = body(topics=["skola", "badhus"])
-    sent = body(topics=["badhus"])
-    status, response = campaign.post("/conversations", early)
-    _, batch = campaign.post("/conversations/batch", {"items": [early, body(), {}]})
+    sent = body(topics=["skola", "simhall"])
+    status, response = campaign.post("/conversations", sent)
+    _, batch = campaign.post("/conversations/batch", {"items": [sent, body(), {}]})
 
     assert status == 201
-    assert response["dropped_topics"] == ["badhus"]
+    assert response["dropped_topics"] == ["simhall"]
     results = [(result["status"], result.get("dropped_topics")) for result in batch["results"]]
-    assert results == [("exists", ["badhus"]), ("created", None), ("rejected", None)]
+    assert results == [("exists", ["simhall"]), ("created", None), ("rejected", None)]
+
+
+def test_added_topic_is_listed_and_can_be_used(campaign: Client) -> None:
+    sent = body(topics=["badhus"])
+
     added = campaign.post("/topics", {"words": ["badhus", "skola"]})
     again = campaign.post("/topics", {"words": ["skola", "badhus"]})
 
@@ -264,6 +299,7 @@ def test_killed_import_can_be_resumed(campaign: Client, tmp_path: Path) -> None:
     counts = [int(number) for number in re.findall(r"(\d+) (?:created|exists)", result.stdout)]
 
     assert sum(counts) == all_of_them
+    # The second number is `exists`. The killed import had stored at least 1,000 reports.
     assert counts[1] >= 1000
     values = export_rows(campaign, "unit=1281&from=2020-03-01&to=2020-03-01")
     assert {row["id"] for row in values} == {row.partition(",")[0] for row in rows}

@@ -1,4 +1,9 @@
-"""Tests for logging, voiding, correcting and anonymising conversation reports."""
+"""Tests for logging, voiding, correcting and anonymising conversation reports.
+
+Unless a test says otherwise, a report has 3 conversations at doors in branch 1280 on `DAY`, about
+the topic "skola", logged by volunteer "1". A replay is the same request sent again, as a phone does
+when it got no answer. Branch 0181 was closed on 1 January 2025.
+"""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -84,10 +89,10 @@ def test_different_report_with_same_id_raises_conflict(session: Session, tree: T
 @pytest.mark.parametrize(
     ("changes", "field"),
     [
-        ({"held_on": date(2100, 1, 1)}, "held_on"),
-        ({"unit": "nowhere"}, "unit"),
-        ({"unit": "ssu"}, "unit"),
-        ({"unit": "0181"}, "unit"),
+        pytest.param({"held_on": date(2100, 1, 1)}, "held_on", id="future day"),
+        pytest.param({"unit": "nowhere"}, "unit", id="unknown unit"),
+        pytest.param({"unit": "ssu"}, "unit", id="side organisation"),
+        pytest.param({"unit": "0181"}, "unit", id="closed branch"),
     ],
 )
 def test_validation_error_names_the_invalid_field(
@@ -108,7 +113,19 @@ def test_unknown_topics_are_dropped_from_stored_report(session: Session, tree: T
     assert created.is_new is True
     assert stored.topics == ["skola"]
     assert dropped_topics(sent, stored) == ["solskola"]
+
+
+def test_report_with_dropped_topic_can_be_replayed(session: Session, tree: Tree) -> None:
+    sent = conversation_request(topics=["solskola", "skola"])
+    log_conversation(session, tree, sent)
+
     assert log_conversation(session, tree, sent).is_new is False
+
+
+def test_replacing_dropped_topic_with_listed_one_is_no_replay(session: Session, tree: Tree) -> None:
+    sent = conversation_request(topics=["solskola", "skola"])
+    log_conversation(session, tree, sent)
+
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, topics=["skola", "vård"]))
 
@@ -120,11 +137,15 @@ def test_closed_unit_accepts_reports_dated_before_closure(
 
 
 def test_report_sent_in_two_batches_is_logged_once(session: Session, tree: Tree) -> None:
-    reports = [conversation_request(held_on=DAY - timedelta(days=n), count=n + 1) for n in range(4)]
-    log_conversations(session, tree, [reports[3], reports[1]])
-    outcomes = log_conversations(
-        session, tree, [reports[1], reports[0], reports[2], reports[0], reports[3]]
+    # Each report has its own count, by which its event is recognised below.
+    one, two, three, four = (
+        conversation_request(held_on=DAY - timedelta(days=count - 1), count=count)
+        for count in (1, 2, 3, 4)
     )
+    log_conversations(session, tree, [four, two])
+
+    # `two` and `four` were in the first batch, and `one` is in this batch twice.
+    outcomes = log_conversations(session, tree, [two, one, three, one, four])
 
     assert [outcome.created for outcome in outcomes] == [False, True, True, False, False]
     assert [outcome.problem for outcome in outcomes] == [None] * 5
@@ -134,9 +155,10 @@ def test_report_sent_in_two_batches_is_logged_once(session: Session, tree: Tree)
 def test_replay_succeeds_after_unit_is_closed(session: Session, tree: Tree) -> None:
     sent = conversation_request(unit="0181", held_on=date(2024, 12, 31))
     log_conversation(session, tree, sent)
-    empty = Tree(())
+    # With this tree, any new report would be refused.
+    tree_without_units = Tree(())
 
-    assert log_conversation(session, empty, sent).is_new is False
+    assert log_conversation(session, tree_without_units, sent).is_new is False
 
 
 def test_voiding_report_is_idempotent(session: Session) -> None:
@@ -146,13 +168,19 @@ def test_voiding_report_is_idempotent(session: Session) -> None:
 
     assert first.has_changed is True
     assert again.has_changed is False
-    logged, voided = published_events(session)
-    assert logged[0] == "conversation_logged"
-    assert voided[0] == "conversation_voided"
-    assert voided[1] == logged[1]
+    (logged_name, logged_data), (voided_name, voided_data) = published_events(session)
+    assert logged_name == "conversation_logged"
+    assert voided_name == "conversation_voided"
+    assert voided_data == logged_data
+
+
+def test_voiding_again_for_another_reason_raises_conflict(session: Session) -> None:
+    conversation = make_conversation(session)
+    void_conversation(session, conversation.id, "duplicate")
+
     with pytest.raises(Conflict):
         void_conversation(session, conversation.id, "mistake")
-    assert len(published_events(session)) == 2
+    assert len(published_events(session)) == 2  # Logged, and voided once.
 
 
 def test_original_report_is_replaced_by_its_correction(session: Session, tree: Tree) -> None:
@@ -180,14 +208,25 @@ def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
     right = conversation_request(count=4)
     correct_conversation(session, tree, wrong.id, right)
     again = correct_conversation(session, tree, wrong.id, replace(right))
-    logged = log_conversation(session, tree, replace(right))
-    voided = void_conversation(session, wrong.id, "mistake")
 
     assert again.value.id == right.id
     assert again.is_new is False
+    assert len(published_events(session)) == 3  # Logged, voided, and the correction logged.
+
+
+def test_repeating_either_half_of_a_correction_changes_nothing(
+    session: Session, tree: Tree
+) -> None:
+    wrong = make_conversation(session)
+    right = conversation_request(count=4)
+    correct_conversation(session, tree, wrong.id, right)
+
+    logged = log_conversation(session, tree, replace(right))
+    voided = void_conversation(session, wrong.id, "mistake")
+
     assert logged.is_new is False
     assert voided.has_changed is False
-    assert len(published_events(session)) == 3
+    assert len(published_events(session)) == 3  # Logged, voided, and the correction logged.
 
 
 def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
@@ -197,9 +236,12 @@ def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
     correct_conversation(session, tree, first.id, second)
     correct_conversation(session, tree, second.id, third)
 
-    assert correct_conversation(session, tree, first.id, second).is_new is False
+    late_replay = correct_conversation(session, tree, first.id, second)
+
+    assert late_replay.is_new is False
     signs = {"conversation_logged": 1, "conversation_voided": -1}
-    assert sum(signs[name] * event["count"] for name, event in published_events(session)) == 3
+    total = sum(signs[name] * event["count"] for name, event in published_events(session))
+    assert total == 3  # 1 - 1 + 2 - 2 + 3, so only the third report counts.
 
 
 def test_report_cannot_be_corrected_twice(session: Session, tree: Tree) -> None:
@@ -216,7 +258,7 @@ def test_voided_report_cannot_be_corrected(session: Session, tree: Tree) -> None
 
     with pytest.raises(Conflict):
         correct_conversation(session, tree, wrong.id, conversation_request())
-    assert len(published_events(session)) == 2
+    assert len(published_events(session)) == 2  # Logged and voided.
 
 
 def test_correction_requires_unused_id(session: Session, tree: Tree) -> None:
@@ -226,6 +268,9 @@ def test_correction_requires_unused_id(session: Session, tree: Tree) -> None:
         with pytest.raises(Conflict):
             correct_conversation(session, tree, wrong.id, conversation_request(id=existing.id))
     assert reload(session, wrong).voided_at is None
+
+
+def test_unknown_report_cannot_be_corrected(session: Session, tree: Tree) -> None:
     with pytest.raises(NotFound):
         correct_conversation(session, tree, uuid4(), conversation_request())
 
@@ -255,7 +300,7 @@ def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, 
     assert reload(session, theirs).logged_by == str(other)
     # The phone is unaware of the erasure and resends the original report.
     assert log_conversation(session, tree, sent).is_new is False
-    assert len(published_events(session)) == 2
+    assert len(published_events(session)) == 2  # One for each report, and none for the erasure.
 
 
 def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> None:
@@ -266,6 +311,14 @@ def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> N
     reassign_conversations(session, member, into)
 
     assert reload(session, mine).logged_by == str(into)
+
+
+def test_replay_after_merge_ignores_only_the_changed_author(session: Session, tree: Tree) -> None:
+    member = uuid4()
+    sent = conversation_request(logged_by=str(member))
+    log_conversation(session, tree, sent)
+    reassign_conversations(session, member, uuid4())
+
     assert log_conversation(session, tree, sent).is_new is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))
@@ -282,6 +335,14 @@ def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tr
     assert created.is_new is True
     assert reload(session, late).logged_by is None
     assert reload(session, late).count == 3
+
+
+def test_replay_by_erased_member_ignores_only_the_author(session: Session, tree: Tree) -> None:
+    member = uuid4()
+    erase_members(session, {member})
+    sent = conversation_request(logged_by=str(member))
+    log_conversation(session, tree, sent)
+
     assert log_conversation(session, tree, sent).is_new is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))
@@ -305,7 +366,8 @@ def test_reports_logged_after_merge_use_target_member_id(session: Session, tree:
     assert loggers == [str(into), str(into), "volunteer 7"]
 
 
-def test_correction_may_keep_another_systems_subject(session: Session, tree: Tree) -> None:
+def test_correction_may_keep_another_systems_name_as_author(session: Session, tree: Tree) -> None:
+    # Only the system "atlas" itself could give that name in a new report.
     wrong = make_conversation(session, logged_by="atlas")
 
     right = correct_conversation(session, tree, wrong.id, conversation_request(logged_by="atlas"))

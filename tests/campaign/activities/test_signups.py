@@ -244,6 +244,18 @@ def test_public_signup_count_is_independent_of_event_order(
         assert count_signups(session, [activity.id])[activity.id].prospects == coming, order
 
 
+def test_new_public_signup_survives_late_withdrawal_of_older_one(session: Session) -> None:
+    activity = make_activity(session)
+    prospect_id = uuid4()
+    older_id, newer_id = sorted((uuid4(), uuid4()))
+
+    sign_up_prospect(session, activity.id, prospect_id, older_id)
+    sign_up_prospect(session, activity.id, prospect_id, newer_id)
+    withdraw_public_signup(session, activity.id, older_id)
+
+    assert statuses(session, activity) == ["cancelled", "signed_up"]
+
+
 def test_erasing_prospect_before_or_after_signup_leaves_no_signup(session: Session) -> None:
     activity = make_activity(session)
     first = uuid4()

@@ -88,10 +88,16 @@ def _check_limits(session: Session, report: ConversationRequest) -> None:
             Conversation.id != report.id,
         )
     ).one()
-    if conversations + report.count > MAX_PER_DAY or reports >= MAX_REPORTS_PER_DAY:
+    if conversations + report.count > MAX_PER_DAY:
         raise invalid(
             "count",
             f"A member can report {MAX_PER_DAY} conversations a day. "
+            "Ask an officer to report the rest.",
+        )
+    if reports >= MAX_REPORTS_PER_DAY:
+        raise invalid(
+            "count",
+            f"A member can send {MAX_REPORTS_PER_DAY} reports a day, including voided ones. "
             "Ask an officer to report the rest.",
         )
 

@@ -64,8 +64,9 @@ def test_daily_limit_ignores_replays_mistakes_and_other_members(session: Session
 def test_voided_reports_are_limited(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(own_conversations, "MAX_REPORTS_PER_DAY", 1)
     void_conversation(session, report(session).id, "mistake")
-    with pytest.raises(Invalid):
+    with pytest.raises(Invalid) as refusal:
         report(session)
+    assert "including voided ones" in refusal.value.errors["count"][0]
 
 
 def test_day_closes_after_two_weeks(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:

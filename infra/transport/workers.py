@@ -22,8 +22,8 @@ SETTINGS_KEY = "SAMTAL_SETTINGS"
 MAX_WORKERS = 2000
 """The maximum number of nameko workers in one service.
 
-It allows for 500 API requests, 500 health checks or web pages, and 500 failed events that are being
-retried through the API. That leaves 500 workers for event batches and background jobs.
+It allows for 500 API requests, and 500 health checks or web pages. Each API request can start one
+more worker, if it retries dead letters. That leaves 500 for event batches and background jobs.
 """
 
 

@@ -19,7 +19,7 @@ from infra.transport.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
     SPARE_RPC_EXCHANGE,
-    SUBSCRIBER_RPC_EXCHANGE,
+    SUBSCRIBER_RPC_EXCHANGE_PATTERN,
     dead_letter_queue_of,
     exchange_of,
     queue_of,
@@ -92,7 +92,7 @@ def service(name: str) -> User:
     others = [exchange_of(other) for other in SERVICES if other != name]
     owned = _names(exchange_of(name), *queues)
     read = _names(*queues, RPC_EXCHANGE, *others)
-    write = f"{owned}|{_names(RPC_EXCHANGE)}|^{SUBSCRIBER_RPC_EXCHANGE}$"
+    write = f"{owned}|{_names(RPC_EXCHANGE)}|^{SUBSCRIBER_RPC_EXCHANGE_PATTERN}$"
     no_call = rf"^(?!({_any_of(SERVICES)})\.)"
     if name not in CALLING_SERVICES:
         topics = Topics(RPC_EXCHANGE, write=no_call, read=rf"^{name}\.")

@@ -1,4 +1,11 @@
-"""Connects to the nodes of a RabbitMQ cluster, with time limits."""
+"""Connects to the nodes of a RabbitMQ cluster, with time limits.
+
+Publishing and RPC use kombu and py-amqp, the library below it. Consuming events uses pika, which is
+faster (decision 0008). `Nodes` chooses the node for both.
+
+py-amqp's `connection.collect()` drops a connection. Unlike `close()`, it does not wait for the
+broker, which may be unresponsive.
+"""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -21,7 +28,7 @@ FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
 """The short connection timeout with which each node of a cluster is tried first."""
 
 TIMEOUT_STEP_SECONDS = 0.17
-"""How much longer to wait for a response after each connection attempt."""
+"""How much `Nodes.answer_timeout` grows with each reconnection that has got no answer."""
 
 MAX_IDLE = 8
 """The maximum number of idle connections that a pool keeps open."""
@@ -35,12 +42,18 @@ def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
 
 
 class Nodes:
-    """The nodes of a broker: one URI, or several separated by semicolons."""
+    """The nodes of a broker: one URI, or several separated by semicolons.
+
+    A node can accept a connection and then hang. The owner therefore waits for its first real
+    answer for only `answer_timeout` seconds. It calls `note_answer` if the answer comes, and
+    otherwise connects again, which leads to the next node.
+    """
 
     def __init__(self, uri: str) -> None:
         self._uris = [part for part in uri.split(";") if part]
+        """The nodes, with the most recently used one last."""
         self._unreachable: set[str] = set()
-        self._tries = 0
+        self._connects_since_answer = 0
 
     def connect(self, heartbeat: int = 0) -> amqp.Connection:
         """Open a connection for kombu to the first node that responds."""
@@ -49,47 +62,56 @@ class Nodes:
     def connect_with(self, open_connection: Callable[[str, float], Opened]) -> Opened:
         """Call `open_connection(uri, seconds)` until a node responds, or raise the last error.
 
-        The previously used node and any nodes known to be unreachable are tried last. With several
-        nodes, a first pass uses a short timeout and a second pass uses the full timeout.
+        With several nodes, a first pass uses a short timeout and a second pass the full timeout.
         """
-        self._tries += 1
+        self._connects_since_answer += 1
         last_error: Exception = OSError("no broker is named")
         timeouts = [SILENCE_TIMEOUT_SECONDS]
         if len(self._uris) > 1:
             timeouts.insert(0, FIRST_CONNECT_TIMEOUT_SECONDS)
         for seconds in timeouts:
-            for uri in sorted(self._uris, key=self._unreachable.__contains__):
+            for uri in self._most_promising_first():
                 try:
                     connection = open_connection(uri, seconds)
                 except AMQP_ERRORS as error:
                     last_error = error
                     self._unreachable.add(uri)
                 else:
-                    self._unreachable.discard(uri)
-                    self._uris.remove(uri)
-                    self._uris.append(uri)
+                    self._note_connected(uri)
                     return connection
         raise last_error
 
+    def _most_promising_first(self) -> list[str]:
+        """Order the nodes. The one last used comes late, since it may be why we must reconnect."""
+        reachable = [uri for uri in self._uris if uri not in self._unreachable]
+        unreachable = [uri for uri in self._uris if uri in self._unreachable]
+        return reachable + unreachable
+
+    def _note_connected(self, uri: str) -> None:
+        self._unreachable.discard(uri)
+        self._uris.remove(uri)
+        self._uris.append(uri)
+
     @property
     def answer_timeout(self) -> float:
-        """How many seconds to wait for a response from the connected broker node.
+        """How many seconds to wait for a response from the connected node.
 
-        In a cluster, the timeout is short until a node has responded, so that failover is quick if
-        a node hangs. It grows with each connection attempt.
+        In a cluster, a new connection gets 1.17 seconds, so that a node that hangs is soon left.
+        The next ones get 1.34, 1.51 and so on up to 3, in case the whole cluster is merely slow.
         """
-        if len(self._uris) == 1 or self.have_answered:
+        if len(self._uris) == 1 or not self.awaits_first_answer:
             return SILENCE_TIMEOUT_SECONDS
-        seconds = FIRST_CONNECT_TIMEOUT_SECONDS + TIMEOUT_STEP_SECONDS * self._tries
+        seconds = FIRST_CONNECT_TIMEOUT_SECONDS + TIMEOUT_STEP_SECONDS * self._connects_since_answer
         return min(SILENCE_TIMEOUT_SECONDS, seconds)
 
     @property
-    def have_answered(self) -> bool:
-        return self._tries == 0
+    def awaits_first_answer(self) -> bool:
+        """Whether the owner has connected, but has not yet seen that the node works."""
+        return self._connects_since_answer > 0
 
-    def answered(self) -> None:
+    def note_answer(self) -> None:
         """Record that the connected node works, and clear the list of unreachable nodes."""
-        self._tries = 0
+        self._connects_since_answer = 0
         self._unreachable.clear()
 
 

@@ -1,4 +1,11 @@
-"""Consumes a subscription's queue in batches, acknowledging each after its commit."""
+"""Consumes a subscription's queue in batches, acknowledging each after its commit.
+
+On each connection, the consumer declares its queue, handles any messages that may have crashed the
+process, and then takes batches. After an outage of the broker, it connects again.
+
+A new queue lacks all events from before it was bound. The consumer then schedules a catch-up: it
+marks the feeds as behind in the database, and `FeedRepair` reads them in another thread.
+"""
 
 import time
 from collections.abc import Callable
@@ -26,7 +33,8 @@ SUSPECT_DELIVERIES = 5
 IDLE_SECONDS = 0.2
 """How long the consumer waits for messages before checking for retries and shutdown."""
 
-BACKOFF_SECONDS = (0.2, 0.5)
+FIRST_RECONNECT_SECONDS = 0.2
+LATER_RECONNECT_SECONDS = 0.5
 DATABASE_RETRY_SECONDS = 0.5
 DEAD_LETTER_INTERVAL_SECONDS = 1.0
 DECLARE_TIMEOUT_SECONDS = 15.0
@@ -42,11 +50,12 @@ class Consumer:
         self._reader = repair.reader
         self._queue = queue_of(subscription.name)
         self._stopping = False
-        self._failures = 0
-        self._broker = outages.broker(subscription.database.service)
-        self._database = outages.database(subscription.database.service)
+        self._failures_in_a_row = 0
+        self._broker_outages = outages.broker(subscription.database.service)
+        self._database_outages = outages.database(subscription.database.service)
         self._last_retry = 0.0
         self._has_bound = False
+        """Whether this process's last attempt to bind the queue was completed."""
         self._count_redelivered = telemetry.REDELIVERED.labels(subscription.name).inc
 
     def stop(self) -> None:
@@ -64,7 +73,8 @@ class Consumer:
                 self._consume()
             except (OSError, *DATABASE_ERRORS) as error:
                 self._note_failure(error)
-                eventlet.sleep(BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1])
+                is_first = self._failures_in_a_row == 1
+                eventlet.sleep(FIRST_RECONNECT_SECONDS if is_first else LATER_RECONNECT_SECONDS)
 
     def _consume(self) -> None:
         connection = self._nodes.connect_with(ConsumerConnection)
@@ -78,10 +88,11 @@ class Consumer:
                 return
             with time_limit():
                 deliveries.start()
-            self._nodes.answered()
+            self._nodes.note_answer()
             self._note_success()
             while not self._stopping:
-                if messages := deliveries.take(self._subscription.batch_size, IDLE_SECONDS):
+                messages = deliveries.take(self._subscription.batch_size, IDLE_SECONDS)
+                if messages:
                     self._handle(messages, connection.check)
                     deliveries.acknowledge()
                 self._retry_dead_letters()
@@ -90,35 +101,48 @@ class Consumer:
             connection.close(SILENCE_TIMEOUT_SECONDS if self._stopping else 0)
 
     def _declare_queue(self, connection: ConsumerConnection) -> None:
-        """Declare and bind the queue. If it is new, schedule a fetch of the events it missed."""
+        """Declare and bind the queue. If it is new, schedule a catch-up."""
         with time_limit(self._nodes.answer_timeout):
             connection.open_channel()
             is_new = not queue_exists(connection, self._queue)
-        # Skip the bindings if possible, because a busy cluster takes seconds to repeat them. If
-        # another replica has recreated the queue, it has first scheduled a catch-up.
-        if self._has_bound and not is_new and not self._reader.behind():
-            return
+        if not is_new and self._can_trust_bindings():
+            return  # A busy cluster would take seconds to repeat them.
         self._has_bound = False
         if is_new:
-            # Schedule the catch-up before declaring the queue. After a crash, the queue would exist
-            # and no catch-up would be scheduled.
-            self._reader.mark_behind()
+            # Schedule it before the queue exists. Otherwise, after a crash in between, the next
+            # process would find a queue, and not know that it lacks events.
+            self._schedule_catch_up()
         with time_limit(DECLARE_TIMEOUT_SECONDS):
-            # Check the exchanges first, so that a failure cannot leave behind a queue without
-            # bindings.
-            for source in self._subscription.sources:
-                expect_exchange(connection, exchange_of(source))
-            declare_subscription(connection, self._subscription.name)
-            for source in self._subscription.sources:
-                routing_keys = sorted(self._subscription.routing_keys(source))
-                bind_queue(connection, self._queue, exchange_of(source), routing_keys)
-        # A catch-up that ended before the queue was bound has missed the events in between.
+            self._declare_and_bind(connection)
         if is_new:
-            self._reader.mark_behind()
+            # The first catch-up may have ended before the queue was bound, and so missed events.
+            self._schedule_catch_up()
         self._has_bound = True
         self._repair.wake()
 
-    def _handle_suspects(self, deliveries: Deliveries, check: Callable[[], None]) -> None:
+    def _can_trust_bindings(self) -> bool:
+        """Whether the existing queue seems to be the one that this process has bound before.
+
+        Another replica may have recreated the queue, and crashed before binding it. That replica
+        has first scheduled a catch-up, so a feed that is marked as behind is the sign to look for.
+        """
+        return self._has_bound and not self._reader.behind()
+
+    def _schedule_catch_up(self) -> None:
+        self._reader.mark_behind()
+
+    def _declare_and_bind(self, connection: ConsumerConnection) -> None:
+        # Check the exchanges first, so that a missing one cannot leave behind an unbound queue.
+        for source in self._subscription.sources:
+            expect_exchange(connection, exchange_of(source))
+        declare_subscription(connection, self._subscription.name)
+        for source in self._subscription.sources:
+            routing_keys = sorted(self._subscription.routing_keys(source))
+            bind_queue(connection, self._queue, exchange_of(source), routing_keys)
+
+    def _handle_suspects(
+        self, deliveries: Deliveries, check_connection: Callable[[], None]
+    ) -> None:
         """Handle messages one at a time for as long as they are suspected of causing crashes.
 
         A message is suspect if it has been redelivered many times. In a batch, each crash would
@@ -126,21 +150,20 @@ class Consumer:
         healthy messages too.
         """
         while not self._stopping:
-            # The queue may have no leader yet: see `answer_timeout`.
+            # A replicated queue does not answer while the cluster elects a node to lead it.
             with time_limit(self._nodes.answer_timeout):
-                messages, earlier_deliveries = deliveries.fetch_one()
-            if messages:
-                self._handle(messages, check)
+                fetched = deliveries.fetch_one()
+            if fetched.messages:
+                self._handle(fetched.messages, check_connection)
                 deliveries.acknowledge()
-            if earlier_deliveries < SUSPECT_DELIVERIES:
+            if fetched.earlier_deliveries < SUSPECT_DELIVERIES:
                 return
 
-    def _handle(self, messages: list[Message], check: Callable[[], None]) -> None:
+    def _handle(self, messages: list[Message], check_connection: Callable[[], None]) -> None:
         """Handle the messages, retrying while the database is down.
 
         The messages are not requeued, because each requeue counts towards the broker's delivery
-        limit. The `check` callback runs before each retry. It raises if the broker connection has
-        closed.
+        limit. `check_connection` raises if the connection to the broker has closed meanwhile.
         """
         while True:
             try:
@@ -150,9 +173,9 @@ class Consumer:
                 if self._stopping:
                     raise
                 eventlet.sleep(DATABASE_RETRY_SECONDS)
-                check()
+                check_connection()
             else:
-                self._database.succeeded(self)
+                self._database_outages.succeeded(self)
                 self._note_success()
                 return
 
@@ -166,19 +189,20 @@ class Consumer:
         try:
             self._subscription.retry()
         except DATABASE_ERRORS as error:
-            self._database.failed(error, "dead letters")
+            self._database_outages.failed(error, "dead letters")
         else:
-            self._database.succeeded("dead letters")
+            self._database_outages.succeeded("dead letters")
 
     def _note_failure(self, error: Exception) -> None:
         if isinstance(error, DATABASE_ERRORS):
-            # The consumer uses the database only while it is connected to the broker.
-            self._broker.succeeded(self)
-            self._database.failed(error, self)
+            # The consumer uses the database only while it is connected to the broker, so a
+            # database error also shows that the broker is up.
+            self._broker_outages.succeeded(self)
+            self._database_outages.failed(error, self)
         else:
-            self._broker.failed(error, self)
-        self._failures += 1
+            self._broker_outages.failed(error, self)
+        self._failures_in_a_row += 1
 
     def _note_success(self) -> None:
-        self._broker.succeeded(self)
-        self._failures = 0
+        self._broker_outages.succeeded(self)
+        self._failures_in_a_row = 0

@@ -1,4 +1,14 @@
-"""The connection on which a service consumes events: pika's `SelectConnection` in a thread."""
+"""The connection on which a service consumes events.
+
+pika's `SelectConnection` works with callbacks, which its event loop runs. Here that loop has a
+thread of its own (a green thread, in a service), so that it receives messages and sends heartbeats
+while the consumer handles a batch. `ConsumerConnection` gives the consumer ordinary blocking calls:
+
+    connection.open_channel()
+    connection.ask(Channel.queue_declare, "metrics.subscription", passive=True)
+
+`ask` hands the method to the event loop, and waits until a callback puts the reply in a queue.
+"""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -18,6 +28,12 @@ MAX_SILENT_SECONDS = 5
 """The silence after which the broker counts as gone. pika's own check takes up to 16 seconds."""
 
 
+Reply = tuple[Any, ...]
+"""The arguments with which pika called a callback."""
+
+NO_REPLY: Reply = ()
+
+
 class Refused(OSError):
     """The broker has refused a command and closed the channel. `errno` is AMQP's reply code."""
 
@@ -35,6 +51,7 @@ class LenientProperties(pika.BasicProperties):
         return self
 
 
+# pika has no setting for the class, so importing this module replaces it for the whole process.
 pika.spec.props[pika.BasicProperties.INDEX] = LenientProperties
 
 
@@ -44,35 +61,49 @@ class ConsumerConnection:
     pika's objects may be used only in the thread of its event loop. The owner therefore passes
     methods of `pika.channel.Channel` to `ask` and `send`. Every failure of the broker or the
     network is raised as OSError, also if connecting takes more than `seconds`.
+
+    The connection is in one of three states, which `_error` tells apart:
+
+    - None: it works.
+    - Refused: the broker has closed only the channel. `open_channel` makes it work again.
+    - Any other error: it has failed for good, and every further call raises that error.
     """
 
     def __init__(self, uri: str, seconds: float = SILENCE_TIMEOUT_SECONDS) -> None:
-        self._replies: Queue[tuple[Any, ...]] = Queue()
+        self._replies: Queue[Reply] = Queue()
         self._error: Exception | None = None
         parameters = pika.URLParameters(uri)
         if parameters.ssl_options:
             parameters.ssl_options = pika.SSLOptions(tls_context())
         parameters.heartbeat = HEARTBEAT_SECONDS
         parameters.virtual_host = parameters.virtual_host or "/"  # As kombu reads amqp://host//.
-        self._connection = pika.SelectConnection(parameters, self._on_open, self._end, self._end)
+        self._connection = pika.SelectConnection(
+            parameters,
+            on_open_callback=self._on_open,
+            on_open_error_callback=self._on_closed,
+            on_close_callback=self._on_closed,
+        )
         self._loop = self._connection.ioloop
         # pika's own time limit does not cover looking up the host's name.
         self._deadline = self._loop.call_later(seconds, self._give_up)
         self._thread = Thread(target=self._run, daemon=True)
         self._thread.start()
-        self._wait()
+        self._wait()  # Until the connection is open or has failed.
 
     def open_channel(self) -> None:
         """Open the channel. Call this first, and again to continue after Refused."""
         if isinstance(self._error, Refused):
             self._error = None
-            self._replies = Queue()
+            self._replies = Queue()  # Nobody may have read the wake-up that the refusal sent.
         self.check()
         self._loop.add_callback_threadsafe(self._open_channel)
         self._wait()
 
-    def ask(self, method: Callable[..., object], *args: Any, **options: Any) -> tuple[Any, ...]:
-        """Call a method of the channel, and wait for the arguments of its `callback`."""
+    def ask(self, method: Callable[..., object], *args: Any, **options: Any) -> Reply:
+        """Call a method of the channel, and wait for the broker's reply.
+
+        Returns NO_REPLY for a `basic_get` on an empty queue.
+        """
         self.send(method, *args, **options, callback=self._reply)
         return self._wait()
 
@@ -89,7 +120,7 @@ class ConsumerConnection:
     def fail(self, error: Exception) -> None:
         """Make the owner's current or next call raise `error`, unless there was an earlier one."""
         self._error = self._error or error
-        self._reply()
+        self._wake_owner()
 
     def check(self) -> None:
         """Raise the connection's error if it has failed."""
@@ -102,7 +133,7 @@ class ConsumerConnection:
             self._loop.add_callback_threadsafe(self._close)
             self._thread.join(wait_seconds)
 
-    def _wait(self) -> tuple[Any, ...]:
+    def _wait(self) -> Reply:
         reply = self._replies.get()
         self.check()
         return reply
@@ -120,13 +151,20 @@ class ConsumerConnection:
     def _reply(self, *arguments: Any) -> None:
         self._replies.put(arguments)
 
+    def _wake_owner(self) -> None:
+        self._replies.put(NO_REPLY)
+
     def _on_open(self, _connection: object) -> None:
         self._loop.remove_timeout(self._deadline)
         self._watch_silence(bytes_before=0, silent_seconds=0)
-        self._reply()
+        self._wake_owner()
 
     def _watch_silence(self, bytes_before: int, silent_seconds: int) -> None:
-        # Counting ticks, unlike reading a clock, does not blame the broker if this process stalls.
+        """Run once a second, and give up if nothing has been received for too many runs.
+
+        It counts its runs instead of reading a clock, so that a pause of this process is not
+        mistaken for the broker's silence.
+        """
         received = self._connection.bytes_received
         silent_seconds = silent_seconds + 1 if received == bytes_before else 0
         if silent_seconds >= MAX_SILENT_SECONDS:
@@ -140,7 +178,10 @@ class ConsumerConnection:
             self._channel = channel
             channel.add_on_close_callback(self._on_channel_closed)
             channel.add_on_cancel_callback(lambda _: self.fail(OSError("the queue was deleted")))
-            channel.add_callback(lambda _: self._reply(), [pika.spec.Basic.GetEmpty], False)
+            # `basic_get` does not call its callback if the queue is empty, so `ask` would hang.
+            channel.add_callback(
+                lambda _: self._wake_owner(), [pika.spec.Basic.GetEmpty], one_shot=False
+            )
 
     def _on_channel_closed(self, _channel: object, reason: Exception) -> None:
         if isinstance(reason, ChannelClosedByBroker):
@@ -154,8 +195,9 @@ class ConsumerConnection:
         if not (self._connection.is_closing or self._connection.is_closed):
             self._connection.close()
 
-    def _end(self, _connection: object, reason: Exception) -> None:
+    def _on_closed(self, _connection: object, reason: Exception) -> None:
         if isinstance(self._error, Refused):
-            self._error = None  # Opening another channel no longer helps.
+            # Replace the refusal with a final error, since no channel can be opened any more.
+            self._error = None
         self.fail(OSError(repr(reason)))
         self._loop.stop()

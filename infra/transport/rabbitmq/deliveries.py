@@ -1,14 +1,19 @@
-"""Receives messages from a queue while the previous batch is being handled."""
+"""Receives messages from a queue while the previous batch is being handled.
+
+The connection's thread decodes each message and adds it to a list. The consumer's thread calls
+`take` to get a batch from that list, and `acknowledge` once it has handled the batch.
+"""
 
 import time
 from collections.abc import Callable
 from threading import Event as Signal
+from typing import NamedTuple
 
 from pika.channel import Channel
 from pika.spec import Basic
 
 from infra.events.subscription import Message
-from infra.transport.rabbitmq.consumer_connection import ConsumerConnection
+from infra.transport.rabbitmq.consumer_connection import NO_REPLY, ConsumerConnection
 from infra.transport.rabbitmq.topology import event_type_of
 
 PREFETCH = 24_000
@@ -21,8 +26,18 @@ BATCH_INTERVAL_SECONDS = 0.002
 """How long to wait for more messages to join a batch."""
 
 BACKLOG_INTERVAL_SECONDS = 0.05
+MIN_BACKLOG_ARRIVALS = 100
+"""If this many messages arrive in one interval, the queue is taken to have a backlog."""
+
 MAX_BACKLOG_INTERVALS = 40
-"""A batch grows while each interval adds MESSAGES_PER_YIELD. Shutdown waits, hence the limit."""
+"""Limits the wait for a batch to two seconds, because a shutdown has to wait for it too."""
+
+
+class Fetched(NamedTuple):
+    messages: list[Message]
+    """One message, or none if the queue is empty."""
+    earlier_deliveries: int
+    """How often the broker has delivered the message before."""
 
 
 class Deliveries:
@@ -41,18 +56,21 @@ class Deliveries:
         self._on_redelivered = on_redelivered
         self._messages: list[Message] = []
         self._arrived = Signal()
+        # The broker numbers a channel's messages 1, 2, 3 and so on. These are the numbers (tags) of
+        # the last message that has arrived, and of the last one that `take` has returned.
         self._received_tag = 0
         self._taken_tag = 0
 
-    def fetch_one(self) -> tuple[list[Message], int]:
-        """Return the next message, if any, and its redelivery count. Call it before `start`."""
+    def fetch_one(self) -> Fetched:
+        """Ask the broker for the next message alone. Call this only before `start`."""
         reply = self._connection.ask(Channel.basic_get, self._queue)
-        if not reply:
-            return [], 0
+        if reply == NO_REPLY:
+            return Fetched([], earlier_deliveries=0)
         channel, delivery, properties, body = reply
         self._receive(channel, delivery, properties, body)
         count = (properties.headers or {}).get("x-delivery-count")
-        return self.take(1, 0), count if isinstance(count, int) else 0
+        earlier_deliveries = count if isinstance(count, int) else 0
+        return Fetched(self.take(limit=1, timeout=0), earlier_deliveries)
 
     def start(self) -> None:
         """Let the broker send messages as they come."""
@@ -66,22 +84,31 @@ class Deliveries:
         """
         if self._arrived.wait(timeout):
             time.sleep(BATCH_INTERVAL_SECONDS)
-            # Let a backlog fill the batch, since a small one writes nearly as many counters.
-            seen = 0
-            for _ in range(MAX_BACKLOG_INTERVALS):
-                if not seen + MESSAGES_PER_YIELD <= len(self._messages) < limit:
-                    break
-                seen = len(self._messages)
-                time.sleep(BACKLOG_INTERVAL_SECONDS)
+            self._wait_for_backlog(limit)
         self._connection.check()
         # Green threads switch only when they wait, so no message can arrive during these lines.
         batch = self._messages[:limit]
         self._messages = self._messages[limit:]
-        # Delivery tags are sequential per channel, and this channel has only one consumer.
+        # If message 10 was the last to arrive and 3 remain, the batch ends with message 7.
         self._taken_tag = self._received_tag - len(self._messages)
         if not self._messages:
             self._arrived.clear()
         return batch
+
+    def _wait_for_backlog(self, limit: int) -> None:
+        """Wait for as long as messages pour in and the batch is not full.
+
+        Large batches clear a backlog faster, because much of a batch's cost is fixed. For example,
+        metrics updates nearly as many counters for a small batch as for a large one.
+        """
+        count_before = 0
+        for _ in range(MAX_BACKLOG_INTERVALS):
+            count = len(self._messages)
+            has_backlog = count - count_before >= MIN_BACKLOG_ARRIVALS
+            if count >= limit or not has_backlog:
+                return
+            count_before = count
+            time.sleep(BACKLOG_INTERVAL_SECONDS)
 
     def acknowledge(self) -> None:
         """Acknowledge every message that has been taken."""

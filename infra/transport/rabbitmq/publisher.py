@@ -58,7 +58,7 @@ class Publisher:
             # exchange.
             self._channel = ConfirmChannel(self._nodes.connect(), exchange_of(self._service))
         # On a new connection, send one event first to find out quickly whether the node works.
-        limit = BATCH_SIZE if self._nodes.have_answered else 1
+        limit = 1 if self._nodes.awaits_first_answer else BATCH_SIZE
         while self._publish_batch(self._channel, limit) == limit:
             limit = BATCH_SIZE
 
@@ -72,6 +72,7 @@ class Publisher:
             session.info[BACKGROUND] = True
             position = session.execute(LOCK_POSITION).scalar_one()
             page = feed_table.read(session, position, limit, counting=False)
+            # A round without events is no write, so it does not keep the service's loops polling.
             session.info[UNCHANGED] = not page.entries
             if page.entries:
                 self._publish(channel, page.entries)
@@ -89,14 +90,16 @@ class Publisher:
             if isinstance(error, amqp.ChannelError):
                 raise PublishRejected(str(error)) from error
             raise
-        self._nodes.answered()
+        self._nodes.note_answer()
 
     def _record_published(self, entries: Sequence[Entry]) -> None:
         telemetry.PUBLISHED.labels(self._service).inc(len(entries))
         last_bodies = {entry.name: entry.body for entry in entries}
         for name, count in Counter([entry.name for entry in entries]).items():
-            # An anonymous type has no correlation ids, and the log must not say when it came.
-            if b'"correlationid"' in last_bodies[name]:
+            # Some event types are anonymous, and have no correlation id. They are not logged,
+            # because the time of the line could reveal who caused the event.
+            is_anonymous = b'"correlationid"' not in last_bodies[name]
+            if not is_anonymous:
                 log.info("events_published", type=type_of(self._service, name), count=count)
 
 

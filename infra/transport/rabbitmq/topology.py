@@ -2,8 +2,9 @@
 
 Exchanges are durable and have no arguments, so plain nameko subscribers can declare them too.
 
-A queue must be declared only by its own subscriber. A subscriber that finds its queue missing binds
-it again and catches up at once, which it would not do if anyone else had recreated the queue.
+A queue must be declared only by its own subscriber. A missing queue tells the subscriber that it
+has missed events, so it catches up from the feeds at once. If somebody else recreated the queue,
+the subscriber would not notice.
 """
 
 from collections.abc import Mapping
@@ -18,7 +19,8 @@ RPC_EXCHANGE = "nameko-rpc"
 SPARE_RPC_EXCHANGE = "nameko-rpc.spare"
 """The alternate exchange of RPC_EXCHANGE, which gets a call only if no queue is bound for it."""
 
-SUBSCRIBER_RPC_EXCHANGE = rf"{NAME.pattern}\.rpc"
+SUBSCRIBER_RPC_EXCHANGE_PATTERN = rf"{NAME.pattern}\.rpc"
+"""A regular expression for the names that `rpc_exchange_of` returns."""
 
 INTERNAL_PREFIX = "internal_"
 """The prefix of the RPC methods that only Samtal's own services may call."""
@@ -78,6 +80,9 @@ def queue_of(subscription: str) -> str:
 
 def dead_letter_queue_of(subscription: str) -> str:
     """Return the name shared by a subscription's dead-letter queue and its fanout exchange.
+
+    The broker moves a message there after DELIVERY_LIMIT deliveries, for example if it crashes the
+    process. An event on which a handler merely fails is stored in the database instead.
 
     A dedicated exchange is needed because services may not use the default exchange.
     """

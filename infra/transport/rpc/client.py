@@ -27,6 +27,9 @@ from infra.validation.schema import dump, schema_of
 
 log = structlog.get_logger(__name__)
 
+LOCAL_CONTEXT_KEYS = ("caller", "client", "pause")
+"""The keys of a worker's context data that hold Python objects, which a call does not pass on."""
+
 Name = TypeVar("Name", bound=str)
 
 
@@ -112,9 +115,7 @@ class RpcClient(DependencyProvider):
     def _call(
         self, context: dict[str, Any], service: str, method: str, token: str, /, **arguments: Any
     ) -> Any:
-        data = context | {"auth_token": token}
-        data |= {"caller": None, "client": None, "pause": None}
-        headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
+        headers = _headers_of(context | {"auth_token": token})
         payload = json.dumps({"args": [], "kwargs": arguments})
         unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
         caller = self.container.service_name
@@ -124,7 +125,10 @@ class RpcClient(DependencyProvider):
                 reply = json.loads(self._send(service, method, payload, headers))
         except (Unavailable, *AMQP_ERRORS) as error:
             broker_down = not self.resources.settings.embedded and isinstance(error, OSError)
-            (outages.broker(caller) if broker_down else outage).failed(error)
+            if broker_down:
+                outages.broker(caller).failed(error)
+            else:
+                outage.failed(error)
             raise unavailable from None
         outage.succeeded()
         if reply["error"]:
@@ -168,19 +172,28 @@ class RpcClient(DependencyProvider):
         return f"rpc.reply-{self.container.service_name}-{key}"
 
 
+def _headers_of(context_data: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        f"nameko.{key}": value
+        for key, value in context_data.items()
+        if key not in LOCAL_CONTEXT_KEYS and value is not None
+    }
+
+
 def _is_reply(message: amqp.Message, call_id: str) -> bool:
     return bool(message.properties.get("correlation_id") == call_id)
 
 
 def _error_of(error: Mapping[str, Any]) -> Exception:
+    """Rebuild the exception that the other service raised, from the error in its reply."""
     if "problem" not in error:
         return deserialize(error)  # type: ignore[no-any-return]
-    more = dict(error["problem"])
-    kind = PROBLEMS.get(more.pop("status"), Problem)
-    code = more.pop("type")
-    detail = more.pop("detail", "")
+    document = dict(error["problem"])
+    kind = PROBLEMS.get(document.pop("status"), Problem)
+    code = document.pop("type")
+    detail = document.pop("detail", "")
     problem = Conflict(code, detail) if kind is Conflict else kind(detail)
     problem.code = code
-    problem.errors = more.pop("errors", {})
-    problem.more = {name: value for name, value in more.items() if name != "title"}
+    problem.errors = document.pop("errors", {})
+    problem.more = {name: value for name, value in document.items() if name != "title"}
     return problem

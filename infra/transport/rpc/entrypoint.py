@@ -58,7 +58,7 @@ class RpcEntrypoint(Entrypoint):
     def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run the call in a message, and return its result as JSON."""
         service = self.container.service_name
-        error = None
+        error_name = None
         status = 200
         name = f"call {self.method_name}"
         parent = headers.get("nameko.traceparent")
@@ -75,9 +75,10 @@ class RpcEntrypoint(Entrypoint):
             try:
                 result = self._run(payload, headers)
             except Exception as raised:
+                # nameko's clients know these two errors, and raise them as they are.
                 is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
                 reported = raised if is_nameko else as_problem(raised, self)
-                error = type(reported).__name__
+                error_name = type(reported).__name__
                 status = getattr(reported, "status", 400)
                 problem = reported if isinstance(reported, Problem) else Malformed()
                 refusal = self.route.describe_refusal(problem)
@@ -87,10 +88,11 @@ class RpcEntrypoint(Entrypoint):
                 return result
             finally:
                 seconds = time.perf_counter() - started
-                if self.route.logs_only_failures and error:
+                if self.route.logs_only_failures and error_name:
+                    # Such a call is traced only if it fails, so its span is backdated.
                     span = tracing.start(service, name, "SERVER", parent, seconds)
                 tracing.finish(span)
-                self._record(status, error, seconds, refusal)
+                self._record(status, error_name, seconds, refusal)
 
     def _record(
         self, status: int, error: str | None, seconds: float, refusal: dict[str, Any]
@@ -141,7 +143,7 @@ class RpcEntrypoint(Entrypoint):
 
 def _parse(payload: bytes) -> Any:
     """Parse an RPC call's JSON, converting kombu's wrapped UUIDs, dates and times to strings."""
-    call = parse_body(payload)
+    call = parse_body(payload)  # This also applies the limits, which kombu's parser lacks.
     try:
         return json.plain(kombu_json.loads(payload)) if b'"__type__"' in payload else call
     except Exception:

@@ -1,10 +1,15 @@
 """Takes RPC calls from the broker and sends the replies.
 
-nameko's own consumer cannot start without the broker. It also hangs on an unresponsive broker, and
-crashes on a malformed call.
+One thread consumes the service's queue of calls, and starts a thread for each call. That thread
+runs the method, publishes the reply, and only then acknowledges the call. If the process or its
+connection dies before that, the broker delivers the call again.
 
-A queue for calls lives on one broker node. While that node is away, the service uses a spare queue
-on another node, as decision 0006 explains.
+The queue is normally the service's main queue. While the broker node with that queue is down, the
+server consumes a spare queue instead (see `CallQueues`). In embedded mode there is no broker, and a
+client calls `answer` directly.
+
+This replaces nameko's own consumer, which cannot start without the broker, hangs on an
+unresponsive broker, and crashes on a malformed call.
 """
 
 import errno
@@ -38,10 +43,9 @@ from infra.transport.rabbitmq.connections import (
 from infra.transport.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
-    SUBSCRIBER_RPC_EXCHANGE,
-    rpc_queue_of,
-    spare_queue_of,
+    SUBSCRIBER_RPC_EXCHANGE_PATTERN,
 )
+from infra.transport.rpc.call_queues import CallQueues
 from infra.transport.workers import Resources, spawn_thread
 
 log = structlog.get_logger(__name__)
@@ -57,11 +61,11 @@ HEARTBEAT_SECONDS = 10
 RETRY_SECONDS = 1.0
 REPLY_TIMEOUT_SECONDS = 60.0
 
-ROUTE_INTERVAL_SECONDS = 8.0
-"""How often the route to the queue is renewed, which also reveals a silent or isolated node."""
+MAX_CONCURRENT_REPLIES = 2
+"""How many replies are published at once. Each needs a connection to the broker of its own."""
 
-SPARE_ARGUMENTS = {"x-queue-type": "classic", "x-expires": 30_000}
-"""An unused spare queue expires, so that the next one is created on a node that is alive."""
+REBIND_INTERVAL_SECONDS = 8.0
+"""How often the queue's binding is renewed. A silent or isolated node fails to confirm that."""
 
 
 class RpcServer(SharedExtension):
@@ -71,10 +75,12 @@ class RpcServer(SharedExtension):
 
     def __init__(self) -> None:
         self.methods: dict[str, Any] = {}
+        """The `RpcEntrypoint` of each method, by name. Each entrypoint adds itself at setup."""
         self.calls = eventlet.GreenPool(MAX_CALLS)
-        self._replying = Semaphore(2)
+        self._replying = Semaphore(MAX_CONCURRENT_REPLIES)
         self._stopping = False
         self._last_tag = 0
+        """The delivery tag of the last call received. Tags count from 1 on each new channel."""
 
     def start(self) -> None:
         uri = self.resources.settings.amqp_uri
@@ -83,8 +89,7 @@ class RpcServer(SharedExtension):
         else:
             self._nodes = Nodes(uri)
             self._channels = ChannelPool(uri)
-            self._main = rpc_queue_of(self.container.service_name)
-            self._spare = spare_queue_of(self.container.service_name)
+            self._queues = CallQueues(self.container.service_name, self._channels)
             self._thread = spawn_thread(self.container, self._run)
 
     def stop(self) -> None:
@@ -98,11 +103,14 @@ class RpcServer(SharedExtension):
             self.calls.waitall()
             self._channels.close()
 
-    def answer(self, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
-        """Run a call, and return the reply in nameko's format. Errors are part of the reply."""
+    def answer(self, method: str | None, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        """Run a call, and return the reply in nameko's format. Errors are part of the reply.
+
+        A `method` of None is answered like an unknown method.
+        """
         context.begin(context.Context(service=self.container.service_name))
         try:
-            if method not in self.methods:
+            if method is None or method not in self.methods:
                 log.info("call_answered", error="MethodNotFound", code="not_found")
                 raise MethodNotFound("The service has no such method. See its /docs.")
             result = self.methods[method].handle_call(payload, headers)
@@ -123,82 +131,81 @@ class RpcServer(SharedExtension):
                 eventlet.sleep(RETRY_SECONDS)
 
     def _consume(self, connection: amqp.Connection) -> None:
-        service = self.container.service_name
-        queue = self._main if self._declare_main() else self._spare
+        """Take calls on this connection, until the service stops or has to reconnect."""
+        is_main_usable = self._queues.try_declare_main()
+        queue = self._queues.main if is_main_usable else self._queues.spare
         self._last_tag = 0
         with time_limit():
-            # A refusal resets its channel, so the consumer has a channel of its own.
-            control = connection.channel()
-            # Without the permission, the exchange comes from the broker's definitions.
-            with suppress(amqp.AccessRefused):
-                declare_exchange(control, RPC_EXCHANGE)
+            control_channel = _open_control_channel(connection)
             channel = connection.channel()
             channel.auto_decode = False
-            if queue == self._spare:
-                channel.queue_declare(
-                    queue, durable=True, auto_delete=False, arguments=SPARE_ARGUMENTS
-                )
-                channel.queue_bind(queue, self._spare, f"{service}.*")
+            if not is_main_usable:
+                self._queues.declare_spare(channel)
                 log.warning("rpc_queue_lost")
-            self._route(control, queue)
-            channel.basic_qos(0, MAX_CALLS, False)
-            consumer = channel.basic_consume(queue, callback=self._receive)
-        outages.broker(service).succeeded(self)
+            self._queues.direct_calls_to(queue, control_channel)
+            channel.basic_qos(prefetch_size=0, prefetch_count=MAX_CALLS, a_global=False)
+            consumer_tag = channel.basic_consume(queue, callback=self._receive)
+        outages.broker(self.container.service_name).succeeded(self)
         try:
-            self._take_calls(control, queue)
-            with time_limit():
-                # New calls go to the other replicas while this one finishes its own.
-                channel.basic_cancel(consumer)
-            self.calls.waitall()
-            with time_limit():
-                # Closing waits until the broker has received every acknowledgement.
-                connection.close()
+            if is_main_usable:
+                self._serve_main_queue(control_channel)
+            else:
+                self._serve_spare_queue(control_channel)
+            self._finish_calls_and_close(channel, consumer_tag)
         except Exception as error:
             if not _is_decoding_error(error):
                 raise
-            # py-amqp cannot decode the message after the last one received. Drop it and reconnect.
-            log.warning("call_dropped", reason="Its headers cannot be decoded.")
-            channel.basic_reject(self._last_tag + 1, requeue=False)
-            self.calls.waitall()
-            eventlet.sleep(RETRY_SECONDS)
+            self._drop_undecodable_call(channel)
 
-    def _take_calls(self, control: amqp.Channel, queue: str) -> None:
-        """Take calls until the service stops, or can return from the spare queue to the main."""
-        connection = control.connection
-        probe = None
+    def _serve_main_queue(self, control_channel: amqp.Channel) -> None:
+        """Take calls until the service stops."""
         while True:
-            if queue == self._spare:
-                # It has its own thread, because declaring a lost queue hangs until the time limit.
-                probe = eventlet.spawn(self._declare_main)
-            deadline = time.monotonic() + ROUTE_INTERVAL_SECONDS
-            while time.monotonic() < deadline:
-                with suppress(TimeoutError):
-                    connection.drain_events(timeout=0.2)
-                connection.heartbeat_tick()
-                if self._stopping:
-                    return
-            if probe is not None and probe.wait():
-                self._route(control, self._main)
+            self._receive_for(REBIND_INTERVAL_SECONDS, control_channel.connection)
+            if self._stopping:
                 return
-            self._route(control, queue)
+            self._queues.direct_calls_to(self._queues.main, control_channel)
 
-    def _declare_main(self) -> bool:
-        """Declare the main queue, and return whether its node answered."""
-        with suppress(*AMQP_ERRORS), self._channels.borrow() as channel, time_limit():
-            channel.queue_declare(self._main, durable=True, auto_delete=False)
-            return True
-        return False
+    def _serve_spare_queue(self, control_channel: amqp.Channel) -> None:
+        """Take calls until the service stops, or the main queue is usable again."""
+        while True:
+            # This runs in another thread, because it hangs for seconds if the node is still down.
+            declaring_main = eventlet.spawn(self._queues.try_declare_main)
+            self._receive_for(REBIND_INTERVAL_SECONDS, control_channel.connection)
+            if self._stopping:
+                return
+            is_main_usable = declaring_main.wait()
+            if is_main_usable:
+                self._queues.direct_calls_to(self._queues.main, control_channel)
+                return
+            self._queues.direct_calls_to(self._queues.spare, control_channel)
 
-    def _route(self, control: amqp.Channel, queue: str) -> None:
-        """Send new calls to `queue`. The spare queue gets them while the main one is unbound."""
-        binding = self._main, RPC_EXCHANGE, f"{self.container.service_name}.*"
-        with time_limit(HEARTBEAT_SECONDS / 2):
-            if queue == self._main:
-                control.queue_bind(*binding)
-            else:
-                # RabbitMQ 3.10 refuses this, but has suspended the binding by itself.
-                with suppress(amqp.NotFound):
-                    control.queue_unbind(*binding)
+    def _receive_for(self, seconds: float, connection: amqp.Connection) -> None:
+        """Let py-amqp pass the arriving calls to `_receive`. Returns early if the service stops."""
+        deadline = time.monotonic() + seconds
+        while time.monotonic() < deadline:
+            with suppress(TimeoutError):
+                connection.drain_events(timeout=0.2)
+            connection.heartbeat_tick()
+            if self._stopping:
+                return
+
+    def _finish_calls_and_close(self, channel: amqp.Channel, consumer_tag: str) -> None:
+        connection = channel.connection
+        with time_limit():
+            # New calls go to the other replicas while this one finishes its own.
+            channel.basic_cancel(consumer_tag)
+        self.calls.waitall()
+        with time_limit():
+            # Closing waits until the broker has received every acknowledgement.
+            connection.close()
+
+    def _drop_undecodable_call(self, channel: amqp.Channel) -> None:
+        """Reject the call that py-amqp could not decode, so that it is not redelivered."""
+        log.warning("call_dropped", reason="Its headers cannot be decoded.")
+        # The call never reached `_receive`, so it is the one after the last that did.
+        channel.basic_reject(self._last_tag + 1, requeue=False)
+        self.calls.waitall()
+        eventlet.sleep(RETRY_SECONDS)
 
     def _receive(self, message: amqp.Message) -> None:
         self._last_tag = message.delivery_tag
@@ -208,24 +215,22 @@ class RpcServer(SharedExtension):
 
     def _handle(self, message: amqp.Message) -> None:
         context.begin(context.Context(service=self.container.service_name))
-        reply_to = message.properties.get("reply_to")
-        # A `reply_to` that names a service method would turn the reply into a call.
-        is_method = str(reply_to).partition(".")[0] in SERVICES
-        exchange = str(message.delivery_info["exchange"])
-        is_rpc = exchange == RPC_EXCHANGE or re.fullmatch(SUBSCRIBER_RPC_EXCHANGE, exchange)
-        if not reply_to or is_method or not is_rpc:
-            log.warning("call_dropped", reason="It has no valid reply address.")
-        else:
-            method = _method_of(message, self.container.service_name)
+        if _has_valid_reply_address(message):
+            method = _permitted_method(message, self.container.service_name)
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
-            correlation = message.properties.get("correlation_id")
-            self._reply(exchange, reply_to, body, correlation)
+            self._reply(message, body)
+        else:
+            log.warning("call_dropped", reason="It has no valid reply address.")
         # If the connection is lost, the message stays unacknowledged and is redelivered.
         if message.channel.connection is not None:
             with suppress(*AMQP_ERRORS):
                 message.channel.basic_ack(message.delivery_tag)
 
-    def _reply(self, exchange: str, reply_to: str, body: bytes, correlation_id: str | None) -> None:
+    def _reply(self, call: amqp.Message, body: bytes) -> None:
+        """Publish the reply to a call. Retry during an outage, but not if the broker refuses it."""
+        exchange = str(call.delivery_info["exchange"])
+        reply_to = call.properties["reply_to"]
+        correlation_id = call.properties.get("correlation_id")
         deadline = time.monotonic() + REPLY_TIMEOUT_SECONDS
         while time.monotonic() < deadline:
             try:
@@ -244,24 +249,60 @@ class RpcServer(SharedExtension):
         log.warning("call_dropped", reason="The broker did not take the reply.")
 
 
-def _method_of(message: amqp.Message, service: str) -> str:
-    """Return the method that an RPC message calls, or "" if it may have evaded access control.
+def _open_control_channel(connection: amqp.Connection) -> amqp.Channel:
+    """Open a channel for commands that the broker may refuse, and declare the exchange on it.
 
-    The broker checks only the routing key that a message is published with, but a `CC` header or
-    dead-lettering can deliver it under another key. An external system controls its own exchange,
-    so calls to internal methods are accepted only from Samtal's exchange.
+    The broker closes a channel on which it refuses a command, so the consumer must use another.
     """
-    addressee, _, method = str(message.delivery_info["routing_key"]).partition(".")
-    if method.startswith(INTERNAL_PREFIX) and message.delivery_info["exchange"] != RPC_EXCHANGE:
-        return ""
-    return method if addressee == service and "x-death" not in (message.headers or {}) else ""
+    channel = connection.channel()
+    # If the service's user may not declare the exchange, the broker's definitions have created it.
+    with suppress(amqp.AccessRefused):
+        declare_exchange(channel, RPC_EXCHANGE)
+    return channel
+
+
+def _has_valid_reply_address(call: amqp.Message) -> bool:
+    """Whether it is safe to publish a reply to the call's exchange, with its `reply_to` as key."""
+    reply_to = call.properties.get("reply_to")
+    if not reply_to:
+        return False
+    if str(reply_to).partition(".")[0] in SERVICES:
+        # A key such as `membership.list_members` would turn the reply into a call to that service.
+        return False
+    exchange = str(call.delivery_info["exchange"])
+    return exchange == RPC_EXCHANGE or bool(re.fullmatch(SUBSCRIBER_RPC_EXCHANGE_PATTERN, exchange))
+
+
+def _permitted_method(call: amqp.Message, service: str) -> str | None:
+    """Return the method that a call names, or None if the call may have evaded access control.
+
+    The routing key is `<service>.<method>`. The broker checks that the sender may use that key, but
+    an external system has three ways around the check.
+    """
+    addressee, _, method = str(call.delivery_info["routing_key"]).partition(".")
+    if addressee != service:
+        # The header `CC: mail.x` also delivers a call with the key `campaign.x` to mail.
+        return None
+    if "x-death" in (call.headers or {}):
+        # The message was dead-lettered from the sender's own queue, which can give it any key.
+        return None
+    if method.startswith(INTERNAL_PREFIX) and call.delivery_info["exchange"] != RPC_EXCHANGE:
+        # An external system controls the exchange through which it calls, so only Samtal's own
+        # exchange is trusted with internal calls.
+        return None
+    return method
 
 
 def _is_decoding_error(error: Exception) -> bool:
-    # A timestamp far in the future gives EOVERFLOW.
-    is_overflow = isinstance(error, OSError) and error.errno == errno.EOVERFLOW
-    is_syntax = isinstance(error, amqp.FrameSyntaxError)
-    return is_overflow or is_syntax or not isinstance(error, AMQP_ERRORS)
+    """Whether py-amqp failed on a message's headers, rather than on the connection.
+
+    It has no error class for that. Its parser raises whatever Python raises, such as RecursionError
+    for deeply nested headers, so any error that is not a connection's counts.
+    """
+    if not isinstance(error, AMQP_ERRORS):
+        return True
+    is_huge_timestamp = isinstance(error, OSError) and error.errno == errno.EOVERFLOW
+    return is_huge_timestamp or isinstance(error, amqp.FrameSyntaxError)
 
 
 def publish_json(
@@ -278,12 +319,13 @@ def _check_confirm(method: tuple[int, int], *_: object) -> None:
 
 
 def _serialise(error: Exception) -> Any:
+    """Return an error in nameko's format. A Problem also gets its document, under `problem`."""
     if not isinstance(error, Problem):
         return serialize(error)
     # nameko's clients show only the type and the text, so the text has the code and the fields.
     fields = [f"{name}: {' '.join(texts)}" for name, texts in error.errors.items()]
-    more = [f"{name}: {value}" for name, value in error.more.items()]
-    text = "\n".join([f"{error.code}: {error}", *fields, *more])
+    extra_values = [f"{name}: {value}" for name, value in error.more.items()]
+    text = "\n".join([f"{error.code}: {error}", *fields, *extra_values])
     # The name of a subclass, such as Erased, could say more than the HTTP response does.
     kind = PROBLEMS.get(error.status, Problem)
     names = {"exc_type": kind.__name__, "exc_path": f"{kind.__module__}.{kind.__name__}"}

@@ -20,8 +20,8 @@ for _ in range(20):
     with suppress(OSError):
         nodes.connect()
     found.append(nodes.answer_timeout)
-nodes._tries = 10**6
+nodes._connects_since_answer = 10**6
 found.append(nodes.answer_timeout)
-nodes.answered()
+nodes.note_answer()
 found.append(nodes.answer_timeout)
 print(json.dumps(found))

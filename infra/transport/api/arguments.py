@@ -1,6 +1,20 @@
-"""Authorises a request, and passes the database rows that its URL names to the route's handler.
+"""Authorises a request, and builds the arguments of the route's method.
 
-docs/contributing/add-a-route.md shows how a handler (a service method) declares these arguments.
+A method asks for each argument by its name or its type:
+
+- `body`, `query`, `headers`, `parameters`: that part of the request
+- the name of a variable in the URL: its value
+- `session`: a transaction, which commits if the route writes
+- `tree`: the unit tree
+- `vault`: the object that encrypts and decrypts personal data
+- a parameter whose type is a table's model: the row whose id is in the URL
+
+For example, `PATCH /campaigns/<uuid:campaign_id>` can take `session`, `body` and
+`campaign: Campaign`. The campaign is then loaded and locked, and the request is refused unless the
+token covers the campaign's unit. The token must also cover any unit that the request itself names:
+as `unit` or `code` in the URL, or as `unit` in the query or the body.
+
+docs/contributing/add-a-route.md has a complete example.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -11,17 +25,19 @@ from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from sqlalchemy.orm import Session
 
-from infra.database import Base, Created
+from infra.database import Base
 from infra.database.change_log import Action, recording
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from infra.transport.api.declaration import PATH_VARIABLE, Route
+from infra.transport.api import change_entries
+from infra.transport.api.declaration import Route
 
 REQUEST_PARTS = ("body", "query", "headers", "parameters")
 
 
 def check_reachable(caller: Caller, tree: Tree, row: Any) -> None:
+    """Raise Forbidden unless the row belongs to the caller's unit, or a unit below it."""
     caller.require_access(tree, row.unit)
 
 
@@ -63,27 +79,30 @@ class Arguments:
     def __init__(self, method: Callable[..., Any], route: Route) -> None:
         self.method = method
         self.route = route
-        self.names = list(signature(method).parameters)[1:]
-        self.variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
-        self.request_names = self.variables + [name for name in self.names if name in REQUEST_PARTS]
-        self.rows = _find_rows(method, self.variables)
-        self.locks_tree = LOCKED in get_args(
-            get_type_hints(method, include_extras=True).get("tree")
-        )
-        if self.locks_tree and not (route.writes and "session" in self.names):
-            raise TypeError(
-                f"{method.__name__} locks the tree, so it needs a `session` that writes."
-            )
-        if self.rows and route.writes and "session" not in self.names:
-            raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
+        self.parameter_names = list(signature(method).parameters)[1:]  # Without `self`.
+        request_parts = [name for name in self.parameter_names if name in REQUEST_PARTS]
+        self.request_names = route.path_variables + request_parts
+        """The arguments that come straight from the request. This class adds the others."""
+        hints = get_type_hints(method, include_extras=True)
+        self.rows = _find_rows(method.__name__, hints, route.path_variables)
+        self.locks_tree = LOCKED in get_args(hints.get("tree"))
+        self.takes_session = "session" in self.parameter_names
         self.checks_unit = route.scope is not None and "unit" not in route.handler_authorises
+        self._check_session()
         # The scope `ops` needs a party-wide token, which may access every row.
         if route.scope not in (None, "ops"):
             self._check_ids()
 
+    def _check_session(self) -> None:
+        name = self.method.__name__
+        if self.locks_tree and not (self.route.writes and self.takes_session):
+            raise TypeError(f"{name} locks the tree, so it needs a `session` that writes.")
+        if self.rows and self.route.writes and not self.takes_session:
+            raise TypeError(f"Give {name} a `session`, or its changes are not stored.")
+
     def _check_ids(self) -> None:
         checked = {*self.route.handler_authorises, *(row.variable for row in self.rows.values())}
-        for variable in self.variables:
+        for variable in self.route.path_variables:
             if variable.endswith("_id") and variable not in checked:
                 raise TypeError(
                     f"Nothing authorises {variable} of {self.method.__name__}. Take its row as an "
@@ -100,76 +119,66 @@ class Arguments:
             request = outer.bind(*args, **kwargs).arguments
             return self._call(request.pop("self"), request)
 
-        # nameko redacts a worker's arguments by the signature.
+        # nameko reads the signature to find the sensitive arguments, which it hides from tracers.
         call.__signature__ = outer  # type: ignore[attr-defined]
         return call
 
     def _call(self, service: Any, request: dict[str, Any]) -> Any:
-        if "vault" in self.names:
+        if "vault" in self.parameter_names:
             # Open the vault before the session, because the first call may start a transaction.
             request["vault"] = service.open_vault()
-        action = self._begin_action(service, request)
+        units = self._units_to_check(request)
+        action = None
+        if self.route.change_log_retention is not None:
+            name = self.method.__name__
+            action = change_entries.begin_action(name, self.route, service.caller, request, units)
         with recording(action):
-            if "session" in self.names:
+            if self.takes_session:
                 with service.open_session(self.route, request) as session:
-                    values = self._authorise(service, session, request, lock=self.route.writes)
-                    return self._run(service, values, action)
-            if self.rows or "tree" in self.names or self._units(request):
+                    loaded = self._authorise(service, session, request, lock=self.route.writes)
+                    return self._run(service, {**request, **loaded, "session": session}, action)
+            loaded = {}
+            if self._needs_tree(units):
                 with service.database.read_only() as session:
-                    request = self._authorise(service, session, request, lock=False)
-            return self._run(service, request, action)
-
-    def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
-        """Describe the request for the change log. A volunteer's phone is not recorded."""
-        if self.route.change_log_retention is None or service.caller.session:
-            return None
-        caller = service.caller
-        action = Action(self.method.__name__, caller.name, caller.unit, caller.person is not None)
-        action.is_routine = self.route.change_log_retention == "short"
-        action.unit = next(iter(self._units(request)), request.get("code"))
-        # A second id is left out, because it could tie a member to a union's course or meeting.
-        first = self.variables[:1]
-        rest = self.variables[1:]
-        path = [str(request[name]) for name in first + [n for n in rest if not n.endswith("_id")]]
-        action.record = "/".join(path) or _id_of(request.get("body"))
-        return action
-
-    def _run(self, service: Any, values: Mapping[str, Any], action: Action | None) -> Any:
-        """Run the method of an authorised request, and note which unit and record it concerns."""
-        if self.route.needs_recent_passkey:
-            service.caller.require_recent_auth()
-        if action and self.rows and not action.unit:
-            unit = getattr(values[next(iter(self.rows))], "unit", None)
-            is_own = unit and service.caller.can_access(values["tree"], unit)
-            action.unit = unit if is_own else action.who_unit
-        result = self.method(service, **{name: values[name] for name in self.names})
-        if action:
-            stored = result.value if isinstance(result, Created) else result
-            action.unit = action.unit or getattr(stored, "unit", getattr(stored, "code", None))
-            if not self.variables:
-                action.record = _id_of(stored) or action.record
-        return result
+                    loaded = self._authorise(service, session, request, lock=False)
+            return self._run(service, {**request, **loaded}, action)
 
     def _authorise(
-        self, service: Any, session: Session, request: dict[str, Any], *, lock: bool
+        self, service: Any, session: Session, request: Mapping[str, Any], *, lock: bool
     ) -> dict[str, Any]:
-        """Check access to the units and rows in a request, and return all that was loaded."""
-        values = {**request, "session": session}
-        units = self._units(request)
-        if units or self.rows or "tree" in self.names:
-            tree = service.unit_tree(session, lock=self.locks_tree)
-            values["tree"] = tree
-            for unit in units:
-                service.caller.require_access(tree, unit)
-                # An unknown `code` is left to the method, which usually responds with 404.
-                if unit != request.get("code"):
-                    tree.check_known(unit)
-            for name, row in self.rows.items():
-                values[name] = row.load(session, request, lock=lock)
-                row.check(service.caller, tree, values[name])
-        return values
+        """Check access to a request's units and rows. Returns the tree and the rows, by name."""
+        units = self._units_to_check(request)
+        if not self._needs_tree(units):
+            return {}
+        tree = service.unit_tree(session, lock=self.locks_tree)
+        for unit in units:
+            service.caller.require_access(tree, unit)
+            # `code` names the unit that the route is about, as in `/units/<code>`. If it is
+            # unknown, the method usually responds with 404, so it is not refused as invalid here.
+            if unit != request.get("code"):
+                tree.check_known(unit)
+        loaded = {"tree": tree}
+        for name, row in self.rows.items():
+            loaded[name] = row.load(session, request, lock=lock)
+            row.check(service.caller, tree, loaded[name])
+        return loaded
 
-    def _units(self, request: Mapping[str, Any]) -> list[str]:
+    def _run(self, service: Any, values: Mapping[str, Any], action: Action | None) -> Any:
+        """Run the method of an authorised request, and complete its entry in the change log."""
+        if self.route.needs_recent_passkey:
+            service.caller.require_recent_auth()
+        if action and self.rows:
+            first_row_name = next(iter(self.rows))
+            change_entries.note_row(action, values[first_row_name], service.caller, values["tree"])
+        result = self.method(service, **{name: values[name] for name in self.parameter_names})
+        if action:
+            change_entries.note_result(action, self.route, result)
+        return result
+
+    def _needs_tree(self, units: Collection[str]) -> bool:
+        return bool(units or self.rows or "tree" in self.parameter_names)
+
+    def _units_to_check(self, request: Mapping[str, Any]) -> list[str]:
         """Return the unit codes in the path, query and body that need an access check."""
         if not self.checks_unit:
             return []
@@ -178,22 +187,25 @@ class Arguments:
         return [unit for unit in units if isinstance(unit, str)]
 
 
-def _id_of(record: object) -> str | None:
-    key = getattr(record, "id", None) or getattr(record, "code", None)
-    return str(key) if key else None
+def _find_rows(
+    method_name: str, hints: Mapping[str, Any], variables: Collection[str]
+) -> dict[str, PathRow]:
+    """Return a PathRow for each parameter whose type is a table's model.
 
-
-def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[str, PathRow]:
-    """Find the URL variable with the id for each parameter of `method` that is a database row."""
-    hints = get_type_hints(method, include_extras=True)
+    `Annotated` can add marks to the type: UNLOCKED, and a function that replaces the access check,
+    as in `campaign: Annotated[Campaign, check_related]`.
+    """
     rows = {}
-    del hints["return"]
     for name, hint in hints.items():
         model, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
-        if isinstance(model, type) and issubclass(model, Base):
-            matching = [variable for variable in variables if f"{name}_id".endswith(variable)]
-            if len(matching) != 1:
-                raise TypeError(f"The path of {method.__name__} needs one variable {name}_id.")
-            check = next((mark for mark in marks if mark is not UNLOCKED), check_reachable)
-            rows[name] = PathRow(matching[0], model, check, lockable=UNLOCKED not in marks)
+        is_row = name != "return" and isinstance(model, type) and issubclass(model, Base)
+        if not is_row:
+            continue
+        # The variable may be shorter than the name: `course_session` matches `session_id`.
+        matching = [variable for variable in variables if f"{name}_id".endswith(variable)]
+        if len(matching) != 1:
+            raise TypeError(f"The path of {method_name} needs one variable {name}_id.")
+        checks = [mark for mark in marks if mark is not UNLOCKED]
+        check = checks[0] if checks else check_reachable
+        rows[name] = PathRow(matching[0], model, check, lockable=UNLOCKED not in marks)
     return rows

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Container, Mapping
 from dataclasses import KW_ONLY, dataclass
+from functools import cached_property
 from typing import Any, Literal
 
 from marshmallow import ValidationError
@@ -97,9 +98,20 @@ class Route:
     """Whether a person must have confirmed their identity recently, usually with a passkey."""
     change_log_retention: ChangeLog = None
 
+    @cached_property
+    def path_variables(self) -> list[str]:
+        """The names in the URL, such as `member_id` in `/members/<uuid:member_id>`."""
+        return [match["name"] for match in PATH_VARIABLE.finditer(self.url)]
+
+    @property
+    def accepts_large_body(self) -> bool:
+        """Whether the route takes a batch or a long list, rather than a single object."""
+        return self.max_body > SMALL_BODY
+
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
+        # Only routes with a scope are authorised. No token has the scope "", so any other fails.
         caller.require(self.scope or "")
         if STABLE_ONLY in caller.scopes and not self.in_stable_api:
             raise Forbidden("The operation is internal. A connection can call those at /docs.")
@@ -135,8 +147,7 @@ class Route:
 
     def describe_refusal(self, problem: Problem) -> dict[str, Any]:
         """Return the log fields that say why a request to this route was refused."""
-        path_names = [match["name"] for match in PATH_VARIABLE.finditer(self.url)]
-        names = [*path_names, *UNSUPPORTED_HEADERS]
+        names = [*self.path_variables, *UNSUPPORTED_HEADERS]
         return describe_refusal(problem, (self.query, self.headers, self.body), names)
 
 
@@ -158,6 +169,8 @@ def check_size(size: int, limit: int) -> None:
 
 def parse_body(body: bytes) -> Any:
     """Parse a JSON body. A missing body counts as an empty object."""
-    if sum(map(body.count, b",[{")) > MAX_VALUES:
+    # Estimate before parsing: every value in an array or object follows one of these characters.
+    most_values = body.count(b",") + body.count(b"[") + body.count(b"{")
+    if most_values > MAX_VALUES:
         raise TooLarge(f"The body has more than {MAX_VALUES} values. Send less at a time.")
     return json.loads(body) if body else {}

@@ -3,6 +3,9 @@
 Services copy each other's data from events, so a request can name a member whose event has not
 arrived yet. The service therefore handles its pending events and tries again before it refuses the
 request. See docs/decisions/0030-refusals-wait-for-events.md.
+
+Only a refusal that `recheck_after_pending_events` has marked leads to a wait. Its `owner` is the
+service whose data was copied, and is None for any other refusal.
 """
 
 import time
@@ -25,7 +28,7 @@ class EventWait:
     """Lets a request wait for another service's events. Each request waits at most once.
 
     `progress_in(service)` returns that service's FeedProgress, or None if the request must not
-    wait. `pause` frees the slot that a large request holds, and `invalidate_caches` runs after the
+    wait. `pause` frees the slot that a heavy request holds, and `invalidate_caches` runs after the
     wait.
     """
 
@@ -41,6 +44,7 @@ class EventWait:
         self._arrived_at = time.monotonic()
         self._has_waited = False
         self._behind: str | None = None
+        """The service whose events had still not arrived when the wait ended, if any."""
 
     def catch_up(self, problem: Problem) -> bool:
         """Wait for late events that may have caused `problem`, and return whether to retry.
@@ -69,7 +73,7 @@ class EventWait:
         if even_if_down or progress.has_read_feed(since=self._arrived_at - WAIT_SECONDS):
             raise Unavailable(BEHIND.format(source))
 
-    def check_final(self, problem: Problem) -> None:
+    def check_not_behind(self, problem: Problem) -> None:
         """Raise Unavailable if `problem` may be due to events that did not arrive in time."""
         if self._behind is not None and problem.owner == self._behind:
             raise Unavailable(BEHIND.format(self._behind))
@@ -92,7 +96,7 @@ def with_event_wait(method: Callable[..., Any]) -> Callable[..., Any]:
         try:
             return method(self, *args, **kwargs)
         except Problem as problem:
-            self.event_wait.check_final(problem)
+            self.event_wait.check_not_behind(problem)
             raise
 
     # nameko redacts a worker's arguments by the signature, and does not follow `wraps`.

@@ -24,7 +24,7 @@ from infra.validation.schema import dump
 log = structlog.get_logger(__name__)
 
 _STREAMS = FairSemaphore(2)
-"""Lets only two streaming responses read a chunk at a time.
+"""Lets at most two streaming responses read from the database at the same moment.
 
 This keeps many concurrent exports from slowing down other requests.
 """
@@ -71,26 +71,27 @@ class RawResponse:
         The first chunk is read before the response starts, so an early failure still gives a normal
         error response.
         """
-        pieces = _pieces(read)
-        return cls(chain([next(pieces)], pieces), content_type)
+        chunks = _read_chunks(read)
+        return cls(chain([next(chunks)], chunks), content_type)
 
 
-def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
+def _read_chunks(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
     cursor = None
-    about = context.current()
+    request_context = context.current()
     while True:
-        # Every piece is read for the same caller, on whom the order of a list can depend.
-        with _STREAMS.acquire(), context.use_context(about):
+        # Later chunks are read after the request's context has ended. Restore it, because a list
+        # can be sorted differently for a connection than for an officer.
+        with _STREAMS.acquire(), context.use_context(request_context):
             try:
-                piece, cursor = read(cursor)
+                chunk, cursor = read(cursor)
             except Exception as error:
-                # After the first piece, the request has already been logged with status 200.
+                # After the first chunk, the request has already been logged with status 200.
                 if cursor is not None:
                     log.warning("download_interrupted", exc_info=error)
                 raise
             # Let other requests run.
             sleep(0)
-        yield piece
+        yield chunk
         if cursor is None:
             return
 

@@ -86,32 +86,34 @@ class Application:
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
         request.path_values = path_values  # type: ignore[attr-defined]
-        about = Context(service=self._service)
+        request_context = Context(service=self._service)
         if not endpoint.untraced:
             ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
-            about = context.from_request(self._service, *ids)
-        refusal: dict[str, Any] = {}
-        with use_context(about):
-            try:
-                response = endpoint.handle_request(request)
-            except Exception as error:
-                response, refusal = self._refuse(request, endpoint, as_problem(error, endpoint))
-                # A refused request waits for no worker, so a stream of them could starve others.
-                sleep(0)
-            else:
-                outages.database(self._service).succeeded_if_awaited(endpoint)
+            request_context = context.from_request(self._service, *ids)
+        with use_context(request_context):
+            response, refusal = self._handle(request, endpoint)
             seconds = time.perf_counter() - started
             self._record(request.method, endpoint, response.status_code, seconds, refusal)
         if endpoint.logs_only_failures and response.status_code >= 400:
-            span = self._start_span(environ, endpoint, seconds)
+            # Such a route is traced only if it fails, so its span is started now and backdated.
+            span = self._start_span(environ, endpoint, seconds_ago=seconds)
         tracing.finish(span, {"http.response.status_code": response.status_code})
-        if "Cache-Control" not in response.headers:
-            is_tagged = "ETag" in response.headers
-            response.headers["Cache-Control"] = "private, no-cache" if is_tagged else "no-store"
-        response.headers["X-Content-Type-Options"] = "nosniff"
-        if about.correlation_id is not None:
-            response.headers["X-Request-Id"] = about.correlation_id
+        _add_common_headers(response, request_context.correlation_id)
         return response(environ, start_response)
+
+    def _handle(self, request: Request, endpoint: Any) -> tuple[Response, dict[str, Any]]:
+        """Return the response, and the log fields that say why, if the request was refused."""
+        try:
+            response = endpoint.handle_request(request)
+        except Exception as error:
+            response, refusal = self._refuse(request, endpoint, as_problem(error, endpoint))
+            # Let other green threads run. A request that is refused early never waits for anything,
+            # so a stream of them would otherwise keep the processor.
+            sleep(0)
+            return response, refusal
+        # If this endpoint's last request failed on the database, the outage may now be over.
+        outages.database(self._service).succeeded_if_awaited(endpoint)
+        return response, {}
 
     def _refuse(
         self, request: Request, endpoint: Any, problem: Problem
@@ -170,7 +172,7 @@ class Application:
         except BadHost:
             raise Malformed("The header Host is not the name of a host.") from None
         except MethodNotAllowed as error:
-            # werkzeug also raises this when a value in the path is malformed.
+            # werkzeug also raises this when a value in the path is malformed, which gets 404.
             if environ["REQUEST_METHOD"] not in urls.allowed_methods():
                 methods = ", ".join(sorted(error.valid_methods or ()))
                 problem = NotAllowed(f"This path accepts {methods}.")
@@ -195,3 +197,12 @@ class Application:
         else:
             # Repeated warnings are aggregated, so an outage does not flood the log.
             log.warning("request_answered", **fields, ms=round(seconds * 1000, 2))
+
+
+def _add_common_headers(response: Response, correlation_id: str | None) -> None:
+    if "Cache-Control" not in response.headers:
+        is_tagged = "ETag" in response.headers
+        response.headers["Cache-Control"] = "private, no-cache" if is_tagged else "no-store"
+    response.headers["X-Content-Type-Options"] = "nosniff"
+    if correlation_id is not None:
+        response.headers["X-Request-Id"] = correlation_id

@@ -1,4 +1,14 @@
-"""Batch requests. Each item gets its own result, and a bad item does not fail the rest."""
+"""Batch requests. Each item gets its own result, and a bad item does not fail the rest.
+
+`store_items` divides a batch into parts of PART_ITEMS items. It validates each part, and passes it
+to the route's `store` function, which commits it.
+
+An item can be refused only because an event is late, for example if it names a member who joined a
+moment ago. The request then waits once for the pending events, and stores those items again. If the
+events still have not come, the whole request is answered with Unavailable, so that the client
+resends it. However, resending would duplicate any created item for which the client chose no id. If
+there is such an item, the request succeeds, and only the late items are rejected.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -25,6 +35,8 @@ MAX_ITEMS = 1000
 PART_ITEMS = 200
 """The number of items stored per transaction."""
 
+FIELD_OF_STATUS = {403: "unit", 409: "id"}
+"""The field to blame if a problem names none: a forbidden unit, or an id that is already in use."""
 
 Item = TypeVar("Item")
 
@@ -45,11 +57,13 @@ class Batch:
     """The items of the batch. Each is stored or rejected independently."""
 
 
-@dataclass(frozen=True)
+@dataclass
 class LoadedItems(Generic[Item]):
-    """One chunk of a batch after validation.
+    """One part of a batch, while it is validated and stored.
 
-    The valid items and the problems are both keyed by the item's index in the chunk.
+    `items` is what the client sent. `valid` has the parsed items that are to be stored, and
+    `problems` the reasons for rejecting items, both by index in `items`. A route's `store` function
+    can call `check`, which moves items from `valid` to `problems`.
     """
 
     items: Sequence[Any]
@@ -93,27 +107,22 @@ Store = Callable[[LoadedItems[Item]], Sequence[CreateResult[Any]]]
 def store_items(
     cls: type[Item], items: Sequence[Any], store: Store[Item], wait: EventWait
 ) -> BatchResponse:
-    """Validate and store a batch, one chunk at a time.
+    """Validate each item as a `cls`, and store the batch one part at a time.
 
-    Each item is loaded as an instance of `cls`. The `store` callback must commit a chunk's valid
-    items and return their outcomes in order.
-
-    If an item depends on events that do not arrive in time, Unavailable is raised so that the
-    client resends the batch. If resending could create duplicates, only that item is rejected.
+    `store` must commit the items that remain valid in a part, and return their outcomes in order.
     """
     results: list[Result] = []
-    problems: list[Problem] = []
+    problems: dict[int, Problem] = {}
     for start in range(0, len(items), PART_ITEMS):
         error_count = sum(len(result.errors) for result in results if result.errors)
         part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - error_count)
-        results += part.results(_store_with_wait(part, store, wait), start)
-        problems += part.problems.values()
-    late = [result for result in results if result.type == Unavailable.code]
-    if late and all(
-        _id_of(items[result.index]) for result in results if result.status == "created"
-    ):
-        raise Unavailable(late[0].errors["body"][0])
-    _log_rejected(cls, problems)
+        outcomes = _store_with_wait(part, store, wait)
+        results += part.results(outcomes, start)
+        problems |= {start + index: problem for index, problem in part.problems.items()}
+    late_indexes = [result.index for result in results if result.type == Unavailable.code]
+    if late_indexes and _is_safe_to_resend(items, results):
+        raise Unavailable(problems[late_indexes[0]].detail)
+    _log_rejected(cls, list(problems.values()))
     statuses = Counter(result.status for result in results)
     return BatchResponse(
         results=results,
@@ -123,33 +132,56 @@ def store_items(
     )
 
 
+def _is_safe_to_resend(items: Sequence[Any], results: Sequence[Result]) -> bool:
+    """Whether the client chose the id of every created item, so that a repeat is recognised."""
+    created_items = [items[result.index] for result in results if result.status == "created"]
+    return all(_id_of(item) is not None for item in created_items)
+
+
 def _store_with_wait(
     part: LoadedItems[Item], store: Store[Item], wait: EventWait
 ) -> dict[int, CreateResult[Any]]:
-    """Store a chunk, and retry items that lacked data from another service's late event."""
-    loaded = dict(part.valid)
-    problems = part.problems
-    stored = _store(part, store)
-    late = {key: item for key, item in loaded.items() if key in problems and problems[key].owner}
-    if any(wait.catch_up(problems[index]) for index in late):
-        for index in late:
-            del problems[index]
-        stored |= _store(LoadedItems(part.items, late, problems), store)
-    for index, problem in problems.items():
+    """Store a part, and retry the items that may have been refused because an event is late.
+
+    Returns the outcomes by index. Afterwards, `part.problems` has the final reasons for rejection.
+    """
+    parsed_items = dict(part.valid)  # `store` removes the items that it refuses.
+    outcomes = _store_once(part, store)
+    late_items = {
+        index: item
+        for index, item in parsed_items.items()
+        if _may_be_due_to_late_event(part.problems.get(index))
+    }
+    # A request waits only once, so this stops at the first problem for which it has waited.
+    has_waited = any(wait.catch_up(part.problems[index]) for index in late_items)
+    if has_waited:
+        retry = LoadedItems(part.items, valid=dict(late_items), problems={})
+        outcomes |= _store_once(retry, store)
+        for index in late_items:
+            del part.problems[index]
+        part.problems |= retry.problems
+    for index, problem in part.problems.items():
         try:
-            wait.check_final(problem)
-        except Unavailable as behind:
-            problems[index] = behind.with_traceback(None)
-    return stored
+            wait.check_not_behind(problem)
+        except Unavailable as still_behind:
+            # The events did not come in time, so the item may well be right.
+            part.problems[index] = still_behind.with_traceback(None)
+    return outcomes
 
 
-def _store(part: LoadedItems[Item], store: Store[Item]) -> dict[int, CreateResult[Any]]:
-    outcomes = store(part)
-    stored = dict(zip(part.valid, outcomes, strict=True))
-    part.problems.update(
-        {index: outcome.problem for index, outcome in stored.items() if outcome.problem}
-    )
-    return stored
+def _may_be_due_to_late_event(problem: Problem | None) -> bool:
+    # `owner` is set if the refusal rests on this service's copy of another service's data.
+    return problem is not None and problem.owner is not None
+
+
+def _store_once(part: LoadedItems[Item], store: Store[Item]) -> dict[int, CreateResult[Any]]:
+    """Call `store`, and add its refusals to `part.problems`. Returns the outcomes by index."""
+    outcomes_in_order = store(part)
+    outcomes = dict(zip(part.valid, outcomes_in_order, strict=True))
+    for index, outcome in outcomes.items():
+        if outcome.problem:
+            part.problems[index] = outcome.problem
+    return outcomes
 
 
 def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> LoadedItems[Item]:
@@ -167,6 +199,7 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
 
 
 def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
+    """Log one line for each error code, with the names of all the fields that were wrong."""
     for code, count in Counter(problem.code for problem in problems).items():
         alike = [problem for problem in problems if problem.code == code]
         merged = Problem(errors={name: [] for problem in alike for name in problem.errors})
@@ -181,5 +214,5 @@ def _id_of(item: object) -> UUID | None:
 
 
 def _errors(problem: Problem) -> dict[str, list[str]]:
-    field = {403: "unit", 409: "id"}.get(problem.status, "body")
+    field = FIELD_OF_STATUS.get(problem.status, "body")
     return problem.errors or {field: [problem.detail]}

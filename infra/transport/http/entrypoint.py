@@ -61,10 +61,10 @@ def http(
     the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
     `writes` defaults to true for every method but GET.
 
-    By default, a change by an officer or a system needs a recent passkey from a person, and gets a
-    long entry in the change log. `needs_recent_passkey=False` and `change_log_retention="short"`
-    relax these safeguards. Neither safeguard applies to a GET, to an untraced route, or to what
-    visitors and members do for themselves.
+    By default, a change gets a long entry in the change log, and a person who makes it must have
+    used their passkey recently. `change_log_retention="short"` and `needs_recent_passkey=False`
+    relax these safeguards. Both arguments are ignored, and neither safeguard applies, for a GET, an
+    untraced route, and what visitors (no scope) and members (scope `me`) do for themselves.
     """
     if method == "GET" or scope in (None, "me") or untraced:
         needs_recent_passkey = False
@@ -96,7 +96,8 @@ def http(
         )
         arguments = Arguments(function, declared)
         function = arguments.wrap()
-        # A batch commits part by part, so `store_items` repeats only the refused items.
+        # `with_event_wait` runs the whole method again if a late event may have caused a refusal.
+        # A batch has committed some parts by then, so `store_items` repeats only the refused items.
         if not _is_batch(declared.body):
             function = with_event_wait(function)
         # Any argument can be personal data, and so can a member's id in a path.
@@ -158,6 +159,7 @@ class HttpEntrypoint(HttpRequestHandler):
             return None
         caller = self.resources.tokens.caller(request.headers.get("Authorization"))
         self.route.authorise(caller)
+        # A token that is limited to one record works only for URLs with that record's id.
         caller.check_resource(request.path_values.values())
         return caller
 

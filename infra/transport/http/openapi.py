@@ -109,11 +109,7 @@ def document(service_cls: type, *, stable: bool = False) -> dict[str, Any]:
 @cache
 def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
     name = service_cls.name  # type: ignore[attr-defined]
-    routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
-    if stable:
-        routes = [pair for pair in routes if pair[1].in_stable_api]
-        core_operation = getattr(service_cls, "core_operation", None)
-        routes.sort(key=lambda pair: pair[0].__name__ != core_operation)
+    routes = _documented_routes(service_cls, stable)
     tags = dict.fromkeys(_tag(route) for _, route in routes)
     plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
@@ -130,12 +126,8 @@ def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
     spec.components.schema("ErrorCode", ERROR_CODE)
     spec.components.schema("Problem", PROBLEM)
     schemas = plugin.converter
-    schemas.describes = stable
-    # Requests come first, so that the remaining classes are known to be responses.
-    for _, route in routes:
-        if route.body is not None:
-            schemas.request(route.body)
-    schemas.in_responses = True
+    request_classes = [route.body for _, route in routes if route.body is not None]
+    schemas.prepare(request_classes, is_stable_api=stable)
     for method, route in routes:
         operation = _operation(route, method, schemas)
         if stable:
@@ -144,6 +136,18 @@ def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
             PATH_VARIABLE.sub(r"{\2}", route.url), operations={route.method.lower(): operation}
         )
     return spec.to_dict()
+
+
+def _documented_routes(service_cls: type, stable: bool) -> list[tuple[Any, Route]]:
+    """Return the document's (method, route) pairs. The stable API has its core operation first."""
+    routes = [(method, route) for method, route in list_routes(service_cls) if is_documented(route)]
+    if not stable:
+        return routes
+    routes = [(method, route) for method, route in routes if route.in_stable_api]
+    core_name = getattr(service_cls, "core_operation", None)
+    core = [(method, route) for method, route in routes if method.__name__ == core_name]
+    others = [(method, route) for method, route in routes if method.__name__ != core_name]
+    return core + others
 
 
 def is_documented(route: Route) -> bool:
@@ -187,6 +191,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         if route.scope in INCLUDED_SCOPES.get(wider, ()):
             access += f" The scope `{wider}` includes it."
     if route.in_stable_api and route.many:
+        # If a list were sorted by name, a renamed row could move to a page that was already read.
         access += " A connection gets the rows by id or code if their usual order could change."
     if route.takes_link_token:
         access += " A `token` in the query replaces the access token."

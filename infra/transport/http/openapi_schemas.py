@@ -1,7 +1,20 @@
-"""Converts request and response classes to schemas that client generators understand."""
+"""Converts request and response classes to schemas that client generators understand.
+
+apispec does most of the conversion. For each class, it calls three methods that `Schemas` extends:
+
+1. `resolve_nested_schema` returns a `$ref` to the class, and converts the class if it is new.
+2. `schema2jsonschema` converts the class.
+3. `field2property` converts each of its fields.
+
+A schema is closed if it forbids unknown fields and unknown values of an enum. The responses of the
+stable API are open instead, so that a new field or value does not break another system's generated
+client. Everything else stays closed: requests are validated strictly, and the internal API's only
+clients are released together with the services.
+"""
 
 import json
 import re
+from collections.abc import Iterable
 from dataclasses import fields as dataclass_fields
 from inspect import cleandoc
 from typing import Any
@@ -20,12 +33,15 @@ JsonSchema = dict[str, Any]
 
 
 class Schemas(OpenAPIConverter):
-    """Adds the schemas of dataclasses to an OpenAPI document, and returns `$ref`s to them."""
+    """Adds the schemas of dataclasses to an OpenAPI document, and returns `$ref`s to them.
 
+    apispec creates the object, so the two attributes below are set afterwards, by `prepare`.
+    """
+
+    is_stable_api = False
+    """Whether the document is the stable API's, whose fields get descriptions from the source."""
     in_responses = False
-    """Whether the schemas now being converted describe responses rather than requests."""
-    describes = False
-    """Whether this is the stable document, whose fields get descriptions from the source code."""
+    """Whether all request bodies have been converted, so that any new class is a response."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -33,22 +49,33 @@ class Schemas(OpenAPIConverter):
         self.map_to_openapi_type(IsoDate, "string", "date")  # type: ignore[no-untyped-call]
         self.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
+    def prepare(self, request_classes: Iterable[type[Any]], *, is_stable_api: bool) -> None:
+        """Convert the bodies of all requests. Call this before any other method.
+
+        apispec does not say whether a nested class belongs to a request or to a response, so the
+        order of conversion has to tell.
+        """
+        self.is_stable_api = is_stable_api
+        for cls in request_classes:
+            self.request(cls)
+        self.in_responses = True
+
     def reference(self, cls: type[Any]) -> JsonSchema:
+        """Return the `$ref` to a class, whose schema is opened if it is a stable response."""
         return self.resolve_nested_schema(schema_of(cls))
 
     def request(self, cls: type[Any]) -> JsonSchema:
-        """Return the `$ref` to a request's body, whose lists of values stay closed."""
+        """Return the `$ref` to a request's body. It bypasses the override below, to stay closed."""
         reference: JsonSchema = super().resolve_nested_schema(schema_of(cls))  # type: ignore[no-untyped-call]
         return reference
 
     def resolve_nested_schema(self, schema: Any) -> JsonSchema:
         reference: JsonSchema = super().resolve_nested_schema(schema)  # type: ignore[no-untyped-call]
-        # Samtal's own pages are released with the services, so only stable responses are open.
-        if self.in_responses and self.describes and not isinstance(schema, str):
-            component = self.spec.components.schemas[reference["$ref"].rpartition("/")[2]]
-            component.pop("additionalProperties", None)
-            for field in component["properties"].values():
-                _open_enum(field)
+        # A string is the name of a schema that was written by hand, such as "Problem".
+        is_hand_written = isinstance(schema, str)
+        if self.in_responses and self.is_stable_api and not is_hand_written:
+            name = reference["$ref"].removeprefix("#/components/schemas/")
+            _open_object(self.spec.components.schemas[name])
         return reference
 
     def page(self, cls: type[Any]) -> JsonSchema:
@@ -59,7 +86,7 @@ class Schemas(OpenAPIConverter):
                 "items": {"type": "array", "items": self.reference(cls)},
                 "next": {"type": ["string", "null"], "description": "The next page's `cursor`."},
             }
-            if self.describes:
+            if self.is_stable_api:
                 properties["items"]["description"] = "The items of this page."
             page = {"type": "object", "properties": properties, "required": list(properties)}
             self.spec.components.schema(name, page)
@@ -70,7 +97,7 @@ class Schemas(OpenAPIConverter):
         if match["kind"] == "uuid":
             schema["format"] = "uuid"
         parameter = {"in": "path", "name": match["name"], "required": True, "schema": schema}
-        if self.describes:
+        if self.is_stable_api:
             parameter["description"] = describe_name(match["name"])
         return parameter
 
@@ -79,7 +106,7 @@ class Schemas(OpenAPIConverter):
         parameters = self.schema2parameters(schema_of(cls), location=location) if cls else []
         for schema in (parameter["schema"] for parameter in parameters):
             if isinstance(schema["type"], list):
-                schema["type"] = schema["type"][0]
+                schema["type"] = schema["type"][0]  # ["string", "null"] becomes "string".
             if "enum" in schema:
                 schema["enum"] = [value for value in schema["enum"] if value is not None]
         return list(parameters)
@@ -89,20 +116,22 @@ class Schemas(OpenAPIConverter):
         if "pattern" in schema:
             # Python matches at the start and has `\Z`. JSON Schema searches, and has only `$`.
             schema["pattern"] = "^" + schema["pattern"].removeprefix("^").replace(r"\Z", "$")
-        if schema.get("enum", [])[:2] == ["true", "false"]:
-            # A `QueryBool`. Generated clients write booleans in a query as these two words.
+        if _is_query_bool(schema):
+            # Generated clients write a boolean in a query as the same two words.
             schema = {"type": "boolean", "default": field.load_default}
-        if self.describes and isinstance(field.parent, TypedSchema):
+        if self.is_stable_api and isinstance(field.parent, TypedSchema):
             schema["description"] = self._describe(field.parent.loads_into, field)
         if isinstance(field, fields.Boolean) and "enum" in schema:
             # openapi-python-client cannot read an enum of booleans.
             _add_note(schema, f"Can only be `{json.dumps(schema.pop('enum')[0])}`.")
         if isinstance(field, IdOrNew) and self.in_responses:
+            # A request may send null to get a new id, but a response always has the id.
             schema["type"] = "string"
         if isinstance(field, BatchItems):
             choices = [self.reference(cls) for cls in field.classes]
             schema["items"] = choices[0] if len(choices) == 1 else {"anyOf": choices}
         if schema.get("default") in (None, UNSET):
+            # These mean that the field may be left out, and are not worth showing as defaults.
             schema.pop("default", None)
         return schema
 
@@ -119,14 +148,29 @@ class Schemas(OpenAPIConverter):
         # A dataclass without a docstring gets its signature as one.
         if not cls.__doc__.startswith(f"{cls.__name__}("):
             converted["description"] = cleandoc(cls.__doc__)
-        for field in converted["properties"].values():
-            # openapi-typescript would make callers send every field that has a `default`.
-            if (default := field.pop("default", None)) is not None and not self.in_responses:
-                _add_note(field, f"The default is `{json.dumps(default, ensure_ascii=False)}`.")
+        for field_schema in converted["properties"].values():
+            # openapi-typescript would make callers send every field that has a `default`, so a
+            # request's defaults move to the descriptions. A response needs none.
+            default = field_schema.pop("default", None)
+            if default is not None and not self.in_responses:
+                default_text = json.dumps(default, ensure_ascii=False)
+                _add_note(field_schema, f"The default is `{default_text}`.")
         if self.in_responses:
+            # A response has every field, even one with a default, unless that default is UNSET.
             names = [field.name for field in dataclass_fields(cls) if field.default is not UNSET]
             converted["required"] = [schema.fields[name].data_key or name for name in names]
         return converted
+
+
+def _is_query_bool(schema: JsonSchema) -> bool:
+    """Whether this is the schema of a `QueryBool`. An optional one lists None as a third value."""
+    return schema.get("enum") in (["true", "false"], ["true", "false", None])
+
+
+def _open_object(schema: JsonSchema) -> None:
+    schema.pop("additionalProperties", None)
+    for field_schema in schema["properties"].values():
+        _open_enum(field_schema)
 
 
 def _open_enum(schema: JsonSchema) -> None:

@@ -66,6 +66,7 @@ class HttpServer(WebServer):
     def start(self) -> None:
         """Start to listen. Raises OSError if the port is in use."""
         # nameko listens with SO_REUSEPORT, so two processes would silently share the requests.
+        # Binding the port once without that option fails if another process has it.
         eventlet.listen(self.bind_addr, reuse_port=False).close()
         super().start()
 
@@ -98,7 +99,8 @@ class HttpServer(WebServer):
         while not self.is_stopping:
             with suppress(OSError):
                 super().run()
-            # We are out of file descriptors. Open connections are still served.
+            # Accepting fails if the process is out of file descriptors. Try again shortly, while
+            # the open connections are still served.
             eventlet.sleep(0.05)
 
     def process_request(self, sock: Any, address: Any) -> None:
@@ -132,6 +134,7 @@ class HttpServer(WebServer):
     def kill(self) -> None:
         """Refuse connections from now on."""
         self.is_stopping = True
-        # Closing would free the descriptor for another service while `accept` still waits on it.
+        # Shut the socket down instead of closing it. Otherwise another service in this process
+        # could get the same file descriptor while `accept` still waits on it.
         with suppress(OSError):
             self.wsgi_server.socket.shutdown(SHUT_RDWR)

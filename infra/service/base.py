@@ -1,4 +1,12 @@
-"""The routes and dependencies that all services share."""
+"""The routes and dependencies that all services share.
+
+A service's class inherits from one mixin per feature, such as the register or the imports, and each
+mixin inherits from `Service`. `Service` gives them three things:
+
+- dependencies such as `self.database` and `self.caller`, which nameko fills in for each request
+- hooks such as `prepare` and `check_caller`, which infra calls and a feature can override
+- routes for health checks, monitoring, the API's documentation and the event feed
+"""
 
 from collections.abc import Mapping
 from contextlib import AbstractContextManager
@@ -29,7 +37,6 @@ from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
-from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
 from infra.service.dead_letters import DeadLetters
 from infra.service.dependencies import (
@@ -41,6 +48,7 @@ from infra.service.dependencies import (
     SubscriptionProvider,
     UnitsProvider,
 )
+from infra.service.gauges import Gauges, read_common_gauges
 from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
 from infra.service.timers import timer
@@ -67,10 +75,14 @@ OVERRIDABLE = (
     "revoke_link_tokens",
     "unit_tree",
 )
-"""The attributes of `Service` that feature mixins are allowed to override."""
+"""The shared attributes that a feature's mixin may override.
+
+Any other name that two mixins define is refused, because one would silently hide the other. Some of
+these attributes belong to infra's optional mixins, such as those for a person's export.
+"""
 
 LIST_CHANGES = {name: Call(name, "list_changes", ChangesRequest, Changes) for name in SERVICES}
-"""The calls that read each service's change log. One method answers them all."""
+"""For each service, the internal call with which membership reads that service's change log."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -116,11 +128,12 @@ class Service(DeadLetters, UnitAccess):
     relay = RelayProvider()
     subscription = SubscriptionProvider()
     event_wait = EventWaitProvider()
-    gauges = gauges.Gauges()
+    gauges = Gauges()
     job_monitor = JobMonitor()
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
+        # Fail at import if two features have chosen the same method name or URL.
         check_overrides(cls, OVERRIDABLE)
         check_routes(cls)
 
@@ -147,15 +160,18 @@ class Service(DeadLetters, UnitAccess):
         """Open the transaction that a route's method gets as `session`."""
         return self.database.transaction() if route.writes else self.database.read_only()
 
+    def invalidate_caches(self) -> None:
+        """Drop cached responses. Services that cache responses override this."""
+
     def data_cipher(self) -> Cipher:
         return Cipher(self.settings.secrets.data_keys)
 
-    @http("GET", "/health/live", None, logs_only_failures=True)
+    @http("GET", "/health/live", scope=None, logs_only_failures=True)
     def check_live(self) -> Liveness:
         """Check that the process responds."""
         return Liveness()
 
-    @http("GET", "/health/ready", None, logs_only_failures=True)
+    @http("GET", "/health/ready", scope=None, logs_only_failures=True)
     def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
@@ -166,14 +182,16 @@ class Service(DeadLetters, UnitAccess):
             if not migrate.is_ready(session.connection(), self.name):
                 raise Unavailable("The database is not migrated: run samtal migrate.")
             self.check_settings(self.settings, session)
+        # The service copies the units from membership's events.
         is_loading = self.settings.embedded and self.subscription.is_catching_up("membership")
         with self.database.read_only() as session:
-            units = len(self.units.tree(session))
-        if is_loading or (self.settings.embedded and units == 0):
+            unit_count = len(self.units.tree(session))
+        lacks_units = self.settings.embedded and unit_count == 0
+        if is_loading or lacks_units:
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
-        return Readiness(units=units, demo=self.settings.is_demo, programme=PROGRAMME.digest)
+        return Readiness(units=unit_count, demo=self.settings.is_demo, programme=PROGRAMME.digest)
 
-    @http("GET", "/prometheus", None, logs_only_failures=True)
+    @http("GET", "/prometheus", scope=None, logs_only_failures=True)
     def get_prometheus_metrics(self) -> RawResponse:
         """Get this process's metrics in the Prometheus format."""
         return RawResponse(
@@ -183,23 +201,23 @@ class Service(DeadLetters, UnitAccess):
     def read_gauges(self) -> None:
         """Update the gauges for a Prometheus scrape. Services can extend this with their own."""
         lag_report = self.subscription.lag_report()
-        gauges.read(
+        read_common_gauges(
             self.database, lag_report, self.job_monitor, publishing=not self.settings.embedded
         )
 
-    @http("GET", "/openapi.json", None)
+    @http("GET", "/openapi.json", scope=None)
     def get_openapi(self) -> dict[str, Any]:
         """Get the OpenAPI 3.1 document of this service's stable operations."""
         service_cls: type = type(self)
         return openapi.document(service_cls, stable=True)
 
-    @http("GET", "/docs", None)
+    @http("GET", "/docs", scope=None)
     def docs(self) -> RawResponse:
         """Show this service's API documentation as a web page."""
         page = openapi.page(self.name)
         return RawResponse(page, "text/html; charset=utf-8", headers=openapi.PAGE_HEADERS)
 
-    @http("GET", "/docs/<path:name>", None)
+    @http("GET", "/docs/<path:name>", scope=None)
     def docs_asset(self, name: str) -> RawResponse:
         """Get a static file of the API documentation page."""
         return RawResponse.tagged(*openapi.asset(name))
@@ -208,8 +226,8 @@ class Service(DeadLetters, UnitAccess):
     def get_lag(self) -> Lag:
         """Get how far this service is behind in handling each other service's events."""
         lag = self.subscription.lag_report().report()
-        # Once this response reports an event as handled, no cached response from before that event
-        # can be served.
+        # A client that sees no lag here expects its next request to show its latest changes. Drop
+        # the cached responses, since they may be older than those changes.
         self.invalidate_caches()
         return lag
 
@@ -223,6 +241,8 @@ class Service(DeadLetters, UnitAccess):
         """List what this process cannot use now, with the errors. This needs no database."""
         return OutagesReport(outages=outages.list_current(self.name, self.database.shortage))
 
+    # The calls in LIST_CHANGES differ only in whom they go to, which the decorator ignores, so any
+    # of them will do. `person:export` is the scope that membership's own token has for its calls.
     @internal_rpc(LIST_CHANGES["membership"], "person:export")
     def internal_list_changes(self, body: ChangesRequest) -> Changes:
         """List this service's changes in a unit and its descendants, newest first."""
@@ -232,12 +252,10 @@ class Service(DeadLetters, UnitAccess):
 
     @timer(interval=3600, eager=True)
     def delete_expired_attempts_and_changes(self) -> bool:
+        # Attempts are the counts behind rate limits, and changes the entries of the change log.
         with self.database.transaction() as session:
             delete_expired_attempts(session)
             return delete_expired_changes(session)
-
-    def invalidate_caches(self) -> None:
-        """Drop cached responses. Services that cache responses override this."""
 
     @http(
         "GET",
@@ -253,7 +271,8 @@ class Service(DeadLetters, UnitAccess):
         The list contains only the event types that the token grants.
         """
         names = feed.select_names(self.name, self.caller.events, query.names)
-        start = self._unread(query)
+        self._require_party_wide_token()
+        start = _start_of(query)
         with self.database.read_only() as session:
             page = feed_table.read(session, start.after, query.limit, names, start.epoch)
         return RawResponse(feed.render(page), "application/json")
@@ -262,14 +281,21 @@ class Service(DeadLetters, UnitAccess):
     def export_event_lines(self, query: FeedQuery) -> RawResponse:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = feed.select_names(self.name, self.caller.events)
-        start = self._unread(query)
+        self._require_party_wide_token()
+        start = _start_of(query)
 
-        def read(rest: feed.Unread | None) -> tuple[bytes, feed.Unread | None]:
+        def read_chunk(rest: feed.Unread | None) -> tuple[bytes, feed.Unread | None]:
+            """Return some lines, and where the next ones begin. `rest` is None the first time."""
             return feed.lines(self.database, rest or start, names)
 
-        return RawResponse.streamed(read, "application/x-ndjson")
+        return RawResponse.streamed(read_chunk, "application/x-ndjson")
 
-    def _unread(self, query: FeedQuery) -> feed.Unread:
+    def _require_party_wide_token(self) -> None:
         if self.caller.unit != ROOT:
             raise Forbidden("The feed needs a token whose unit is the whole organisation.")
-        return feed.Unread(query.after, None if query.epoch is None else str(query.epoch))
+
+
+def _start_of(query: FeedQuery) -> feed.Unread:
+    """Return the place in the feed after which the caller wants to read."""
+    epoch = None if query.epoch is None else str(query.epoch)
+    return feed.Unread(query.after, epoch)

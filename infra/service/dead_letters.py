@@ -138,9 +138,11 @@ class DeadLetters:
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard dead letters permanently. This service will never handle their events."""
         selection = _selection(body)
+        # `discard` reads the events with this, to keep those that remove a right or erase a person.
         read = self.subscription.subscription.read
         with self.database.transaction() as session:
             total, kept, correlation_ids = dead_letters.discard(session, self.name, selection, read)
+        # One log line holds only so many ids.
         for count, ids in split_into_lines(correlation_ids, total):
             log.info(
                 "dead_letters_discarded", count=count, subscription=self.name, correlation_ids=ids

@@ -1,8 +1,18 @@
-"""The nameko dependency providers that every service uses."""
+"""The nameko dependency providers that every service uses.
+
+nameko calls a provider's `setup` and `start` once, when the service starts. It then creates a
+worker for each request, batch of events or job, and sets the worker's attribute, such as
+`self.database`, to what `get_dependency` returns.
+
+The entrypoint describes the work in `worker_ctx.data`. Besides the ids for tracing, it can have:
+
+- `caller`: the Caller, if the request had an access token
+- `client`: the IP address, if the request had none
+- `pause`: for a heavy batch request, the Pause with which it lets other batches run while it waits
+"""
 
 import time
 from collections.abc import Callable
-from contextlib import suppress
 from typing import Any, Generic, TypeVar
 
 import eventlet
@@ -47,9 +57,11 @@ class Shared(Provider, Generic[Value]):
 
 
 class DatabaseProvider(Provider):
-    """Provides the service's own database."""
+    """Provides the service's own database, and runs the service's startup hooks on it.
 
-    _is_migrated = False
+    The service starts even if the database is down or not yet migrated. The hook `prepare` then
+    runs in the background once it can, and `check_settings` is left to the readiness check.
+    """
 
     def setup(self) -> None:
         """Raise ConfigError if the settings are incompatible with the stored data.
@@ -59,40 +71,52 @@ class DatabaseProvider(Provider):
         database = self.resources.database
         if self.resources.settings.embedded:
             migrate.upgrade(database.engine, database.service)
-        try:
-            # If the database is not ready yet, the check is left to the readiness probe.
-            with suppress(*DATABASE_ERRORS), database.read_only() as session:
-                if migrate.is_ready(session.connection(), database.service):
-                    self.container.service_cls.check_settings(self.resources.settings, session)
-                    self._is_migrated = True
-        except Unavailable as error:
-            raise ConfigError(error.detail) from error
-        self._is_prepared = self._is_migrated and self._prepare()
+        was_checked = self._try_check_settings()
+        self._is_prepared = False
+        if was_checked:
+            self._is_prepared = self._try_prepare()
 
     def start(self) -> None:
         if not self._is_prepared:
             spawn_thread(self.container, self._prepare_when_ready)
 
-    def _prepare(self) -> bool:
+    def _try_check_settings(self) -> bool:
+        """Run the service's `check_settings` hook. Returns False if the database is not ready."""
+        database = self.resources.database
+        try:
+            with database.read_only() as session:
+                if not migrate.is_ready(session.connection(), database.service):
+                    return False
+                self.container.service_cls.check_settings(self.resources.settings, session)
+        except DATABASE_ERRORS:
+            return False
+        except Unavailable as wrong_settings:
+            raise ConfigError(wrong_settings.detail) from wrong_settings
+        return True
+
+    def _try_prepare(self) -> bool:
         """Run the service's `prepare` hook. Returns False if the database is not ready."""
         database = self.resources.database
-        with suppress(Unavailable, *DATABASE_ERRORS):
+        try:
             with database.read_only() as session:
                 if not migrate.is_ready(session.connection(), database.service):
                     return False
             self.container.service_cls.prepare(self.resources.settings, database)
-            return True
-        return False
+        except (Unavailable, *DATABASE_ERRORS):
+            return False
+        return True
 
     def _prepare_when_ready(self) -> None:
-        while not self._prepare():
+        while not self._try_prepare():
             time.sleep(PREPARE_RETRY_SECONDS)
 
     def get_dependency(self, worker_ctx: Any) -> Database:
         return self.resources.database
 
     def stop(self) -> None:
-        with eventlet.Timeout(RECORD_STOP_SECONDS, False):
+        # Without this record, the next start would count as a restart after a crash. If the
+        # database is slow, stop without it.
+        with eventlet.Timeout(RECORD_STOP_SECONDS, exception=False):
             restarts.record_stop(self.resources.database, self.resources.settings)
         self.kill()
 
@@ -109,19 +133,20 @@ class CallerProvider(DependencyProvider):
     def worker_setup(self, worker_ctx: Any) -> None:
         """Set the context for the worker's log lines and events."""
         data = worker_ctx.data
-        caller = worker_ctx.data.get("caller")
-        route = getattr(worker_ctx.entrypoint, "route", None)
-        about = Context(
-            data.get("correlation_id"),
-            None,
-            data.get("traceparent"),
-            worker_ctx.service_name,
+        route = getattr(worker_ctx.entrypoint, "route", None)  # Jobs and event handlers have none.
+        anonymous = Context(
+            correlation_id=data.get("correlation_id"),
+            traceparent=data.get("traceparent"),
+            service=worker_ctx.service_name,
             client=data.get("client"),
             is_stable_operation=route is not None and route.in_stable_api,
         )
-        if caller is not None:
-            about = about.of(caller.name, caller.unit, caller.person, caller.scopes)
-        context.begin(about)
+        caller = data.get("caller")
+        if caller is None:
+            context.begin(anonymous)
+        else:
+            with_caller = anonymous.of(caller.name, caller.unit, caller.person, caller.scopes)
+            context.begin(with_caller)
 
     def get_dependency(self, worker_ctx: Any) -> Caller:
         return worker_ctx.data.get("caller")  # type: ignore[no-any-return]
@@ -153,10 +178,18 @@ class EventWaitProvider(DependencyProvider):
     cache = UnitsCache()
 
     def get_dependency(self, worker_ctx: Any) -> EventWait:
-        data = worker_ctx.data
-        progress_in = self.runner.progress_in if data.get("caller") else lambda _source: None
-        # Another replica may handle the events, which does not invalidate this one's unit tree.
-        return EventWait(progress_in, data.get("pause"), self.cache.units.invalidate)
+        # Only a request with a token waits for events (decision 0030). Others are refused at once.
+        may_wait = worker_ctx.data.get("caller") is not None
+        return EventWait(
+            progress_in=self.runner.progress_in if may_wait else _never_wait,
+            pause=worker_ctx.data.get("pause"),
+            # If another replica handles the awaited events, this one's cached tree is outdated.
+            invalidate_caches=self.cache.units.invalidate,
+        )
+
+
+def _never_wait(_source: str) -> None:
+    """Stands in for `progress_in`. Without a FeedProgress, an EventWait does not wait."""
 
 
 class RelayProvider(Provider):
@@ -173,6 +206,7 @@ class RelayProvider(Provider):
 
     def start(self) -> None:
         if self.resources.settings.embedded:
+            # There is no broker, so let the other services in this process read this one's feed.
             local_bus.BUS.offer(self.container.service_name, self.resources.database)
         self._thread = spawn_thread(self.container, self._relay.run)
 

@@ -1,4 +1,9 @@
-"""The `@event_handler` decorator, which makes a service method an event handler."""
+"""The `@event_handler` decorator, which makes a service method an event handler.
+
+Each use of the decorator creates an `EventHandler`. At setup, they all add themselves to the
+service's one `SubscriptionRunner`. When the service starts, the runner begins to consume events,
+and passes each batch to the method that subscribes to its type.
+"""
 
 import time
 from collections.abc import Mapping, Sequence
@@ -32,15 +37,29 @@ class SubscriptionRunner(SharedExtension):
     resources = Resources()
 
     def __init__(self) -> None:
-        self.handlers: dict[str, Handler] = {}
-        self.methods: dict[str, Handle] = {}
+        self._handlers_by_event_type: dict[str, Handler] = {}
+        self._callbacks_by_method_name: dict[str, Handle] = {}
         self._progress: dict[str, FeedProgress] = {}
+
+    def add_handler(self, entrypoint: "EventHandler", data_class: type[Any]) -> None:
+        """Subscribe to the entrypoint's event type, whose data is loaded as a `data_class`."""
+        event_type = entrypoint.event_type
+        if event_type in self._handlers_by_event_type:
+            raise ValueError(f"Two methods subscribe to {event_type}. Make them one.")
+        # The subscription puts events in one batch if they have the same callback. A method with
+        # several decorators therefore uses the first decorator's callback for all its event types.
+        callback = self._callbacks_by_method_name.setdefault(
+            entrypoint.method_name, entrypoint.call
+        )
+        self._handlers_by_event_type[event_type] = Handler(event_type, data_class, callback)
 
     def setup(self) -> None:
         service_cls = self.container.service_cls
         database = self.resources.database
+        # nameko sets up extensions in no fixed order, so handlers may still be added after this.
+        # The subscription sees them too, because it keeps this dict and not a copy.
         self.subscription = Subscription(
-            service_cls.name, database, self.handlers, service_cls.batch_size
+            service_cls.name, database, self._handlers_by_event_type, service_cls.batch_size
         )
 
     def start(self) -> None:
@@ -49,6 +68,7 @@ class SubscriptionRunner(SharedExtension):
         if uri is None:
             self._consumer = local_bus.Consumer(self.subscription)
         else:
+            # The repair reads from the other services' feeds any events that the queue has lost.
             repair = FeedRepair(self.subscription, self.feeds())
             self._consumer = Consumer(uri, self.subscription, repair)
             spawn_thread(self.container, repair.run)
@@ -65,8 +85,8 @@ class SubscriptionRunner(SharedExtension):
 
     def progress_in(self, source: str) -> FeedProgress | None:
         """Return the tracker of handled events from `source`, or None if no events come from it."""
-        is_absent = self.resources.settings.embedded and source not in local_bus.BUS.feeds
-        if is_absent or source not in self.subscription.sources:
+        is_not_started = self.resources.settings.embedded and source not in local_bus.BUS.feeds
+        if is_not_started or source not in self.subscription.sources:
             return None
         if source not in self._progress:
             self._progress[source] = FeedProgress(self.lag_report(), source)
@@ -95,6 +115,7 @@ class SubscriptionRunner(SharedExtension):
         }
 
     def _probe_feeds(self) -> None:
+        """Keep trying the feeds that are unreachable, so that the end of an outage is logged."""
         feeds = self._remote_feeds().values()
         while True:
             time.sleep(PROBE_INTERVAL_SECONDS)
@@ -105,13 +126,13 @@ class SubscriptionRunner(SharedExtension):
 class EventHandler(Entrypoint):
     """Subscribes the decorated method to the events `event_type` of `source_service`.
 
-    An event's later version is named as its routing key is, such as `course_offered.v2`.
+    `course_offered` means version 1 of that event. For version 2, write `course_offered.v2`.
 
     The method receives a database session and `events: list[Event[X]]`, where X is a dataclass of
     the fields that it reads. If its event types need different classes, `data_class` names each.
 
     Each event takes effect exactly once. The method's writes commit in the same transaction as the
-    deduplication record.
+    processed-event marker.
     """
 
     runner = SubscriptionRunner()
@@ -124,19 +145,15 @@ class EventHandler(Entrypoint):
         self.data_class = data_class
 
     def setup(self) -> None:
-        if self.event_type in self.runner.handlers:
-            raise ValueError(f"Two methods subscribe to {self.event_type}. Make them one.")
-        # Event types that share a handler method are passed to it in one batch.
-        handle = self.runner.methods.setdefault(self.method_name, self.call)
         method = getattr(self.container.service_cls, self.method_name)
-        handler = Handler(self.event_type, data_class_of(method, self.data_class), handle)
-        self.runner.handlers[self.event_type] = handler
+        self.runner.add_handler(self, data_class_of(method, self.data_class))
 
     def stop(self) -> None:
         """Finish the batch in progress, before the database is closed."""
         self.runner.stop()
 
     def call(self, session: Any, events: list[Any]) -> None:
+        """Run the decorated method on a batch of events, in a nameko worker."""
         try:
             run_worker(self, (session, events), {})
         except ContainerBeingKilled:

@@ -58,14 +58,20 @@ class Gauges(DependencyProvider):
         except DATABASE_ERRORS as error:
             outages.database(self.container.service_name).failed(error, self)
         else:
+            # If the last refresh failed on the database, the outage may now be over.
             outages.database(self.container.service_name).succeeded_if_awaited(self)
         finally:
             self._reading = None
             self._read_at = time.monotonic()
 
 
-def read(database: Database, lag_report: LagReport, jobs: JobMonitor, *, publishing: bool) -> None:
-    """Update the gauges common to all services. Unavailable values are set to NaN."""
+def read_common_gauges(
+    database: Database, lag_report: LagReport, jobs: JobMonitor, *, publishing: bool
+) -> None:
+    """Update the gauges common to all services.
+
+    The outbox and the lag are first reset to NaN, which they keep if they cannot be read.
+    """
     service = database.service
     subscription = lag_report.subscription.name
     telemetry.CONNECTIONS.labels(service).set(database.busy)
@@ -82,6 +88,7 @@ def read(database: Database, lag_report: LagReport, jobs: JobMonitor, *, publish
     for job in jobs.report().jobs:
         telemetry.JOB_FAULT.labels(service, job.name).set(job.state != "well")
     report = lag_report.report()
+    # Lost events were handled here, but their publisher no longer has them, as after a restore.
     telemetry.LOST.labels(subscription).set(sum(loss.count for loss in report.lost))
     for lag in report.sources:
         labels = (subscription, lag.source)

@@ -1,14 +1,22 @@
 """Keeps the faults of a service's jobs in its database, where replicas and restarts find them.
 
-A process renews a fault for as long as its job has it. The fault is deleted once no process renews
-it and the job has succeeded since. While all jobs are well, nothing is written.
+A process renews a stored fault every five seconds, for as long as its job has it. The fault is
+deleted once no process renews it and the job has succeeded since. For example:
+
+    12:00:00  A daily job fails, and its process stores the fault.
+    12:00:30  The job fails again. The fault has proved persistent, so `/jobs` reports it.
+    12:01:00  The process is restarted, so nobody renews the fault any more.
+    12:01:15  The new process finds the fault abandoned, and makes the job due at once.
+    12:01:30  The job succeeds, and the fault is deleted.
+
+While all jobs are well, nothing is written.
 """
 
-import math
 import time
 from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -20,7 +28,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, job_records, upsert_all
 from infra.localisation import clock
 from infra.service.dependencies import Provider
-from infra.service.timers import JobState, Timer
+from infra.service.timers import Fault, JobState, Timer
 from infra.transport.workers import spawn_thread
 
 RENEW_SECONDS = 5.0
@@ -28,6 +36,8 @@ RESTING_SECONDS = 60.0
 """How often a process without faults looks for those that another process has left behind."""
 
 ABANDONED = timedelta(seconds=3 * RENEW_SECONDS)
+"""A fault that has not been renewed for this long is no longer any process's."""
+
 PERSISTENT = timedelta(seconds=20)
 """A fault is reported if the job fails again this long after the fault was first stored.
 
@@ -41,6 +51,7 @@ class JobFault(Base):
     job: Mapped[str] = mapped_column(Text, primary_key=True)
     state: Mapped[JobState] = mapped_column(Text)
     error: Mapped[str] = mapped_column(Text)
+    # When the fault was first stored, when the job last failed, and when a process last renewed it.
     since: Mapped[datetime] = mapped_column(UtcDateTime)
     failed_at: Mapped[datetime] = mapped_column(UtcDateTime)
     renewed_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -65,11 +76,13 @@ class JobMonitor(Provider):
 
     def setup(self) -> None:
         self._should_stop = Event()
-        self._read_at = -math.inf
-        self._jobs: dict[str, list[Timer]] = defaultdict(list)
+        self._all_well_at: float | None = None
+        """The `time.monotonic()` of the last look at the table, if no fault existed anywhere."""
+        self._timers_by_job: dict[str, list[Timer]] = defaultdict(list)
+        """A job has several timers if it is declared with `concurrency`."""
         for entrypoint in self.container.entrypoints:
             if isinstance(entrypoint, Timer):
-                self._jobs[entrypoint.method_name].append(entrypoint)
+                self._timers_by_job[entrypoint.method_name].append(entrypoint)
 
     def start(self) -> None:
         self._thread = spawn_thread(self.container, self._run)
@@ -79,6 +92,7 @@ class JobMonitor(Provider):
         self._thread.wait()
 
     def worker_setup(self, worker_ctx: Any) -> None:
+        """Tell `take_batch` in a job's worker which records the job skips."""
         if isinstance(worker_ctx.entrypoint, Timer):
             job_records.CURRENT.set(worker_ctx.entrypoint.records)
 
@@ -88,58 +102,93 @@ class JobMonitor(Provider):
     def report(self) -> JobsReport:
         with self.resources.database.read_only() as session:
             stored = {row.job: row for row in session.scalars(select(JobFault))}
-        statuses = []
-        for name, jobs in sorted(self._jobs.items()):
-            # A job that hangs can hold SQLite's write lock, so its fault may not be stored.
-            if any(job.is_stalled for job in jobs):
-                statuses.append(JobStatus(name, "stalled"))
-            elif (row := stored.get(name)) and row.failed_at - row.since >= PERSISTENT:
-                statuses.append(JobStatus(name, row.state, row.error or None))
-            else:
-                statuses.append(JobStatus(name))
-        return JobsReport(statuses)
+        return JobsReport(
+            [self._status(job, stored.get(job)) for job in sorted(self._timers_by_job)]
+        )
+
+    def _status(self, job: str, stored: JobFault | None) -> JobStatus:
+        # A job that hangs can hold SQLite's write lock, so its fault may not be stored.
+        if any(timer.is_stalled for timer in self._timers_by_job[job]):
+            return JobStatus(job, "stalled")
+        if stored is not None and stored.failed_at - stored.since >= PERSISTENT:
+            return JobStatus(job, stored.state, stored.error or None)
+        return JobStatus(job, "well")
 
     def sync(self) -> None:
         """Store this process's faults, and delete the stored faults that are over."""
-        database = self.resources.database
         now = clock.now()
-        rows = []
-        for name, jobs in self._jobs.items():
-            if faults := [fault for job in jobs if (fault := job.fault)]:
-                latest = max(faults, key=lambda fault: fault.failed_at)
-                rows.append({"job": name, "since": now, "renewed_at": now, **asdict(latest)})
-        if not rows and time.monotonic() - self._read_at < RESTING_SECONDS:
+        own_faults = self._own_faults()
+        if not own_faults and self._was_all_well_recently():
             return
-        with database.read_only() as session:
-            stored = session.scalars(select(JobFault).where(JobFault.job.in_(self._jobs))).all()
-        if not rows and not stored:
-            self._read_at = time.monotonic()
+        stored_faults = self._read_stored_faults()
+        if not own_faults and not stored_faults:
+            self._all_well_at = time.monotonic()
             return
-        self._read_at = -math.inf
-        failed_at = {stored_fault.job: stored_fault.failed_at for stored_fault in stored}
-        for row in rows:
-            # Another replica may have stored a later failure.
-            row["failed_at"] = max(row["failed_at"], failed_at.get(row["job"], row["failed_at"]))
-        with database.transaction() as session:
+        self._all_well_at = None
+        with self.resources.database.transaction() as session:
+            # This bookkeeping must not count as a write, or an idle service would keep polling.
             session.info[BACKGROUND] = True
             session.info[UNCHANGED] = True
-            upsert_all(
-                session, JobFault, rows, overwrite=["state", "error", "failed_at", "renewed_at"]
-            )
-            for stored_fault in stored:
+            _store_faults(session, own_faults, stored_faults, now)
+            for stored_fault in stored_faults:
                 if now - stored_fault.renewed_at >= ABANDONED:
                     self._delete_or_retry(session, stored_fault)
 
+    def _own_faults(self) -> dict[str, Fault]:
+        """Return the latest fault of each job that has one in this process."""
+        latest = {}
+        for job, timers in self._timers_by_job.items():
+            faults = [timer.fault for timer in timers if timer.fault is not None]
+            if faults:
+                latest[job] = max(faults, key=lambda fault: fault.failed_at)
+        return latest
+
+    def _was_all_well_recently(self) -> bool:
+        if self._all_well_at is None:
+            return False
+        return time.monotonic() - self._all_well_at < RESTING_SECONDS
+
+    def _read_stored_faults(self) -> Sequence[JobFault]:
+        query = select(JobFault).where(JobFault.job.in_(self._timers_by_job))
+        with self.resources.database.read_only() as session:
+            return session.scalars(query).all()
+
     def _delete_or_retry(self, session: Session, fault: JobFault) -> None:
         """Delete an abandoned fault if the job has since succeeded here, or make the job due."""
-        job = self._jobs[fault.job][0]
-        if job.succeeded_at and job.succeeded_at > fault.renewed_at:
+        timer = self._timers_by_job[fault.job][0]  # All of a job's timers run the same method.
+        if timer.succeeded_at and timer.succeeded_at > fault.renewed_at:
+            # Filtering on `renewed_at` spares a fault that another process has just renewed.
             session.execute(delete(JobFault).filter_by(job=fault.job, renewed_at=fault.renewed_at))
         else:
-            job.due_at = 0
+            timer.make_due()
 
     def _run(self) -> None:
         while not self._should_stop.wait(RENEW_SECONDS):
-            # The jobs log an outage, and the doctor names a database that is not migrated.
+            # A database error need not be logged here. The jobs themselves log an outage, and
+            # `samtal doctor` reports a database that is not migrated.
             with suppress(SQLAlchemyError):
                 self.sync()
+
+
+def _store_faults(
+    session: Session, faults: Mapping[str, Fault], stored_faults: Sequence[JobFault], now: datetime
+) -> None:
+    """Insert or renew the faults. A renewed fault keeps its `since`."""
+    stored_failure_times = {stored.job: stored.failed_at for stored in stored_faults}
+    rows = []
+    for job, fault in faults.items():
+        failed_at = fault.failed_at
+        if job in stored_failure_times:
+            # Another replica may have stored a later failure.
+            failed_at = max(failed_at, stored_failure_times[job])
+        rows.append(
+            {
+                "job": job,
+                "since": now,
+                "renewed_at": now,
+                "state": fault.state,
+                "error": fault.error,
+                "failed_at": failed_at,
+            }
+        )
+    upsert_all(session, JobFault, rows, overwrite=["state", "error", "failed_at", "renewed_at"])

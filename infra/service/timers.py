@@ -1,4 +1,9 @@
-"""The `@timer` decorator, which runs a service method on a timer."""
+"""The `@timer` decorator, which makes a service method a background job.
+
+A `Timer` starts a run of its job whenever the job is due. A run calls the method again and again,
+once per batch, until it returns False. If the run had a fault, the next one comes early. The timer
+remembers its latest fault, which `JobMonitor` stores and reports.
+"""
 
 import math
 import time
@@ -23,8 +28,17 @@ log = structlog.get_logger(__name__)
 
 Method = TypeVar("Method", bound=Callable[[Any], bool])
 
-
 JobState = Literal["well", "failing", "skipping", "stalled"]
+"""How a job is doing.
+
+- failing: its last run ended with an error.
+- skipping: it fails on certain records, and handles the others.
+- stalled: a call has not returned after MAX_CALL_SECONDS.
+"""
+
+DUE_NOW = 0.0
+NOT_SCHEDULED = math.inf
+NEVER_RAN = -math.inf
 
 DATABASE_RETRY_SECONDS = 5.0
 MAX_CALL_SECONDS = 900.0
@@ -45,43 +59,61 @@ class Timer(NamekoTimer):
 
     def setup(self) -> None:
         self.records = JobRecords()
-        self.due_at = math.inf
+        """Remembers the records on which the job has failed, so that the job skips them."""
+        self.due_at = NOT_SCHEDULED
+        """The `time.monotonic()` of the next run."""
         self.succeeded_at: datetime | None = None
         self._fault: Fault | None = None
-        self._called_at = math.inf
+        self._call_started_at: float | None = None
+        """The `time.monotonic()` at which the current call began, or None between calls."""
 
     @property
     def is_stalled(self) -> bool:
-        return time.monotonic() - self._called_at > MAX_CALL_SECONDS
+        if self._call_started_at is None:
+            return False
+        return time.monotonic() - self._call_started_at > MAX_CALL_SECONDS
 
     @property
     def fault(self) -> Fault | None:
         """The job's latest fault in this process, until a run succeeds with every record."""
         return Fault("stalled", "", clock.now()) if self.is_stalled else self._fault
 
+    def make_due(self) -> None:
+        """Make the job run within RETRY_SECONDS, however long its interval is."""
+        self.due_at = DUE_NOW
+
     def start(self) -> None:
         self.gt = self.container.spawn_managed_thread(self.run_ticks)
 
     def run_ticks(self) -> None:
-        # nameko's loop uses the wall clock, so it would pause if that clock were set back.
+        """Run the job whenever it is due, until the service stops.
+
+        This replaces nameko's loop, which uses the wall clock, and pauses if that is set back.
+        """
         self.due_at = time.monotonic() + (0 if self.eager else self.interval)
-        ran_at = -math.inf
-        # The wait is limited, because `JobMonitor` can bring `due_at` forward.
-        while not self.should_stop.wait(min(max(self.due_at - time.monotonic(), 0), RETRY_SECONDS)):
+        ran_at = NEVER_RAN
+        while not self.should_stop.wait(self._seconds_to_sleep()):
             if time.monotonic() < self.due_at:
                 continue
             self.due_at = time.monotonic() + self.interval
+            # An idle service leaves out most runs of a frequent job, but never a retry.
             if self._fault or self.resources.database.should_poll(ran_at):
                 ran_at = time.monotonic()
                 self.handle_timer_tick()
 
+    def _seconds_to_sleep(self) -> float:
+        seconds_until_due = max(self.due_at - time.monotonic(), 0)
+        # Wake up now and then, to see whether `make_due` has been called.
+        return min(seconds_until_due, RETRY_SECONDS)
+
     def handle_timer_tick(self) -> None:
+        """Do one run of the job. If it has a fault, bring the next run forward."""
         retry_seconds = RETRY_SECONDS
         try:
             self._run_batches()
         except Exception as error:
             if is_outage(error):
-                outages.database(self.container.service_name).failed(error, self)
+                outages.database(self.container.service_name).failed(error, reporter=self)
                 self._fault = Fault("failing", summary(error), clock.now())
                 retry_seconds = DATABASE_RETRY_SECONDS
             else:
@@ -90,22 +122,26 @@ class Timer(NamekoTimer):
             self.due_at = min(self.due_at, time.monotonic() + retry_seconds)
 
     def _run_batches(self) -> None:
-        for error in self.records.run(self._call):
-            if error:
-                self._note_fault("skipping", error)
+        # `records.run` calls the method until it has no more work. After each call, it yields the
+        # error of a record that it has begun to skip, or None.
+        for record_error in self.records.run(self._call_method):
+            if record_error:
+                self._note_fault("skipping", record_error)
             if self.should_stop.ready():
                 return
+        # If this job's last run failed on the database, the outage may now be over.
         outages.database(self.container.service_name).succeeded_if_awaited(self)
         if not self.records.skipped:
             self._fault = None
             self.succeeded_at = clock.now()
 
-    def _call(self) -> bool:
-        self._called_at = time.monotonic()
+    def _call_method(self) -> bool:
+        """Handle one batch in a nameko worker, and return whether there may be more."""
+        self._call_started_at = time.monotonic()
         try:
             return bool(run_worker(self, (), {}))
         finally:
-            self._called_at = math.inf
+            self._call_started_at = None
 
     def _note_fault(self, state: JobState, error: Exception) -> None:
         self._fault = Fault(state, summary(error), clock.now())

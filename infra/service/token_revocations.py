@@ -1,4 +1,10 @@
-"""Revokes access tokens, and a person's secret links, on an event from the access service."""
+"""Revokes access tokens, and a person's secret links, on an event from the access service.
+
+An access token is valid until it expires, so the access service publishes an event when somebody
+must lose access sooner, for example because their role has ended. A service with the feature mixin
+`TokenRevocations` stores whose tokens were revoked and when, and refuses those issued earlier. Once
+all such tokens have expired, the record is no longer needed.
+"""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -19,7 +25,7 @@ from infra.service.base import Service
 from infra.service.event_handlers import event_handler
 from infra.validation.fields import UnitCode
 
-LAST_TOKEN_PERIOD = timedelta(minutes=2)
+MAX_TOKEN_USE = timedelta(minutes=2)
 """How long a revoked access token could still be in use: its lifetime plus one request."""
 
 
@@ -28,6 +34,7 @@ class TokenRevocation(Base):
 
     __tablename__ = "token_revocation"
 
+    # A hash of the tokens' subject, which is a member's id or a connection's name.
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     issued_before: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
@@ -37,7 +44,9 @@ class RevokedTokens:
     member_id: UUID
     revoked_at: datetime
     includes_own: bool
+    """Whether links mailed to the member are revoked too, besides those created as an officer."""
     kept_units: list[UnitCode]
+    """The units in which the member may still create links, and so keeps the earlier ones."""
 
     @property
     def made_before(self) -> datetime:
@@ -46,7 +55,7 @@ class RevokedTokens:
         It is later than `revoked_at`, because a revoked access token can create links until this
         service receives the revocation.
         """
-        return self.revoked_at + LAST_TOKEN_PERIOD
+        return self.revoked_at + MAX_TOKEN_USE
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,24 +67,27 @@ class RevokedConnectionTokens:
 class TokenRevocations(Service):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        if caller.person is not None or STABLE_ONLY in caller.scopes:
+        # Only people's and connections' tokens are revoked in this way.
+        is_connection = STABLE_ONLY in caller.scopes
+        if caller.person is not None or is_connection:
             with database.read_only() as session:
                 _check_token(session, caller)
 
     @event_handler("access", "tokens_revoked")
     def revoke_tokens(self, session: Session, events: list[Event[RevokedTokens]]) -> None:
         revocations = [event.data for event in events]
-        _store(
-            session,
-            ((str(revocation.member_id), revocation.revoked_at) for revocation in revocations),
-        )
+        subjects_and_times = [
+            (str(revoked.member_id), revoked.revoked_at) for revoked in revocations
+        ]
+        _store(session, subjects_and_times)
         self.revoke_link_tokens(session, revocations)
 
     @event_handler("access", "connection_tokens_revoked")
     def revoke_connection_tokens(
         self, session: Session, events: list[Event[RevokedConnectionTokens]]
     ) -> None:
-        _store(session, ((event.data.name, event.data.revoked_at) for event in events))
+        subjects_and_times = [(event.data.name, event.data.revoked_at) for event in events]
+        _store(session, subjects_and_times)
 
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         """A hook for a service to revoke the secret URLs that it issued, such as calendar links."""
@@ -84,7 +96,8 @@ class TokenRevocations(Service):
 def check_may_create_link_token(session: Session, caller: Caller) -> None:
     """Raise Unauthorized if the caller is a person whose access token has been revoked.
 
-    A lock is held until the commit, so that a concurrent revocation cannot miss the new link.
+    Call this in the transaction that creates a secret link. Its lock makes a revocation wait for
+    the commit. Otherwise the revocation could run in between, and miss the uncommitted link.
     """
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS, shared=True)
     if caller.person is not None:
@@ -94,7 +107,7 @@ def check_may_create_link_token(session: Session, caller: Caller) -> None:
 def _store(session: Session, revocations: Iterable[tuple[str, datetime]]) -> None:
     """Store revocations, given as (the tokens' subject, time), and delete outdated ones."""
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
-    outdated_condition = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
+    outdated_condition = TokenRevocation.issued_before < clock.now() - MAX_TOKEN_USE
     session.execute(delete(TokenRevocation).where(outdated_condition))
     for subject, revoked_at in revocations:
         session.merge(TokenRevocation(digest=digest(subject), issued_before=revoked_at))

@@ -71,21 +71,29 @@ class Config:
     database_url: str | None
     addresses: dict[str, str]
     listen: str | None
+    """The `host:port` to bind, if it differs from the service's own in `addresses`."""
     broker_api: str | None
+    """The URL of RabbitMQ's management API."""
     secrets: Secrets
     log_level: str
     log_format: str
     replica: str
+    """This process's name in the log."""
     young_age: int
+    """Members below this age count as young."""
     backup_minutes: int | None
     traces: str | None
+    """The URL of an OpenTelemetry collector, or None to send no traces."""
     webhook_networks: tuple[str, ...]
+    """The private networks that webhooks may call."""
     public_base_url: str | None
     public_broker: str | None
-    """The network address at which Compose exposes the broker to other systems."""
+    """The URL at which other systems reach Compose's broker."""
     broker_bind: str
+    """The local IP address on which Compose exposes the broker."""
     gateway_address: str | None
     acme_directory: str | None
+    """The certificate authority's URL, unless the party has its own certificate."""
     openid_client: OpenIdClient | None
     single_sign_on_field: str
     """The member field that is compared with a single sign-on user's id to find the member.
@@ -106,6 +114,7 @@ class Config:
         if self.database_url is None:
             return (self.home / DEMO_FILE).exists()
         url = urlsplit(self.database_url)
+        # Both the URL and DEMO_DATABASE still contain the placeholder `{service}`.
         # The query parameter `dbname` would override the name in the path.
         return url.path == f"/{DEMO_DATABASE}" and "dbname" not in parse_qs(url.query)
 

@@ -93,7 +93,12 @@ def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -
 
 
 def _read_rate(env: Env) -> tuple[int, Quota | None]:
-    if match := RATE.fullmatch(env.str("SAMTAL_MAIL_RATE", str(DEFAULT_RATE)).strip()):
+    """Read a rate per second, such as `20` or `20/s`, or else a quota, such as `500/h`.
+
+    Zero messages, as in `0/h`, gives the rate 0, which pauses sending.
+    """
+    match = RATE.fullmatch(env.str("SAMTAL_MAIL_RATE", str(DEFAULT_RATE)).strip())
+    if match:
         messages = int(match[1])
         period = PERIODS.get(match[2])
         if messages and period:

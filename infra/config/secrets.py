@@ -1,4 +1,8 @@
-"""An installation's keys, read from the environment or generated in embedded mode."""
+"""An installation's keys, read from the environment or generated in embedded mode.
+
+Embedded mode keeps the keys that are not configured in its home folder: the data keys in FILE, and
+the token key in TOKEN_FILE.
+"""
 
 import hmac
 import json
@@ -23,24 +27,34 @@ from infra.core.errors import ConfigError, ObsoleteData
 
 FILE = "secrets.json"
 TOKEN_FILE = "token-key.json"  # noqa: S105
-"""The file with embedded mode's signing key. It is separate because people keep copies of FILE."""
+"""The token key has a file of its own, because operators keep copies of FILE for their backups.
+
+Anybody with such a copy could otherwise also sign tokens.
+"""
 
 
 @dataclass(frozen=True)
 class Secrets:
     """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    Each process gets only the keys that it needs. `signing_key` is for the access service and the
-    operator, `service_key` for the other services, and `data_keys` for processes that read personal
-    data or ballots. The access service gets `webhook_keys` instead of `data_keys`.
+    Tokens are signed in one of two ways:
+
+    - With `token_key`, a shared secret that both signs and verifies. Embedded mode uses this.
+    - With key pairs, so that each process gets only the private key that it needs: `signing_key` or
+      `service_key`. Every process verifies tokens with the public keys from `token_jwks`.
     """
 
     token_key: str | None = None
     token_jwks: str | None = None
+    """Where to find the public keys, as a JSON Web Key Set."""
     signing_key: str | None = None
+    """Signs tokens for any caller. Only the access service and the operator have it."""
     service_key: str | None = None
+    """Signs only the tokens with which one service calls the others."""
     data_keys: tuple[str, ...] = ()
+    """The keys for personal data and ballots. The first encrypts, and all of them can decrypt."""
     webhook_keys: tuple[str, ...] = ()
+    """The keys for webhooks' secrets, which the access service gets instead of `data_keys`."""
 
     @property
     def can_sign(self) -> bool:
@@ -85,29 +99,38 @@ def derive_webhook_keys(data_keys: Iterable[str]) -> tuple[str, ...]:
 def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) -> Secrets:
     """Return the keys for embedded mode.
 
-    Keys that are not configured come from files in the `home` folder. A data key is
-    generated only for a new folder, and only if none is configured. Raises ConfigError if the
-    folder is unusable, or if the data key is lost.
+    A key that is not configured comes from its file in `home`. Raises ConfigError if the folder is
+    unusable, or if the process `decrypts` personal data and has no data key.
     """
-    needs_token_key = not (configured.token_key or configured.token_jwks)
     try:
         home.mkdir(parents=True, exist_ok=True)
-        if configured.data_keys and not needs_token_key:
-            return configured
-        if not (home / FILE).exists():
-            _create(home / FILE, data_keys=[] if configured.data_keys else [new_data_key(home)])
-        stored = stored_data_keys(home)
-        token_key = _token_key(home / TOKEN_FILE) if needs_token_key else configured.token_key
+        secrets = _complete_from_files(home, configured)
     except OSError as error:
         raise ConfigError(
             f"can't use the folder {home}: {error.strerror}. "
             "Set SAMTAL_HOME to a folder that belongs to you, on a disk with some space."
         ) from error
-    if decrypts and not (configured.data_keys or stored):
+    if decrypts and not secrets.data_keys:
         raise ConfigError(
             f"the data key of {home} is kept elsewhere. Set SAMTAL_DATA_KEY_FILE to its file."
         )
-    return replace(configured, token_key=token_key, data_keys=configured.data_keys or stored)
+    return secrets
+
+
+def _complete_from_files(home: Path, configured: Secrets) -> Secrets:
+    """Add the keys that `configured` lacks, creating their files on the first run."""
+    has_token_setting = bool(configured.token_key or configured.token_jwks)
+    if configured.data_keys and has_token_setting:
+        return configured
+    if not (home / FILE).exists():
+        # An empty list records that the operator keeps the data key elsewhere.
+        generated_keys = [] if configured.data_keys else [new_data_key(home)]
+        _create(home / FILE, data_keys=generated_keys)
+    stored_keys = stored_data_keys(home)
+    secrets = replace(configured, data_keys=configured.data_keys or stored_keys)
+    if has_token_setting:
+        return secrets
+    return replace(secrets, token_key=_stored_token_key(home / TOKEN_FILE))
 
 
 def new_data_key(home: Path) -> str:
@@ -123,7 +146,7 @@ def new_data_key(home: Path) -> str:
 def stored_data_keys(home: Path) -> tuple[str, ...]:
     """Return the data encryption keys that are stored in the `home` folder.
 
-    Raises ConfigError if their file is damaged, and ObsoleteData for a release candidate's folder.
+    Raises ConfigError if their file is damaged, and ObsoleteData if it has an unsupported format.
     """
     path = home / FILE
     if not path.exists():
@@ -137,6 +160,7 @@ def stored_data_keys(home: Path) -> tuple[str, ...]:
             f"{path} is damaged. It may have the data key: restore the file from your copy."
         ) from error
     if "token_key" in stored:
+        # Only early versions kept both keys in this file, and their data cannot be upgraded.
         raise ObsoleteData.of_folder(home)
     return data_keys
 
@@ -151,8 +175,8 @@ def remove_data_keys(home: Path) -> None:
     Path(draft.name).replace(home / FILE)
 
 
-def _token_key(path: Path) -> str | None:
-    """Return the signing key in `path`, which is generated if the file is missing."""
+def _stored_token_key(path: Path) -> str | None:
+    """Return the token key in `path`, which is generated if the file is missing."""
     if not path.exists():
         _create(path, token_key=random_source.token_urlsafe(48))
     try:
@@ -163,7 +187,7 @@ def _token_key(path: Path) -> str | None:
 
 
 def _create(path: Path, **keys: object) -> None:
-    # Only its owner can read a temporary file.
+    """Create a JSON file of keys, unless it exists. Only its owner will be able to read it."""
     with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent) as draft:
         _write(draft.file, keys)
         # `link` fails if the file exists, so only one of two concurrent processes creates the keys.

@@ -101,7 +101,7 @@ def _time_zone_in(first_year: int, last_year: int) -> Timezone:
     return Timezone.from_tzinfo(clock.TIME_ZONE, first_date=first, last_date=last)
 
 
-def _escapable(text: str | None) -> str | None:
+def _normalise_line_breaks(text: str | None) -> str | None:
     """Normalise all line breaks to LF.
 
     icalendar does not escape other line breaks, and parsers would truncate the text at them.
@@ -114,9 +114,9 @@ def _event(occasion: Occasion, stamp: datetime) -> Event:
     return Event.new(
         uid=occasion.uid,
         stamp=stamp,
-        summary=_escapable(occasion.title),
-        description=_escapable(occasion.about),
-        location=_escapable(occasion.place),
+        summary=_normalise_line_breaks(occasion.title),
+        description=_normalise_line_breaks(occasion.about),
+        location=_normalise_line_breaks(occasion.place),
         start=occasion.starts,
         end=occasion.ends,
         sequence=occasion.sequence,

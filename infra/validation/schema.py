@@ -6,12 +6,17 @@ The type and the default of a field say everything about it:
     name: Annotated[str, Text(1, 100)]  # a field or validators refine the type
     email: Email | None = None          # may be null, and may be left out
     note: str = UNSET                   # stays UNSET if it is left out
+
+`load` validates JSON values and builds the dataclass, and `dump` does the reverse. Requests from
+outside must have no unknown fields. Events and internal calls are loaded with `ignore_unknown`,
+because their sender may already run a newer version.
 """
 
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import MISSING, dataclass, is_dataclass
+from dataclasses import Field as DataclassField
 from dataclasses import fields as dataclass_fields
 from datetime import date, datetime
 from inspect import get_annotations
@@ -85,8 +90,8 @@ class TypedSchema(Schema):
 
         Reporting each unknown field would be slow.
         """
-        most = len(self.fields) + MAX_UNKNOWN_FIELDS
-        if self.unknown == RAISE and isinstance(data, dict) and len(data) > most:
+        max_fields = len(self.fields) + MAX_UNKNOWN_FIELDS
+        if self.unknown == RAISE and isinstance(data, dict) and len(data) > max_fields:
             raise ValidationError(
                 f"Has {len(data)} fields. Send only the {len(self.fields)} that are documented."
             )
@@ -114,54 +119,72 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     declared = {}
     for attribute in dataclass_fields(cls):
         field = _field_of(hints[attribute.name], ignore_unknown)
-        declared[attribute.name] = field
-        default = attribute.default if _has_own_default(cls, attribute.name) else MISSING
+        default = _default_of(cls, attribute)
         field.required = default is MISSING and attribute.default_factory is MISSING
         # The dataclass fills in its defaults. This only shows them in OpenAPI.
         if default is not MISSING and default is not None:
             field.load_default = default
+        declared[attribute.name] = field
     schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
     schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
+    # Input from outside can be huge, so other requests may run while it is validated. What comes
+    # from Samtal's own services is loaded without a pause. The consumer relies on that: if it took
+    # a batch while an event was being added to its list, the event would be lost.
+    is_from_outside = not ignore_unknown
     for field in schema.fields.values():
-        # Events are loaded with `ignore_unknown`, and a consumer must not yield while it does so.
-        _limit_cost(field, takes_turns=not ignore_unknown)
+        _limit_cost(field, lets_others_run=is_from_outside)
     return schema
 
 
-def _has_own_default(cls: type[Any], name: str) -> bool:
-    """Whether the class that last declared a dataclass field also gave it a default."""
-    return next(name in vars(base) for base in cls.__mro__ if name in get_annotations(base))
+def _default_of(cls: type[Any], attribute: DataclassField[Any]) -> Any:
+    """Return the default that the field's latest declaration gives, or MISSING.
+
+    If a base class has `unit: str | None = None` and its subclass `unit: str`, Python keeps the
+    default None. We want the subclass to make the field required instead.
+    """
+    declaring_class = next(base for base in cls.__mro__ if attribute.name in get_annotations(base))
+    has_own_default = attribute.name in vars(declaring_class)
+    return attribute.default if has_own_default else MISSING
 
 
 def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
-    """Build the marshmallow field for a type hint, using its annotated field and validators."""
-    origin = get_origin(hint)
-    arguments = get_args(hint)
-    if origin is Annotated:
-        annotated = [argument for argument in arguments[1:] if isinstance(argument, fields.Field)]
-        if any(
-            annotated_field.required
-            or annotated_field.allow_none
-            or annotated_field.load_default is not missing
-            for annotated_field in annotated
-        ):
-            raise TypeError("Use a default and `| None`, not required, load_default or allow_none.")
-        # An alias shares its field among all its uses.
-        field = copy(annotated[-1]) if annotated else _field_of(arguments[0], ignore_unknown)
-        field.validators = [*field.validators, *filter(callable, arguments[1:])]
-        field.allow_none |= _without_none(arguments[0]) is not None
-        return field
-    if (inner := _without_none(hint)) is not None:
-        field = _field_of(inner, ignore_unknown)
+    """Build the marshmallow field for a type hint."""
+    if get_origin(hint) is Annotated:
+        return _annotated_field(hint, ignore_unknown)
+    if _is_optional(hint):
+        [other_type] = _types_besides_none(hint)
+        field = _field_of(other_type, ignore_unknown)
         field.allow_none = True
         return field
     return _plain_field(hint, ignore_unknown)
 
 
-def _without_none(hint: Any) -> Any:
-    """Return X for `X | None`, and None for any other type."""
-    others = [argument for argument in get_args(hint) if argument is not NoneType]
-    return others[0] if get_origin(hint) in (Union, UnionType) and len(others) == 1 else None
+def _annotated_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
+    """Build the field for `Annotated[type, ...]`, which can add fields and validators.
+
+    If there are several fields, as when an annotated type is annotated again, the last one is used.
+    """
+    base_type, *extras = get_args(hint)
+    given_fields = [extra for extra in extras if isinstance(extra, fields.Field)]
+    validators = [extra for extra in extras if callable(extra)]
+    for given in given_fields:
+        if given.required or given.allow_none or given.load_default is not missing:
+            raise TypeError("Use a default and `| None`, not required, load_default or allow_none.")
+    # All uses of an alias such as `Email` share one field object, so only a copy may be changed.
+    field = copy(given_fields[-1]) if given_fields else _field_of(base_type, ignore_unknown)
+    field.validators = [*field.validators, *validators]
+    if _is_optional(base_type):
+        field.allow_none = True
+    return field
+
+
+def _is_optional(hint: Any) -> bool:
+    """Whether the hint is `X | None`."""
+    return get_origin(hint) in (Union, UnionType) and len(_types_besides_none(hint)) == 1
+
+
+def _types_besides_none(union: Any) -> list[Any]:
+    return [member for member in get_args(union) if member is not NoneType]
 
 
 def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
@@ -180,40 +203,53 @@ def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     return PLAIN_FIELDS[hint]()
 
 
-def _limit_cost(field: fields.Field[Any], *, takes_turns: bool) -> None:
-    """Modify a field so that validating a huge input cannot stall the process.
+def _limit_cost(field: fields.Field[Any], *, lets_others_run: bool) -> None:
+    """Modify a field, and those inside it, so that a huge input cannot stall the process.
 
-    Each value's maximum length is checked first, because the other checks are slow on long input.
-    With `takes_turns`, other requests can run between any two values.
+    marshmallow checks a list's length only after it has validated every item, so the maximum length
+    is also checked beforehand. With `lets_others_run`, other requests can run between two values.
     """
-    kind: type[Any] = str
-    inner_fields: list[fields.Field[Any] | None] = []
-    if isinstance(field, fields.List):
-        kind = list
-        inner_fields = [field.inner]
-    elif isinstance(field, fields.Dict):
-        kind = dict
-        inner_fields = [field.key_field, field.value_field]
-    for inner in filter(None, inner_fields):
-        _limit_cost(inner, takes_turns=takes_turns)
-    lengths = [
-        validator for validator in field.validators if isinstance(validator, validate.Length)
+    for inner in _inner_fields(field):
+        _limit_cost(inner, lets_others_run=lets_others_run)
+    first_steps = [
+        _early_length_check(field, validator)
+        for validator in field.validators
+        if isinstance(validator, validate.Length)
     ]
-    checks = [_length_check(kind, length) for length in lengths]
-    field.pre_load = [*checks, *([_take_turn] if takes_turns else []), *field.pre_load]
+    if lets_others_run:
+        first_steps.append(_let_others_run)
+    field.pre_load = [*first_steps, *field.pre_load]
 
 
-def _take_turn(value: Any) -> Any:
+def _inner_fields(field: fields.Field[Any]) -> list[fields.Field[Any]]:
+    if isinstance(field, fields.List):
+        return [field.inner]
+    if isinstance(field, fields.Dict):
+        return [inner for inner in (field.key_field, field.value_field) if inner is not None]
+    return []
+
+
+def _let_others_run(value: Any) -> Any:
     cooperative_yield()
     return value
 
 
-def _length_check(kind: type[Any], length: validate.Length) -> Callable[[Any], Any]:
-    high = sys.maxsize if length.max is None else length.max
+def _early_length_check(field: fields.Field[Any], length: validate.Length) -> Callable[[Any], Any]:
+    """Return a `pre_load` step that refuses a value which is longer than `length` allows."""
+    expected_type: type[Any]
+    if isinstance(field, fields.List):
+        expected_type = list
+    elif isinstance(field, fields.Dict):
+        expected_type = dict
+    else:
+        expected_type = str
+    max_length = sys.maxsize if length.max is None else length.max
 
     def check(value: Any) -> Any:
-        # Calling the `length` validator raises its ValidationError.
-        return length(value) if isinstance(value, kind) and len(value) > high else value
+        # A value of another type is left to the field, which has a better message for it.
+        if isinstance(value, expected_type) and len(value) > max_length:
+            length(value)  # This raises the validator's own ValidationError.
+        return value
 
     return check
 
@@ -242,6 +278,7 @@ def first_errors(messages: Any, limit: int = MAX_ERRORS) -> dict[str, list[str]]
 def _flatten(messages: Any, prefix: str) -> Iterator[tuple[str, list[str]]]:
     if isinstance(messages, Mapping):
         for key, value in messages.items():
+            # marshmallow puts the errors about a whole object under the key `_schema`.
             name = prefix if key == "_schema" else f"{prefix}.{safe_field_name(key)}".lstrip(".")
             yield from _flatten(value, name)
     else:

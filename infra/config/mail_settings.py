@@ -133,7 +133,8 @@ def _parse_server(name: str, url: str | None, ports: dict[str, int]) -> MailServ
     )
     try:
         parts = urlsplit(url)
-        port = parts.port or ports[parts.scheme]
+        default_port = ports[parts.scheme]
+        port = parts.port or default_port
     except (ValueError, KeyError):
         # The error's own text can quote the password.
         raise ConfigError(remedy) from None

@@ -23,7 +23,13 @@ def test_url_gives_server_and_decoded_login() -> None:
 
 @pytest.mark.parametrize(
     "url",
-    ["relay:25", "http://a:secret@relay", "smtp://a:secret/x@relay", "smtp+plain://a:secret@relay"],
+    [
+        "relay:25",
+        "http://a:secret@relay",
+        "http://a:secret@relay:25",
+        "smtp://a:secret/x@relay",
+        "smtp+plain://a:secret@relay",
+    ],
 )
 def test_wrong_url_is_refused_without_its_password(url: str) -> None:
     with pytest.raises(ConfigError, match="SAMTAL_SMTP_URL") as error:

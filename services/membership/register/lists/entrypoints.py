@@ -192,7 +192,7 @@ class ListEntrypoints(EntrypointsBase):
         headers: RequiredPurpose,
     ) -> SearchResponse:
         """Search for members in the caller's units. Each result is recorded in the access log."""
-        if body.personal_number is not None:
+        if body.personal_number or body.member_number:
             self.caller.require(PERSONAL_SCOPE)
         unit = body.unit or self.caller.unit
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)

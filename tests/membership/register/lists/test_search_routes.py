@@ -73,6 +73,18 @@ def test_search_is_treated_as_access_to_personal_data(membership: Client, svea: 
     assert membership.post("/members/search", {"name": "Sigrun"}, token=token)[0] == 403
 
 
+@pytest.mark.parametrize("path", ["/members/search", "/member-list/search"])
+@pytest.mark.parametrize("number", [{"personal_number": "800102-1230"}, {"member_number": "7"}])
+def test_search_by_number_needs_the_scope_that_shows_numbers(
+    membership: Client, path: str, number: Row
+) -> None:
+    token = membership.token("membership:read membership:contacts")
+
+    response = membership.with_purpose(path, number, token)
+
+    assert "lacks the scope membership:personal" in response.text
+
+
 def test_search_results_are_truncated_to_fifty_matches(membership: Client) -> None:
     member = {"unit": "1281", "joined_on": "2024-05-06", "source": "digital", "name": "Ulf Lund"}
     for count, truncated in ((50, False), (1, True)):

@@ -96,8 +96,7 @@ def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Client, 
         else:
             path = f"/conversations/{stored['id']}/correct" if way == "correction" else ""
             status, refusal = campaign.post(path or "/conversations", sent)
-            assert changes == changes
-            assert status == 422
+            assert status == 422, changes
         assert set(refusal["errors"]) == {field}, changes
     assert [row for row in list_items(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
 

@@ -306,8 +306,7 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 def test_invalid_fields_are_reported_in_single_and_batch_registration(membership: Client) -> None:
     for field, value in BAD_MEMBERS:
         status, problem = membership.post("/members", join_body(**{field: value}))
-        assert field == field
-        assert status == 422
+        assert status == 422, field
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
     items = [join_body(**{field: value}) for field, value in BAD_MEMBERS]

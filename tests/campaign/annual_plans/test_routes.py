@@ -300,9 +300,7 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Clien
     for method, to, good, bad in sent:
         for changes, field in bad:
             status, problem = campaign.call(method, to, {**good, **changes})
-            assert to == to
-            assert changes == changes
-            assert status == 422
+            assert status == 422, (to, changes)
             assert {name.split(".")[0] for name in problem["errors"]} == {field.split(".")[0]}
     assert counts() == before
     assert len(campaign.get(path)[1]["entries"]) == 1

@@ -231,13 +231,11 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(
     bad = f"/areas/{areas['bad']}"
     for changes, fields in BAD_VISITS:
         result = campaign.log_visit(visit(areas["bad"], **changes))
-        assert changes == changes
-        assert set(result["errors"]) == fields
+        assert set(result["errors"]) == fields, changes
     for changes, fields in BAD_TALLIES:
         body = {"on": ON, **NUMBERS, **changes}
         status, problem = campaign.post(f"/areas/{areas['tally']}/tallies", body)
-        assert changes == changes
-        assert status == 422
+        assert status == 422, changes
         assert set(problem["errors"]) == fields
     status, problem = campaign.post(f"{bad}/tallies", {"on": ON, **NUMBERS})
     assert status == 422

@@ -134,8 +134,7 @@ def test_invalid_role_returns_422_and_is_not_stored(
     member = post_member_id(membership)
     for changes, fields in BAD_ROLES:
         status, problem = membership.post("/roles", {**role_body(member), **changes})
-        assert changes == changes
-        assert status == 422
+        assert status == 422, changes
         assert set(problem["errors"]) == fields, changes
     assert membership.get(f"/roles?member_id={member}")["items"] == []
 

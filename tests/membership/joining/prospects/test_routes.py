@@ -183,8 +183,7 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Client) -> N
     before = membership.get("/prospects?limit=500")
     for field, value in BAD_PROSPECTS:
         status, problem = membership.post("/prospects", prospect_body(**{field: value}))
-        assert field == field
-        assert status == 422
+        assert status == 422, field
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
     status, problem = membership.post("/prospects", {})

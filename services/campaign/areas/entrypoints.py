@@ -27,7 +27,7 @@ from services.campaign.areas.election_districts import (
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.conversations.permissions import check_own
-from services.campaign.door_knocking.limits import check_done
+from services.campaign.door_knocking.area_limits import check_done_has_doors
 
 EXPIRY_BATCH_SIZE = 500
 """How many expired area assignments one transaction ends. Small batches keep row locks short."""
@@ -156,7 +156,7 @@ class AreaEntrypoints(Service):
         assignment = released.value
         check_own(self.caller, assignment.assignee)
         if released.has_changed:
-            check_done(session, self.caller, assignment)
+            check_done_has_doors(session, self.caller, assignment)
         return assignment
 
     @http("GET", "/areas/<uuid:area_id>/next", "campaign:read")

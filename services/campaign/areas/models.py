@@ -10,6 +10,8 @@ from infra.database.idempotent_create import Replayable
 from services.campaign.known_members import lock_merges
 
 MAX_ROUNDS = 100
+NEVER_VISITED_ROUND = 0
+"""The `round` of a door that has no visits. An area's first round is 1."""
 
 MAX_DURATION = timedelta(days=90)
 MAX_BACKDATING = timedelta(days=7)

@@ -351,10 +351,10 @@ class ConversationEntrypoints(Service):
         """Log the reports. A volunteer's reports get their name, and count towards their limits."""
         if is_volunteer(self.caller):
             reports = [replace(report, logged_by=self.caller.subject) for report in reports]
-        limits = DailyLimits(session, self.caller, Conversation, reports)
+        limits = DailyLimits.lock(session, self.caller, Conversation, reports)
         # `add_conversations` counts a report towards the day's limit, and raises if it is exceeded.
         return use_cases.log_conversations(
-            session, tree, reports, check_limits=limits.add_conversations
+            session, tree, reports, check_limits=limits.count_conversations
         )
 
     def _store_batch_part(

@@ -3,17 +3,13 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import date, datetime, timedelta
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid
 from infra.localisation import clock
-from infra.programme.tree import Tree
 from services.campaign.areas.models import AreaAssignment
-from services.campaign.campaigns.campaigns import Campaign
-from services.campaign.conversations.schemas import DoorConversations
 
 CLOCK_TOLERANCE = timedelta(minutes=10)
 """The allowed clock skew between a phone and the server."""
@@ -61,43 +57,3 @@ def assignment_on(assignments: Iterable[AreaAssignment], day: date) -> AreaAssig
 
 def _end(assignment: AreaAssignment) -> datetime:
     return assignment.ended_at or assignment.until
-
-
-def check_campaign_day(
-    tree: Tree, assignment: AreaAssignment, campaign: Campaign | None, field: str, day: date
-) -> None:
-    """Raise Invalid if the area was assigned for a campaign that is not running on `day`.
-
-    `field` is the name of the request field that the error refers to.
-    """
-    if campaign is None or (campaign.includes(tree, assignment.unit) and campaign.is_open(day)):
-        return
-    last = f" to {campaign.last_day}" if campaign.last_day else ""
-    period = f"The area is for a campaign from {campaign.starts_on}{last}."
-    raise invalid(field, f"{period} After the campaign, release the area and get it again.")
-
-
-def door_report(
-    assignment: AreaAssignment,
-    report_id: UUID,
-    day: date,
-    count: int,
-    topics: list[str],
-    part: str = "conversation",
-) -> DoorConversations:
-    """Build the report of the conversations held at one door, or in one area during a day."""
-    return DoorConversations(
-        id=uuid5(report_id, part),
-        area_id=assignment.area_id,
-        round=assignment.round,
-        door_report_id=report_id,
-        topic_group=uuid5(assignment.id, f"held on {day}, logged on {clock.today()}"),
-        unit=assignment.unit,
-        arena="door",
-        held_on=day,
-        count=count,
-        campaign_id=assignment.campaign_id,
-        topics=topics,
-        logged_by=assignment.assignee,
-        workplace=None,
-    )

@@ -1,6 +1,19 @@
+"""The routes for door-knocking: handing out areas, and logging and voiding visits and tallies.
+
+Officers have the scope `campaign:write`. A caller with only `campaign:report` is a volunteer, whom
+the routes restrict in three ways:
+
+- `check_reference` and `check_own` refuse a volunteer who names another person as the assignee, or
+  who touches another person's report.
+- `check_day` refuses a phone that signed in with a canvass's link, if the link was not valid on the
+  report's day. Its second argument is the field that the error names.
+- `DailyLimits` and `check_hand_out` limit how much such a phone can report and take.
+"""
+
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -14,7 +27,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
 from infra.transport.http import batch
-from infra.transport.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.areas.doors import AreaSummary, area_summaries, get_area_summary
@@ -32,6 +45,7 @@ from services.campaign.conversations.schemas import (
     with_dropped_topics,
 )
 from services.campaign.door_knocking import schemas, visits, void
+from services.campaign.door_knocking.area_limits import check_hand_out
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from services.campaign.door_knocking.hand_outs import (
     HandOutRequest,
@@ -44,7 +58,7 @@ from services.campaign.door_knocking.hand_outs import (
     list_held_areas,
     take_back_areas,
 )
-from services.campaign.door_knocking.limits import DailyLimits, check_hand_out
+from services.campaign.door_knocking.limits import DailyLimits
 from services.campaign.door_knocking.results import (
     DoorResultsQuery,
     DoorResultsResponse,
@@ -59,6 +73,8 @@ RETENTION_BATCH_SIZE = 10
 
 The batch is small because the transaction blocks new visits in the affected areas.
 """
+VOID_BATCH_SIZE = 200
+"""The number of a device's conversation reports that are voided in one transaction."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,10 +109,12 @@ class DoorKnockingEntrypoints(Service):
         """Assign the next free area of a unit or of a door-knocking activity."""
         check_reference(self.caller, "assignee", body.assignee)
         check_hand_out(session, self.caller, body)
+        # The assignee may be a member, who must not leave or be merged until this has committed.
         lock_merges(session)
         if body.unit is not None:
             return hand_out_area_of_unit(session, tree, body.unit, body)
         activity = session.get(Activity, body.activity_id)
+        # A board meeting is confidential, so the error must not reveal that it exists.
         if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
         self.caller.require_access(tree, activity.unit)
@@ -127,24 +145,13 @@ class DoorKnockingEntrypoints(Service):
 
         A visit with the outcome `conversation` also logs a conversation report.
         """
-        dropped: dict[UUID, list[str]] = {}
-
-        def store(part: LoadedItems[schemas.VisitRequest]) -> list[CreateResult[Visit]]:
-            with self.database.transaction() as session:
-                tree = self.units.tree(session)
-                limits = DailyLimits(session, self.caller, Visit, part.valid_items)
-                area_ids = {visit.area_id for visit in part.valid_items}
-                areas = area_summaries(session, area_ids, lock=True)
-                part.check(lambda visit: self._check_visit_area(tree, areas, visit))
-                outcomes = visits.log_visits(
-                    session, tree, areas, part.valid_items, self._reporter, limits.add_visit
-                )
-                stored = zip(part.valid_items, (outcome.value for outcome in outcomes), strict=True)
-                dropped.update(find_dropped_topics(session, stored))
-            return outcomes
-
-        response = batch.store_items(schemas.VisitRequest, body.items, store, self.event_wait)
-        return with_dropped_topics(response, dropped)
+        # By visit id, the topics that were not counted, for example because they are unknown.
+        dropped_topics: dict[UUID, list[str]] = {}
+        store_part = partial(self._store_visits, dropped_topics=dropped_topics)
+        # `store_items` validates the items, and calls `store_part` for 200 of them at a time.
+        # It uses `event_wait` to wait and retry if a copy, such as the unit tree, lags.
+        response = batch.store_items(schemas.VisitRequest, body.items, store_part, self.event_wait)
+        return with_dropped_topics(response, dropped_topics)
 
     @http(
         "POST",
@@ -160,7 +167,8 @@ class DoorKnockingEntrypoints(Service):
         """Log a tally: the number of doors with each outcome, for one area and day."""
         # The phone must be locked before the area, so this route loads the area itself instead of
         # receiving it as an argument.
-        DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
+        limits = DailyLimits.lock(session, self.caller, Tally, [body])
+        limits.count_tally(body)
         area = get_area_summary(session, area_id, lock=True)
         self.caller.require_access(tree, area.unit)
         created = log_tally(session, tree, area, body)
@@ -187,7 +195,9 @@ class DoorKnockingEntrypoints(Service):
         visit, area = void.lock_report(session, Visit, visit_id)
         self.authorise_unit(session, area.unit)
         self._check_own(session, visit)
-        check_day(self.caller, "id", clock.day_of(min(visit.visited_at, visit.logged_at)))
+        # A fast phone clock can put `visited_at` after the time when the visit arrived.
+        day = clock.day_of(min(visit.visited_at, visit.logged_at))
+        check_day(self.caller, "id", day)
         void.void_visits(session, {area.id: area}, [visit], body.reason)
         door = session.get_one(Door, visit.door_id).reference
         return from_attributes(schemas.VisitResponse, visit, area_id=area.id, door=door)
@@ -221,11 +231,7 @@ class DoorKnockingEntrypoints(Service):
         for area_id in area_ids:
             with self.database.transaction() as session:
                 voided.update(void.void_in_area(session, area_id, body))
-        count = PART_ITEMS
-        while count == PART_ITEMS:
-            with self.database.transaction() as session:
-                count = void.void_conversations(session, tree, body, PART_ITEMS)
-            voided["conversations"] += count
+        voided["conversations"] = self._void_remaining_conversations(tree, body)
         return schemas.DeviceVoidResponse(**voided)
 
     @http("GET", "/door-results", "campaign:read")
@@ -235,10 +241,41 @@ class DoorKnockingEntrypoints(Service):
         """Show one day's door-knocking results for a unit and the units below it."""
         return door_results(session, tree, query.unit, query.on)
 
+    # Deletes the visits of rounds that ended long ago, and keeps the rounds' totals.
     @timer(interval=3600, eager=True)
     def delete_outcomes(self) -> bool:
         with self.database.transaction() as session:
             return delete_outcomes(session, clock.now(), RETENTION_BATCH_SIZE) > 0
+
+    def _store_visits(
+        self, part: LoadedItems[schemas.VisitRequest], dropped_topics: dict[UUID, list[str]]
+    ) -> list[CreateResult[Visit]]:
+        """Log one part of a batch in its own transaction, and add to `dropped_topics`."""
+        with self.database.transaction() as session:
+            tree = self.units.tree(session)
+            limits = DailyLimits.lock(session, self.caller, Visit, part.valid_items)
+            area_ids = {visit.area_id for visit in part.valid_items}
+            areas = area_summaries(session, area_ids, lock=True)
+            # A visit that fails this check is rejected, and removed from `valid_items`.
+            part.check(lambda visit: self._check_visit_area(tree, areas, visit))
+            requests = part.valid_items
+            results = visits.log_visits(
+                session, tree, areas, requests, self._reporter, limits.count_visit
+            )
+            # The value is None for a visit that was refused.
+            rows = [result.value for result in results]
+            dropped_topics.update(find_dropped_topics(session, zip(requests, rows, strict=True)))
+        return results
+
+    def _void_remaining_conversations(self, tree: Tree, request: schemas.DeviceVoidRequest) -> int:
+        """Void the device's conversation reports that are not voided yet. Return their number."""
+        total = 0
+        while True:
+            with self.database.transaction() as session:
+                count = void.void_conversations(session, tree, request, VOID_BATCH_SIZE)
+            total += count
+            if count < VOID_BATCH_SIZE:
+                return total
 
     def _check_own(self, session: Session, report: Visit | Tally) -> None:
         check_own(self.caller, session.get_one(AreaAssignment, report.assignment_id).assignee)

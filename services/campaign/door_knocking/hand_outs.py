@@ -1,12 +1,17 @@
-"""Hands out free areas to volunteers, lists a volunteer's areas and takes them back."""
+"""Hands out free areas to volunteers, lists a volunteer's areas and takes them back.
+
+To hand out an area is to assign whichever free area is next, among those of a unit or an activity.
+The volunteer's phone then lists the areas that it holds, with the doors to knock on. An area's
+`mode` says whether the volunteer reports each door (`visits`) or only totals (`tally`).
+"""
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
@@ -48,8 +53,8 @@ from services.campaign.areas.use_cases import lock_unit
 from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText
 
-MAX_DOORS = 200
-"""The maximum number of an area's doors to list for a volunteer who reports only totals.
+MAX_DOORS_IN_TALLY_MODE = 200
+"""The maximum number of an area's next doors to list for a volunteer who reports only totals.
 
 No volunteer visits this many doors in one canvass.
 """
@@ -161,8 +166,15 @@ def hand_out_area_of_activity(
 
 
 def _find_replayed(session: Session, request: HandOutRequest) -> AreaAssignment | None:
+    """Return the assignment that this request created earlier, or None if the id is new.
+
+    Raises Conflict if the id was used with other values, or by another caller than the one whose
+    request is being handled.
+    """
     stored = session.get(AreaAssignment, request.id)
-    if stored and not (was_created_by_caller(stored) and is_replay(stored, request)):
+    if stored is None:
+        return None
+    if not was_created_by_caller(stored) or not is_replay(stored, request):
         raise Conflict("id_in_use", ID_IN_USE)
     return stored
 
@@ -170,31 +182,47 @@ def _find_replayed(session: Session, request: HandOutRequest) -> AreaAssignment 
 def _lock_next_area(
     session: Session, eligible_condition: ColumnElement[bool], request: HandOutRequest
 ) -> Area:
-    """Lock and return the next free area. Raises Conflict if there is none.
-
-    Areas in an earlier door-knocking round come first. Within a round, areas that have not been
-    assigned yet come first, and areas that cover a whole election district come last.
-    """
-    assigned_in_round_condition = exists().where(ASSIGNMENT_IN_ROUND_CONDITION)
-    whole_district_condition = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)
+    """Lock and return the next free area. Raises Conflict if there is none."""
+    free_condition = area_status(request.assigned_at or clock.now()) == "free"
     query = (
         select(Area)
-        .where(eligible_condition, area_status(request.assigned_at or clock.now()) == "free")
-        .order_by(
-            Area.round,
-            whole_district_condition,
-            assigned_in_round_condition,
-            Area.created_at,
-            Area.id,
-        )
+        .where(eligible_condition, free_condition)
+        .order_by(*_hand_out_order())
         .limit(1)
+        .with_for_update()
+        # Overwrite any older values of the area that the session has already loaded.
         .execution_options(populate_existing=True)
     )
-    while (area := session.scalars(query.with_for_update()).one_or_none()) is not None:
-        # Another request may have taken the area while this one waited for the lock.
+    while True:
+        area = session.scalars(query).one_or_none()
+        if area is None:
+            raise Conflict("no_free_area", "No area is free. Every area is assigned or done.")
+        # Another request may have assigned the area while this one waited for the lock. That
+        # request has now committed, so running the query again skips the area.
         if current_assignment(session, area.id) is None:
             return area
-    raise Conflict("no_free_area", "No area is free. Every area is assigned or done.")
+
+
+def _hand_out_order() -> list[SQLColumnExpression[Any]]:
+    """Return the sort keys by which areas are handed out, the most important first.
+
+    1. Areas in an earlier round come before areas in a later round.
+    2. Smaller areas come before areas that cover a whole election district.
+    3. Areas that nobody has had in this round come before those that somebody has given back.
+    4. Older areas come before newer areas.
+    """
+    # An area that is created from a district's border has no entrances, and is not `exclusive`,
+    # which means that other areas may overlap it.
+    whole_district_condition = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)
+    assigned_in_round_condition = exists().where(ASSIGNMENT_IN_ROUND_CONDITION)
+    # False sorts before true, so the areas that meet a condition come last.
+    return [
+        Area.round,
+        whole_district_condition,
+        assigned_in_round_condition,
+        Area.created_at,
+        Area.id,
+    ]
 
 
 def list_held_areas(
@@ -220,8 +248,9 @@ def list_held_areas(
     areas = []
     for assignment, name, door_count, entrances, polygon in rows:
         campaign = campaigns.get(assignment.campaign_id)
-        own_topics = campaign.topics if campaign else []
-        known = known_topics(session, own_topics)
+        campaign_topics = campaign.topics if campaign else []
+        known = known_topics(session, campaign_topics)
+        known_campaign_topics = [topic for topic in campaign_topics if topic in known]
         area = AreaSummary(assignment.area_id, assignment.unit, door_count, assignment.round)
         areas.append(
             from_attributes(
@@ -232,20 +261,17 @@ def list_held_areas(
                 door_count=door_count,
                 entrances=entrances,
                 polygon=polygon if polygon and not entrances else None,
-                # In `visits` mode the phone reports each door, so it needs the full list.
-                doors=_next_doors(
-                    session,
-                    area,
-                    MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_DOORS,
-                ),
+                doors=_next_doors(session, area, assignment.mode),
                 campaign=from_attributes(HeldCampaign, campaign) if campaign else None,
-                topics=[word for word in own_topics if word in known] or party_topics,
+                topics=known_campaign_topics or party_topics,
             )
         )
     return areas
 
 
-def _next_doors(session: Session, area: AreaSummary, limit: int) -> list[DoorResponse]:
+def _next_doors(session: Session, area: AreaSummary, mode: str) -> list[DoorResponse]:
+    # In `visits` mode the phone reports each door, so it needs the full list.
+    limit = MAX_DOORS_IN_TALLY_MODE if mode == "tally" else MAX_LISTED_DOORS
     return [
         from_attributes(DoorResponse, door, door=door.reference)
         for door in list_next_doors(session, area, limit)
@@ -253,6 +279,11 @@ def _next_doors(session: Session, area: AreaSummary, limit: int) -> list[DoorRes
 
 
 def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> TakeBackResponse:
+    """Release a volunteer's areas, for example after an officer has withdrawn a phone's access.
+
+    If the officer also voids the phone's reports, the areas that it marked as done must be knocked
+    on again. `done_since` is then the time when the phone opened its link.
+    """
     now = clock.now()
     if request.done_since is not None and request.done_since > now:
         raise invalid("done_since", "The time is in the future. Use the time when access began.")
@@ -273,6 +304,7 @@ def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> T
         AreaAssignment.ended_at >= request.done_since.astimezone(UTC),
     )
     done = session.scalars(query.with_for_update()).all()
+    # An area is done only while an assignment has the reason `done`, so this makes it free again.
     for assignment in done:
         assignment.release_reason = "mistake"
     return TakeBackResponse(released=len(held), reopened=len(done))

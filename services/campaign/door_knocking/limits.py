@@ -1,28 +1,34 @@
-"""Limits how much volunteers who signed in with a link can report, and what areas they can take.
+"""Limits how many conversations and reports a volunteer's phone can send for one day.
 
-Volunteer links are shared openly, so their users are not fully trusted.
+A phone is a caller that signed in with a canvass's link, and the caller's `subject` identifies it.
+Anybody may have seen the link, so a phone is not fully trusted. It can report only for the days on
+which its link is valid, and all that it sends for a day counts towards two limits:
+
+    what is sent                                        conversations   reports
+    a conversation report of 12 conversations           12              1
+    a visit that ended in a conversation                1               1
+    a tally of 30 unanswered doors and 8 conversations  8               38
+    a tally with only zeros                             0               1
 """
 
-from collections import Counter
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from typing import Self
 from uuid import UUID
 
 from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, invalid
+from infra.core.errors import invalid
 from infra.database.idempotent_create import HasId
 from infra.localisation import clock
 from infra.security.caller import Caller
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
-from services.campaign.areas.progress import AreaRound
-from services.campaign.areas.queries import active_assignment_condition
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import check_day, lock_phone, phone_session
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.door_knocking.assignment_history import CLOCK_TOLERANCE
-from services.campaign.door_knocking.hand_outs import HandOutRequest
 from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
 from services.campaign.door_knocking.tallies import Tally
 
@@ -37,97 +43,121 @@ MAX_REPORTS_PER_DAY = 1000
 
 Voided reports also count, so that a phone cannot add and void reports endlessly.
 """
-MAX_AREAS_HELD = 2
-MAX_AREAS_PER_DAY = 10
-MAX_HOURS_HELD = 24
-"""The maximum number of hours that an area stays assigned to a volunteer's phone.
 
-The limit is needed because this service is not notified when a volunteer's sign-in link is revoked.
-"""
+
+@dataclass
+class _Usage:
+    """An amount that counts towards a phone's two daily limits."""
+
+    conversations: int
+    reports: int
 
 
 class DailyLimits:
-    """Enforces the daily reporting limits for volunteers' phones, raising Invalid.
+    """Counts one transaction's requests towards the caller's daily limits.
 
-    Create one instance per transaction, before locking any rows. Replayed requests are not counted.
+    Get an instance from `lock`, and pass each request to a `count_` method before storing it. Those
+    methods raise Invalid if the request is over a limit, or is for a day outside the link's period.
+    They do nothing if the caller is not a phone.
     """
 
-    def __init__(
-        self,
+    def __init__(self, session: Session, caller: Caller, stored_ids: Iterable[UUID]) -> None:
+        self._session = session
+        self._caller = caller
+        self._link = phone_session(caller)
+        # A request with one of these ids is a replay, which must not count twice.
+        self._counted_ids = set(stored_ids)
+        self._usage_by_day: dict[date, _Usage] = {}
+
+    @classmethod
+    def lock(
+        cls,
         session: Session,
         caller: Caller,
         model: type[Conversation | Visit | Tally],
         requests: Iterable[HasId],
-    ) -> None:
-        self._session = session
-        self._caller = caller
-        self._link = phone_session(caller)
-        self._counted: set[UUID] = set()
-        self._used: dict[date, Counter[str]] = {}
-        if self._link is not None:
-            lock_phone(session, caller.subject)
-            stored = select(model.id).where(model.id.in_([request.id for request in requests]))
-            self._counted.update(session.scalars(stored))
+    ) -> Self:
+        """Lock the caller's phone, and look up which requests are already stored as `model` rows.
 
-    def add_conversations(self, report: ConversationRequest) -> None:
-        if self._is_limited(report):
-            check_day(self._caller, "held_on", report.held_on)
-            self._add(report, report.held_on, "count", conversations=report.count, reports=1)
+        Without the lock, two concurrent transactions could both use what is left of a limit. Call
+        this before locking any rows.
+        """
+        if phone_session(caller) is None:
+            return cls(session, caller, stored_ids=[])
+        lock_phone(session, caller.subject)
+        stored = select(model.id).where(model.id.in_([request.id for request in requests]))
+        return cls(session, caller, stored_ids=session.scalars(stored))
 
-    def add_visit(self, visit: VisitRequest) -> None:
-        if self._link is not None and self._is_limited(visit):
-            if visit.visited_at > self._link.until + CLOCK_TOLERANCE:
-                raise invalid("visited_at", "Your access had ended then. Ask for a new link.")
-            day = clock.day_of(min(visit.visited_at, clock.now()))
-            check_day(self._caller, "visited_at", min(day, clock.day_of(self._link.until)))
-            conversations = int(visit.outcome == "conversation")
-            self._add(visit, day, "outcome", conversations=conversations, reports=1)
+    def count_conversations(self, report: ConversationRequest) -> None:
+        if self._link is None or report.id in self._counted_ids:
+            return
+        check_day(self._caller, "held_on", report.held_on)
+        usage = _Usage(conversations=report.count, reports=1)
+        self._count(report.id, report.held_on, usage, error_field="count")
 
-    def add_tally(self, tally: TallyRequest) -> None:
-        if self._is_limited(tally):
-            check_day(self._caller, "on", tally.on)
-            doors = {outcome: getattr(tally, outcome) for outcome in OUTCOMES}
-            field = "conversation" if tally.conversation else max(doors, key=doors.__getitem__)
-            reports = max(1, sum(doors.values()))
-            self._add(tally, tally.on, field, conversations=tally.conversation, reports=reports)
+    def count_visit(self, visit: VisitRequest) -> None:
+        if self._link is None or visit.id in self._counted_ids:
+            return
+        if visit.visited_at > self._link.until + CLOCK_TOLERANCE:
+            raise invalid("visited_at", "Your access had ended then. Ask for a new link.")
+        # A fast phone clock can show tomorrow just before midnight.
+        day = clock.day_of(min(visit.visited_at, clock.now()))
+        # If the link ends at 23:55, the tolerance above accepts a visit at 00:02. That visit is
+        # checked as if it were on the link's last day.
+        last_day_of_link = clock.day_of(self._link.until)
+        check_day(self._caller, "visited_at", min(day, last_day_of_link))
+        usage = _Usage(conversations=1 if visit.outcome == "conversation" else 0, reports=1)
+        self._count(visit.id, day, usage, error_field="outcome")
 
-    def _is_limited(self, request: HasId) -> bool:
-        return self._link is not None and request.id not in self._counted
+    def count_tally(self, tally: TallyRequest) -> None:
+        if self._link is None or tally.id in self._counted_ids:
+            return
+        check_day(self._caller, "on", tally.on)
+        doors = sum(getattr(tally, outcome) for outcome in OUTCOMES)
+        # An empty tally counts as one report. Otherwise a phone could store any number of them.
+        usage = _Usage(conversations=tally.conversation, reports=max(1, doors))
+        self._count(tally.id, tally.on, usage, error_field=_error_field_of(tally))
 
-    def _add(
-        self, request: HasId, day: date, field: str, *, conversations: int, reports: int
-    ) -> None:
-        if day not in self._used:
-            self._used[day] = _read_usage(self._session, self._caller.subject, day)
-        used = self._used[day]
-        for name, amount, limit in (
-            ("conversations", conversations, MAX_CONVERSATIONS_PER_DAY),
-            ("reports", reports, MAX_REPORTS_PER_DAY),
+    def _count(self, request_id: UUID, day: date, added: _Usage, *, error_field: str) -> None:
+        if day not in self._usage_by_day:
+            self._usage_by_day[day] = _read_usage(self._session, self._caller.subject, day)
+        used = self._usage_by_day[day]
+        for name, limit, used_amount, added_amount in (
+            ("conversations", MAX_CONVERSATIONS_PER_DAY, used.conversations, added.conversations),
+            ("reports", MAX_REPORTS_PER_DAY, used.reports, added.reports),
         ):
-            if amount and used[name] + amount > limit:
-                left = max(0, limit - used[name])
+            left = max(0, limit - used_amount)
+            if added_amount > left:
                 raise invalid(
-                    field,
+                    error_field,
                     f"A phone can send {limit} {name} a day, and has {left} left for that day. "
                     "Ask an officer to report the rest.",
                 )
-        used.update(conversations=conversations, reports=reports)
-        self._counted.add(request.id)
+        used.conversations += added.conversations
+        used.reports += added.reports
+        self._counted_ids.add(request_id)
 
 
-def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
-    """Return how many conversations and reports a phone has logged for a day.
+def _error_field_of(tally: TallyRequest) -> str:
+    """Return the field to name if the tally is refused: its conversations or its largest number."""
+    if tally.conversation:
+        return "conversation"
+    return max(OUTCOMES, key=lambda outcome: getattr(tally, outcome))
 
-    Each door visited counts as one report.
-    """
+
+def _read_usage(session: Session, subject: str, day: date) -> _Usage:
+    """Return how many conversations and reports a phone has already stored for a day."""
     counted_condition = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
+    # A visit or a tally stores its conversations as conversation reports too. Those are left out of
+    # the number of reports, because their doors are counted below.
+    standalone_condition = Conversation.door_report_id.is_(None)
     query = select(
         func.coalesce(func.sum(Conversation.count).filter(counted_condition), 0),
-        func.count().filter(Conversation.door_report_id.is_(None)),
+        func.count().filter(standalone_condition),
     ).where(Conversation.logged_by == subject, Conversation.held_on == day)
-    conversations, reports = session.execute(query).one()
+    conversations, standalone_reports = session.execute(query).one()
     doors = _count_doors(session, subject, day)
-    return Counter(conversations=conversations, reports=reports + doors)
+    return _Usage(conversations=conversations, reports=standalone_reports + doors)
 
 
 def instants_of_day(day: date) -> tuple[datetime, datetime]:
@@ -138,6 +168,7 @@ def instants_of_day(day: date) -> tuple[datetime, datetime]:
 
 
 def _count_doors(session: Session, subject: str, day: date) -> int:
+    """Count the doors in a phone's visits and tallies for a day. An empty tally counts as one."""
     assignments = select(AreaAssignment.id).where(AreaAssignment.assignee == subject)
     # Use the earlier time, because a fast phone clock can put a visit on the next day.
     instant = case((Visit.visited_at < Visit.logged_at, Visit.visited_at), else_=Visit.logged_at)
@@ -149,53 +180,3 @@ def _count_doors(session: Session, subject: str, day: date) -> int:
         Tally.assignment_id.in_(assignments), Tally.on == day
     )
     return (session.scalar(visits) or 0) + (session.scalar(tallies) or 0)
-
-
-def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) -> None:
-    """Raise an error unless the volunteer's phone is allowed to take an area.
-
-    Call this before locking any rows.
-    """
-    link = phone_session(caller)
-    now = clock.now()
-    if link is None:
-        return
-    if link.until <= now:
-        raise Forbidden("Your access has ended. Ask for a new link.", code="access_ended")
-    if request.until > link.until:
-        raise invalid("until", f"Your link ends at {clock.rfc3339(link.until)}. End by then.")
-    if request.until > now + timedelta(hours=MAX_HOURS_HELD):
-        raise invalid("until", f"A phone has an area for {MAX_HOURS_HELD} hours. End by then.")
-    for field in ("assigned_at", "mode"):
-        if getattr(request, field) is not None:
-            raise invalid(field, "Only officers can choose this. Leave it out.")
-    lock_phone(session, caller.subject)
-    if session.get(AreaAssignment, request.id) is None:
-        _check_area_count(session, caller.subject)
-
-
-def _check_area_count(session: Session, subject: str) -> None:
-    now = clock.now()
-    query = select(
-        func.count().filter(active_assignment_condition(now)),
-        func.count().filter(AreaAssignment.assigned_at > now - timedelta(days=1)),
-    ).where(AreaAssignment.assignee == subject)
-    held, recent = session.execute(query).one()
-    if held >= MAX_AREAS_HELD:
-        message = f"A phone can have {MAX_AREAS_HELD} areas at a time. Release one first."
-        raise Conflict("too_many_areas", message, {"assignee": [message]})
-    if recent >= MAX_AREAS_PER_DAY:
-        message = f"A phone gets {MAX_AREAS_PER_DAY} areas in 24 hours. Ask an officer for more."
-        raise Conflict("too_many_areas", message, {"assignee": [message]})
-
-
-def check_done(session: Session, caller: Caller, assignment: AreaAssignment) -> None:
-    """Raise Invalid if a volunteer marks an area as done before any door is reported.
-
-    This applies only to volunteers who signed in with a link.
-    """
-    if phone_session(caller) is None or assignment.release_reason != "done":
-        return
-    progress = session.get(AreaRound, (assignment.area_id, assignment.round))
-    if progress is None or progress.doors == 0:
-        raise invalid("reason", "No door of the area is reported. Release it as `unfinished`.")

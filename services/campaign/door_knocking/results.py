@@ -1,15 +1,19 @@
-"""Sums up one day's door-knocking: the doors visited and the conversations held."""
+"""Sums up one day's door-knocking: the doors visited and the conversations held.
+
+Doors are counted from visits and tallies, which always belong to an area. Conversations are counted
+from the conversation reports with the arena `door`. Those include the conversations of every visit
+and tally, and also conversations that were reported without an area.
+"""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, and_, func, select
-from sqlalchemy.orm import Session
+from sqlalchemy import ColumnElement, Row, Select, and_, func, select
+from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
@@ -24,7 +28,6 @@ from services.campaign.fields import FIRST_DAY
 
 LAST_DAY = date(2100, 12, 31)
 ONE_DAY = timedelta(days=1)
-CONVERSATIONS = "conversations"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -87,118 +90,133 @@ class DoorResultsResponse:
 
 
 @dataclass
-class _Reporter:
-    """One volunteer's totals for a day. `counts` has the conversations and the doors by outcome."""
+class _Totals:
+    """The sums of some reports. `logged_on` has days on which those reports arrived."""
 
-    counts: Counter[str] = field(default_factory=Counter)
-    areas: dict[UUID, str] = field(default_factory=dict)
-    days: set[date] = field(default_factory=set)
+    doors_by_outcome: Counter[str] = field(default_factory=Counter)
+    conversations: int = 0
+    area_names: dict[UUID, str] = field(default_factory=dict)
+    logged_on: set[date] = field(default_factory=set)
 
-
-@dataclass(frozen=True)
-class _Reports:
-    """The totals of one kind of report, such as door visits, from one volunteer in one area."""
-
-    logged_by: str | None
-    area_id: UUID | None
-    area_name: str
-    first_logged_at: datetime
-    last_logged_at: datetime
-    counts: dict[str, int]
+    def note_group(self, group: Row[*tuple[Any, ...]]) -> None:
+        """Note the area of a group of reports, and the first and last day on which they arrived."""
+        self.logged_on.add(clock.day_of(group.first_logged_at))
+        self.logged_on.add(clock.day_of(group.last_logged_at))
+        if group.area_id is not None:
+            self.area_names[group.area_id] = group.area_name
 
 
 def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> DoorResultsResponse:
-    today = clock.today()
-    day = day or _nearest_day(session, tree, unit, today + ONE_DAY, is_later=False) or today
-    reporters = _by_reporter(session, tree, unit, day)
-    totals = sum((reporter.counts for reporter in reporters.values()), Counter[str]())
-    results = [_describe(logged_by, reporter) for logged_by, reporter in reporters.items()]
+    """Return a day's results in and below a unit. The default is the latest active day."""
+    if day is None:
+        day = _latest_active_day(session, tree, unit)
+    totals_by_reporter = _sum_by_reporter(session, tree, unit, day)
+    doors_by_outcome: Counter[str] = Counter()
+    reporters = []
+    for logged_by, totals in totals_by_reporter.items():
+        doors_by_outcome.update(totals.doors_by_outcome)
+        reporters.append(_describe_reporter(logged_by, totals))
     return DoorResultsResponse(
         on=day,
-        earlier=_nearest_day(session, tree, unit, day, is_later=False),
-        later=_nearest_day(session, tree, unit, day, is_later=True),
-        doors=sum(result.doors for result in results),
-        no_answer=totals["no_answer"],
-        declined=totals["declined"],
-        return_later=totals["return_later"],
-        conversations=totals[CONVERSATIONS],
-        reporters=sorted(results, key=lambda result: result.logged_by or ""),
+        earlier=_active_day_before(session, tree, unit, day),
+        later=_active_day_after(session, tree, unit, day),
+        doors=doors_by_outcome.total(),
+        no_answer=doors_by_outcome["no_answer"],
+        declined=doors_by_outcome["declined"],
+        return_later=doors_by_outcome["return_later"],
+        conversations=sum(reporter.conversations for reporter in reporters),
+        reporters=sorted(reporters, key=lambda reporter: reporter.logged_by or ""),
         topics=_topics(session, tree, unit, day),
     )
 
 
-def _by_reporter(session: Session, tree: Tree, unit: str, day: date) -> dict[str | None, _Reporter]:
-    reporters: defaultdict[str | None, _Reporter] = defaultdict(_Reporter)
-    for read in (_visits, _tallies, _conversations):
-        for reports in read(session, tree, unit, day):
-            reporter = reporters[reports.logged_by]
-            reporter.counts.update(reports.counts)
-            reporter.days |= set(
-                map(clock.day_of, (reports.first_logged_at, reports.last_logged_at))
-            )
-            if reports.area_id is not None:
-                reporter.areas[reports.area_id] = reports.area_name
-    return reporters
+def _sum_by_reporter(
+    session: Session, tree: Tree, unit: str, day: date
+) -> dict[str | None, _Totals]:
+    """Return each volunteer's totals. Anonymous conversation reports are under the key None."""
+    by_reporter: defaultdict[str | None, _Totals] = defaultdict(_Totals)
+    for group in session.execute(_select_visits(tree, unit, day)):
+        totals = by_reporter[group.reporter]
+        totals.note_group(group)
+        totals.doors_by_outcome[group.outcome] += group.doors
+    for group in session.execute(_select_tallies(tree, unit, day)):
+        totals = by_reporter[group.reporter]
+        totals.note_group(group)
+        for outcome in OUTCOMES:
+            totals.doors_by_outcome[outcome] += getattr(group, outcome)
+    for group in session.execute(_select_conversations(tree, unit, day)):
+        totals = by_reporter[group.reporter]
+        totals.note_group(group)
+        totals.conversations += group.conversations
+    return by_reporter
 
 
-def _describe(logged_by: str | None, reporter: _Reporter) -> ReporterResult:
-    areas = [ResultArea(id=key, name=name) for key, name in reporter.areas.items()]
+def _describe_reporter(logged_by: str | None, totals: _Totals) -> ReporterResult:
+    areas = [ResultArea(id=area_id, name=name) for area_id, name in totals.area_names.items()]
     return ReporterResult(
         logged_by=logged_by,
         areas=sorted(areas, key=lambda area: (area.name, area.id)),
-        doors=sum(reporter.counts[outcome] for outcome in OUTCOMES),
-        conversations=reporter.counts[CONVERSATIONS],
-        reported_on=sorted(reporter.days),
+        doors=totals.doors_by_outcome.total(),
+        conversations=totals.conversations,
+        reported_on=sorted(totals.logged_on),
     )
 
 
-def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
+def _select_groups(
+    reporter: InstrumentedAttribute[Any], logged_at: InstrumentedAttribute[datetime]
+) -> Select[*tuple[Any, ...]]:
+    """Begin a query that groups one kind of report by volunteer and area."""
+    return select(
+        reporter.label("reporter"),
+        Area.id.label("area_id"),
+        Area.name.label("area_name"),
+        func.min(logged_at).label("first_logged_at"),
+        func.max(logged_at).label("last_logged_at"),
+    ).group_by(reporter, Area.id, Area.name)
+
+
+def _select_visits(tree: Tree, unit: str, day: date) -> Select[*tuple[Any, ...]]:
     start = clock.local_midnight(day)
     end = clock.local_midnight(day + ONE_DAY)
-    group_key = (AreaAssignment.assignee, Area.id, Area.name)
-    query = (
-        select(*group_key, func.min(Visit.logged_at), func.max(Visit.logged_at))
-        .add_columns(Visit.outcome, func.count())
+    return (
+        _select_groups(AreaAssignment.assignee, Visit.logged_at)
+        .add_columns(Visit.outcome, func.count().label("doors"))
         .join_from(Visit, AreaAssignment, AreaAssignment.id == Visit.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(subtree_condition(Visit.unit, tree, unit), Visit.voided_at.is_(None))
         .where(Visit.visited_at >= start, Visit.visited_at < end)
-        .group_by(*group_key, Visit.outcome)
+        .group_by(Visit.outcome)
     )
-    for assignee, area_id, name, first, last, outcome, count in session.execute(query):
-        yield _Reports(assignee, area_id, name, first, last, {outcome: count})
 
 
-def _tallies(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
-    group_key = (AreaAssignment.assignee, Area.id, Area.name)
-    query = (
-        select(*group_key, func.min(Tally.logged_at), func.max(Tally.logged_at))
-        .add_columns(*(func.sum(getattr(Tally, outcome)) for outcome in OUTCOMES))
+def _select_tallies(tree: Tree, unit: str, day: date) -> Select[*tuple[Any, ...]]:
+    sums = [func.sum(getattr(Tally, outcome)).label(outcome) for outcome in OUTCOMES]
+    return (
+        _select_groups(AreaAssignment.assignee, Tally.logged_at)
+        .add_columns(*sums)
         .join_from(Tally, AreaAssignment, AreaAssignment.id == Tally.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(subtree_condition(Tally.unit, tree, unit))
         .where(Tally.on == day, Tally.voided_at.is_(None))
-        .group_by(*group_key)
     )
-    for assignee, area_id, name, first, last, *sums in session.execute(query):
-        yield _Reports(assignee, area_id, name, first, last, dict(zip(OUTCOMES, sums, strict=True)))
 
 
-def _conversations(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
-    group_key = (Conversation.logged_by, Area.id, Area.name)
-    query = (
-        select(*group_key, func.min(Conversation.logged_at), func.max(Conversation.logged_at))
-        .add_columns(func.sum(Conversation.count))
+def _select_conversations(tree: Tree, unit: str, day: date) -> Select[*tuple[Any, ...]]:
+    return (
+        _select_groups(Conversation.logged_by, Conversation.logged_at)
+        .add_columns(func.sum(Conversation.count).label("conversations"))
         .outerjoin_from(Conversation, Area, Area.id == Conversation.area_id)
         .where(_at_door_condition(tree, unit), Conversation.held_on == day)
         .where(Conversation.voided_at.is_(None))
-        .group_by(*group_key)
     )
-    for logged_by, area_id, name, first, last, count in session.execute(query):
-        yield _Reports(logged_by, area_id, name, first, last, {CONVERSATIONS: count})
 
 
 def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicResult]:
+    """Count the day's conversations by topic, the most common topic first.
+
+    For the voters' privacy, a report does not store its topics. They are only summed for a group
+    of reports (its `topic_group`), and those sums become visible on the next day.
+    """
     groups = select(Conversation.topic_group).where(
         _at_door_condition(tree, unit), Conversation.held_on == day
     )
@@ -213,31 +231,47 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicRes
     return [TopicResult(topic=topic, conversations=count) for topic, count in rows]
 
 
-def _nearest_day(
-    session: Session, tree: Tree, unit: str, day: date, *, is_later: bool
-) -> date | None:
-    """Return the nearest earlier or later day with a door conversation or a new area assignment."""
-    held_on = Conversation.held_on
-    assigned_at = AreaAssignment.assigned_at
-    nearest = func.min if is_later else func.max
-    talked = select(nearest(held_on)).where(
-        _at_door_condition(tree, unit),
-        Conversation.voided_at.is_(None),
-        held_on > day if is_later else held_on < day,
-    )
-    handed_out = select(nearest(assigned_at)).where(
+def _latest_active_day(session: Session, tree: Tree, unit: str) -> date:
+    """Return the latest active day up to and including today, or today if there is none.
+
+    An active day is one on which an area was assigned, or a conversation was held at a door.
+    """
+    today = clock.today()
+    tomorrow = today + ONE_DAY
+    return _active_day_before(session, tree, unit, tomorrow) or today
+
+
+def _active_day_before(session: Session, tree: Tree, unit: str, day: date) -> date | None:
+    last_assignment = select(func.max(AreaAssignment.assigned_at)).where(
         subtree_condition(AreaAssignment.unit, tree, unit),
-        assigned_at >= clock.local_midnight(day + ONE_DAY)
-        if is_later
-        else assigned_at < clock.local_midnight(day),
+        AreaAssignment.assigned_at < clock.local_midnight(day),
     )
-    instant = session.scalar(handed_out)
-    days = [
-        candidate
-        for candidate in (session.scalar(talked), instant and clock.day_of(instant))
-        if candidate
-    ]
-    return (min if is_later else max)(days, default=None)
+    last_conversation = select(func.max(Conversation.held_on)).where(
+        _at_door_condition(tree, unit), Conversation.voided_at.is_(None), Conversation.held_on < day
+    )
+    days = _days_found(session.scalar(last_assignment), session.scalar(last_conversation))
+    return max(days, default=None)
+
+
+def _active_day_after(session: Session, tree: Tree, unit: str, day: date) -> date | None:
+    next_assignment = select(func.min(AreaAssignment.assigned_at)).where(
+        subtree_condition(AreaAssignment.unit, tree, unit),
+        AreaAssignment.assigned_at >= clock.local_midnight(day + ONE_DAY),
+    )
+    next_conversation = select(func.min(Conversation.held_on)).where(
+        _at_door_condition(tree, unit), Conversation.voided_at.is_(None), Conversation.held_on > day
+    )
+    days = _days_found(session.scalar(next_assignment), session.scalar(next_conversation))
+    return min(days, default=None)
+
+
+def _days_found(assigned_at: datetime | None, held_on: date | None) -> list[date]:
+    days = []
+    if assigned_at is not None:
+        days.append(clock.day_of(assigned_at))
+    if held_on is not None:
+        days.append(held_on)
+    return days
 
 
 def _at_door_condition(tree: Tree, unit: str) -> ColumnElement[bool]:

@@ -19,12 +19,14 @@ from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.conversations.events import MAX_COUNT
-from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.door_knocking.assignment_history import (
     assignment_on,
     assignments_of_areas,
+)
+from services.campaign.door_knocking.door_conversations import (
     check_campaign_day,
-    door_report,
+    conversation_report,
+    log_door_conversations,
 )
 from services.campaign.door_knocking.events import VisitsLogged
 from services.campaign.door_knocking.schemas import TallyRequest
@@ -61,7 +63,7 @@ def log_tally(
     created = create_one(
         session,
         tally,
-        check=lambda: _prepare(session, tree, area, tally),
+        check=lambda: _validate_and_link(session, tree, area, tally),
         # The topics are not compared, so that nobody can find them out by sending guesses.
         is_replay=lambda stored: matches_request(
             stored, request, without=["topics"], if_sent=["assignment_id"], area_id=area.id
@@ -78,7 +80,7 @@ def log_tally(
     return created
 
 
-def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
+def _validate_and_link(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
     """Validate an area's door totals for a day, and link them to that day's area assignment."""
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
@@ -111,7 +113,13 @@ def _report_conversations(session: Session, tree: Tree, tally: Tally, topics: li
     reports = []
     for part, start in enumerate(range(0, tally.conversation, MAX_COUNT)):
         count = min(MAX_COUNT, tally.conversation - start)
-        name = f"conversation {part}"
-        reports.append(door_report(assignment, tally.id, tally.on, count, topics, name))
-    for outcome in log_conversations(session, tree, reports):
-        outcome.result()
+        report = conversation_report(
+            assignment,
+            tally.id,
+            tally.on,
+            count=count,
+            topics=topics,
+            id_seed=f"conversation {part}",
+        )
+        reports.append(report)
+    log_door_conversations(session, tree, reports)

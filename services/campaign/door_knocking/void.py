@@ -19,11 +19,11 @@ from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import void_conversation, void_door_reports
+from services.campaign.door_knocking.door_states import DoorStates
 from services.campaign.door_knocking.events import VisitsVoided
 from services.campaign.door_knocking.limits import instants_of_day
 from services.campaign.door_knocking.schemas import DeviceVoidRequest
 from services.campaign.door_knocking.tallies import Tally
-from services.campaign.door_knocking.visits import Doors
 
 DoorReport = TypeVar("DoorReport", Visit, Tally)
 
@@ -31,7 +31,10 @@ DoorReport = TypeVar("DoorReport", Visit, Tally)
 def lock_report(
     session: Session, model: type[DoorReport], report_id: UUID
 ) -> tuple[DoorReport, AreaSummary]:
-    """Lock and return a door-knocking report and its area."""
+    """Lock and return a door-knocking report and its area.
+
+    An area is always locked before its reports, so the report is first read without a lock.
+    """
     report = get_row(session, model, report_id)
     assignment = session.get_one(AreaAssignment, report.assignment_id)
     areas = area_summaries(session, [assignment.area_id], lock=True)
@@ -46,8 +49,8 @@ def void_visits(
     The caller must have locked the areas.
     """
     valid = [visit for visit in visits if visit.voided_at is None]
-    doors = Doors(session, areas, {visit.door_id for visit in valid})
-    progress = [doors.remove(visit) for visit in valid]
+    doors = DoorStates(session, areas, {visit.door_id for visit in valid})
+    progress = [doors.remove_visit(visit) for visit in valid]
     counts: defaultdict[tuple[UUID, str, date], Counter[str]] = defaultdict(Counter)
     for visit, change in zip(valid, progress, strict=True):
         visit.voided_at = clock.now()
@@ -74,9 +77,9 @@ def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | 
         return
     tally.voided_at = clock.now()
     reached = tally.declined + tally.return_later + tally.conversation
-    add_progress(
-        session, [RoundProgress(area.id, tally.round, -tally.no_answer - reached, -reached, 0)]
-    )
+    doors = tally.no_answer + reached
+    progress = RoundProgress(area.id, tally.round, doors=-doors, reached=-reached, conversations=0)
+    add_progress(session, [progress])
     void_door_reports(session, [tally.id], reason)
     event = from_attributes(VisitsVoided, tally, visited_on=tally.on)
     outbox.append(session, event)
@@ -86,6 +89,7 @@ def void_conversation_at_door(
     session: Session, conversation_id: UUID, reason: str | None
 ) -> Conversation:
     """Void a conversation report and, if it came from a visit, the visit too."""
+    # This locks the area before the report, in the same order as `lock_report`.
     voided = void_conversation(session, conversation_id, reason)
     conversation = voided.value
     if voided.has_changed and conversation.door_report_id is not None:
@@ -146,7 +150,7 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
         Conversation.voided_at.is_(None),
         subtree_condition(Conversation.unit, tree, request.unit),
     )
-    # Lock rows in a fixed order to avoid deadlocks.
+    # `void_conversation` locks each report and its area, so a fixed order avoids deadlocks.
     ids = session.scalars(query.order_by(Conversation.area_id, Conversation.id).limit(limit)).all()
     for conversation_id in ids:
         void_conversation(session, conversation_id, request.reason)

@@ -1,4 +1,12 @@
-"""Assigns areas to volunteers, and ends the assignments."""
+"""Assigns areas to volunteers, and ends the assignments.
+
+An area has one active assignment at a time. The assignment ends when somebody releases the area, or
+expires at `until`. A job sets `ended_at` shortly after the expiry, so an assignment without
+`ended_at` may already have expired.
+
+The volunteer is the `assignee`, a text that holds a member's id, the subject of a phone's token, or
+another system's number for the person.
+"""
 
 from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
@@ -43,7 +51,8 @@ def assign_area(
     """Assign an area to a volunteer.
 
     Raises Conflict if the area is already assigned. If `campaign_id` is given, it overrides the
-    area's own campaign. A campaign that has ended is left out. The caller must lock the area.
+    area's own campaign. If that campaign has ended, the assignment gets no campaign. The caller
+    must lock the area.
     """
     assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
     assignment = AreaAssignment(
@@ -56,12 +65,24 @@ def assign_area(
         assigned_at=assigned_at,
         until=request.until,
         activity_id=activity_id,
-        campaign_id=_unless_over(session, campaign_id or area.campaign_id, assigned_at),
+        campaign_id=_campaign_unless_over(session, campaign_id or area.campaign_id, assigned_at),
     )
+
+    def prepare() -> None:
+        check_assignment(tree, area.unit, request.assigned_at, request.until)
+        _check_assignee_has_not_left(session, request.assignee)
+        _end_previous_assignment(session, area.id)
+        if request.assigned_at is not None:
+            _check_free_since(session, area.id, request.assigned_at)
+        _advance_closed_round(session, area)
+        assignment.round = area.round
+        assignment.until = request.until.astimezone(UTC)
+
+    # `create_one` calls `prepare` just before the insert, and not at all for a replay.
     created = create_one(
         session,
         assignment,
-        check=lambda: _prepare(session, tree, area, assignment, request.assigned_at),
+        check=prepare,
         is_replay=lambda stored: stored.area_id == area.id and is_replay(stored, request),
     )
     if created.is_new:
@@ -70,16 +91,24 @@ def assign_area(
     return created
 
 
-def _unless_over(session: Session, campaign_id: UUID | None, instant: datetime) -> UUID | None:
+def _campaign_unless_over(
+    session: Session, campaign_id: UUID | None, instant: datetime
+) -> UUID | None:
     campaign = session.get(Campaign, campaign_id) if campaign_id else None
     return None if campaign is None or campaign.is_over(clock.day_of(instant)) else campaign.id
 
 
 def is_replay(assignment: AreaAssignment, request: AreaAssignmentRequest) -> bool:
+    """Return whether the request is the one that created the assignment.
+
+    The fields in `if_sent` are compared only if the request has them, because the service otherwise
+    fills them in. Only `HandOutRequest`, a subclass of this request, has a `unit`.
+    """
     return matches_request(assignment, request, if_sent=["mode", "assigned_at", "unit"])
 
 
 def check_assignment(tree: Tree, unit: str, assigned_at: datetime | None, until: datetime) -> None:
+    """Raise Invalid unless the unit is active and the period is allowed. None means from now."""
     now = clock.now()
     tree.check_active_on(unit, clock.day_of(now))
     if assigned_at is not None and not now - MAX_BACKDATING <= assigned_at <= now:
@@ -91,38 +120,36 @@ def check_assignment(tree: Tree, unit: str, assigned_at: datetime | None, until:
         raise invalid("until", f"More than {MAX_DURATION.days} days away. Use an earlier instant.")
 
 
-def _prepare(
-    session: Session,
-    tree: Tree,
-    area: Area,
-    assignment: AreaAssignment,
-    backdated_to: datetime | None,
-) -> None:
-    """Validate a new assignment of an area to a volunteer, and set its door-knocking round.
-
-    `backdated_to` is its start, if in the past. An expired previous assignment is marked as ended.
-    If the current round's visits have expired and been deleted, the area begins its next round.
-    """
-    check_assignment(tree, assignment.unit, backdated_to, assignment.until)
-    if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
+def _check_assignee_has_not_left(session: Session, assignee: str) -> None:
+    # Only an assignee in the form of a UUID can be a member's id.
+    is_uuid = HEX_ID.match(assignee) is not None
+    if is_uuid and has_left(session, UUID(assignee)):
         raise recheck_after_pending_events(
             invalid("assignee", "The member has left. Choose another volunteer.")
         )
-    open_assignment = select(AreaAssignment).where(
-        AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
+
+
+def _end_previous_assignment(session: Session, area_id: UUID) -> None:
+    """End an assignment that has expired since the job last ran. Raise Conflict if it is active."""
+    query = select(AreaAssignment).where(
+        AreaAssignment.area_id == area_id, AreaAssignment.ended_at.is_(None)
     )
-    previous = session.scalars(open_assignment.with_for_update()).one_or_none()
-    if previous is not None and previous.is_active(clock.now()):
+    previous = session.scalars(query.with_for_update()).one_or_none()
+    if previous is None:
+        return
+    if previous.is_active(clock.now()):
         raise assigned_conflict(previous)
-    if previous is not None:
-        end_assignments(session, [previous], "expired")
-    if backdated_to is not None:
-        _check_free_since(session, assignment.area_id, backdated_to)
+    end_assignments(session, [previous], "expired")
+
+
+def _advance_closed_round(session: Session, area: Area) -> None:
+    """Begin the area's next round if the current round accepts no more visits.
+
+    That is so once the round's visits have been deleted, at the end of their retention period.
+    """
     current_round = session.get(AreaRound, (area.id, area.round))
     if current_round is not None and current_round.outcomes_deleted:
         advance_round(session, area)
-        assignment.round = area.round
-    assignment.until = assignment.until.astimezone(UTC)
 
 
 def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> None:
@@ -213,17 +240,14 @@ def expire_assignments(session: Session, now: datetime, limit: int) -> int:
 
 
 def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
+    """Release the areas that the members hold. Expired assignments are left to the job."""
     query = select(AreaAssignment).where(
         _assigned_to_condition(member_ids), AreaAssignment.ended_at.is_(None)
     )
     assignments = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
     now = clock.now()
-    end_assignments(
-        session,
-        [assignment for assignment in assignments if assignment.is_active(now)],
-        "released",
-        now,
-    )
+    active = [assignment for assignment in assignments if assignment.is_active(now)]
+    end_assignments(session, active, "released", now)
 
 
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
@@ -238,5 +262,6 @@ def _assigned_to_condition(member_ids: Collection[UUID]) -> ColumnElement[bool]:
 
 
 def reassign_areas(session: Session, member_id: UUID, into_id: UUID) -> None:
+    """Give a duplicate's assignments to the member that it was merged into."""
     of_member = update(AreaAssignment).where(AreaAssignment.assignee == str(member_id))
     session.execute(of_member.values(assignee=str(into_id)))

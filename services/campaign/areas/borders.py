@@ -76,12 +76,17 @@ def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:
 
 def _read_parts(geometry: DistrictGeometry) -> list[Polygon]:
     nested = [geometry.coordinates] if geometry.type == "Polygon" else geometry.coordinates
-    parts = [[_list_of(ring, 4) for ring in _list_of(part, 1)] for part in _list_of(nested, 1)]
+    parts = [_read_rings(part) for part in _list_of(nested, min_length=1)]
     rings = [ring for part in parts for ring in part]
     if len(rings) > MAX_RINGS or sum(map(len, rings)) > MAX_SOURCE_POINTS:
         raise invalid(FIELD, TOO_DETAILED)
     points = [[list(map(_read_point, ring)) for ring in part] for part in parts]
     return [Polygon(outer, holes) for outer, *holes in points]
+
+
+def _read_rings(part: Any) -> list[list[Any]]:
+    # The smallest ring is a triangle whose first point is repeated at the end.
+    return [_list_of(ring, min_length=4) for ring in _list_of(part, min_length=1)]
 
 
 def _list_of(value: Any, min_length: int) -> list[Any]:
@@ -100,6 +105,7 @@ def _read_point(value: Any) -> list[float]:
 
 
 def _to_degrees(shape: Any) -> Any:
+    # Coordinates outside the country's bounds in degrees are taken to be in its map projection.
     if TO_DEGREES and not _is_within(shape, *BOUNDS.values()):
         shape = shapely.transform(shape, TO_DEGREES.transform, interleaved=False)
     if not _is_within(shape, *BOUNDS.values()):

@@ -192,7 +192,8 @@ def describe_districts(session: Session, unit: str) -> DistrictsResponse:
 
 def _describe(district: ElectionDistrict, areas: int) -> DistrictResponse:
     figures: dict[str, Any] = {}
-    if district.votes and (votes := Votes(**district.votes)).valid:
+    votes = Votes(**district.votes) if district.votes else None
+    if votes is not None and votes.valid > 0:
         share = votes.party / votes.valid
         figures = {
             "eligible": votes.eligible,

@@ -1,3 +1,9 @@
+"""The routes for door-knocking areas, their assignments and the election districts.
+
+An officer creates an area, and assigns it to a volunteer, who releases it after knocking on its
+doors. Once the area is done, the officer can begin its next round.
+"""
+
 from typing import Annotated
 
 from sqlalchemy.orm import Session
@@ -15,9 +21,7 @@ from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.activities.use_cases import unlist_area
 from services.campaign.areas import election_districts, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
-from services.campaign.areas.doors import (
-    list_next_doors,
-)
+from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.election_districts import (
     DistrictsRequest,
     DistrictsResponse,
@@ -54,6 +58,7 @@ class AreaEntrypoints(Service):
     @http("GET", "/areas/<uuid:area_id>", "campaign:read")
     def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
         """Show a door-knocking area, who is assigned to it, and each round of knocking there."""
+        # Despite its name, `AreaDoneResponse` describes an area in any status, with its rounds.
         rounds = rounds_of_area(session, area.id)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
@@ -72,8 +77,8 @@ class AreaEntrypoints(Service):
         body: schemas.AreaChange,
     ) -> schemas.AreaResponse:
         """Change the name, the polygon, the doors or the campaign of an area."""
-        # Lock the unit before the area. The route that hands out areas uses the same order,
-        # which prevents deadlocks.
+        # UNLOCKED passes the area without its row lock, so that the unit can be locked first. The
+        # route that hands out areas uses the same order, which prevents deadlocks.
         use_cases.lock_unit(session, area.unit)
         area = get_row(session, Area, area.id, lock=True)
         use_cases.change_area(session, tree, area, body)
@@ -89,6 +94,7 @@ class AreaEntrypoints(Service):
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
         response = _response(session, area)
+        # Removes the area from held and cancelled activities, and refuses if a planned one has it.
         unlist_area(session, area.id)
         use_cases.delete_area(session, area)
         return response
@@ -154,6 +160,8 @@ class AreaEntrypoints(Service):
         """Release an area before its assignment ends."""
         released = release_area(session, area, body)
         assignment = released.value
+        # These checks need the assignment that `release_area` found. If one raises, the transaction
+        # rolls back, which undoes the release. A volunteer may release only their own area.
         check_own(self.caller, assignment.assignee)
         if released.has_changed:
             check_done_has_doors(session, self.caller, assignment)
@@ -167,6 +175,7 @@ class AreaEntrypoints(Service):
 
         Doors not yet visited in this round come first, followed by those marked `return_later`.
         """
+        # The one extra door shows whether the limit cut the list short.
         next_doors = list_next_doors(session, area, query.limit + 1)
         doors = [
             from_attributes(schemas.DoorResponse, door, door=door.reference)
@@ -188,6 +197,7 @@ class AreaEntrypoints(Service):
         """Show a unit's own election districts, with their turnout and the party's vote share."""
         return describe_districts(session, query.unit)
 
+    # This route and the next receive whole files, so they allow the largest body, MAX_BODY.
     @http(
         "PUT",
         "/election-districts",
@@ -226,7 +236,9 @@ class AreaEntrypoints(Service):
     @timer(interval=60, eager=True)
     def expire_assignments(self) -> bool:
         with self.database.transaction() as session:
-            return expire_assignments(session, clock.now(), EXPIRY_BATCH_SIZE) == EXPIRY_BATCH_SIZE
+            expired_count = expire_assignments(session, clock.now(), EXPIRY_BATCH_SIZE)
+        # After a full batch there may be more, so the job runs again at once.
+        return expired_count == EXPIRY_BATCH_SIZE
 
 
 def _response(session: Session, area: Area) -> schemas.AreaResponse:

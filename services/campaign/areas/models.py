@@ -61,6 +61,7 @@ class Area(Replayable):
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
+        """Take the lock against members' merges, which must come before a lock on an area's row."""
         lock_merges(session)
 
 
@@ -86,6 +87,7 @@ class AreaAssignment(Replayable):
     assigned_at: Mapped[datetime] = mapped_column(UtcDateTime)
     until: Mapped[datetime] = mapped_column(UtcDateTime)
     ended_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    # `end_reason` is `released` or `expired`. A release can also say why, in `release_reason`.
     end_reason: Mapped[str | None] = mapped_column(String(10))
     release_reason: Mapped[str | None] = mapped_column(String(20))
     activity_id: Mapped[UUID | None]

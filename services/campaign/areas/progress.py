@@ -1,12 +1,24 @@
-"""Computes whether an area is free, assigned or done, and how many doors have been visited."""
+"""Computes whether an area is free, assigned or done, and how many doors have been visited.
+
+A round's progress is the doors knocked on, out of the round's size. The size is normally the area's
+`door_count`, but an officer can correct an area's doors, and visits that were made must still fit:
+
+1. An area has 20 doors, and volunteers knock on 15 in round 1. The round's size is 20.
+2. An officer removes 4 doors, of which 1 was visited. The area now has 16 doors, but the visited
+   door still belongs to the round, so the size is 17, and 2 doors are left.
+3. Round 2 begins, with the size 16. Round 1 stores its size of 17, which no longer changes.
+
+If nobody has counted an area's doors, its `door_count` is NULL, and so are the size of its current
+round and the number of doors left.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import datetime
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, Integer, case, exists, func, select
+from sqlalchemy import ColumnElement, ForeignKey, Integer, Row, case, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
@@ -25,7 +37,8 @@ COUNTS = ("doors", "reached", "conversations")
 def area_status(since: datetime) -> ColumnElement[str]:
     """Return the SQL expression for an area's status: `assigned`, `done` or `free`.
 
-    An area is `assigned` if any of its assignments ends after `since`.
+    An area is `assigned` if any of its assignments ends after `since`. That is normally now, but a
+    backdated hand-out passes its start, because the area must have been free ever since.
     """
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
     assigned_condition = (
@@ -63,17 +76,21 @@ class AreaRound(Base):
 
 
 CURRENT_ROUND_CONDITION = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
-_REMOVED_AFTER_VISIT = (
+# A removed door has no ordinal, and is kept only if it has visits.
+_REMOVED_VISITED_DOORS = (
     # PostgreSQL would return the sum of uncast counts as a decimal.
     select(func.count().cast(Integer))
     .where(Door.area_id == AreaRound.area_id, Door.round == AreaRound.round, Door.ordinal.is_(None))
     .correlate(AreaRound)
     .scalar_subquery()
 )
-_ROUND_DOORS = func.coalesce(AreaRound.door_count, Area.door_count + _REMOVED_AFTER_VISIT)
-_UNVISITED = _ROUND_DOORS - func.coalesce(AreaRound.doors, 0)
-DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
-"""SQL for an area's unvisited doors.
+# An ended round has stored its size. For the current round, the size is computed.
+_ROUND_SIZE = func.coalesce(AreaRound.door_count, Area.door_count + _REMOVED_VISITED_DOORS)
+# A round has no `AreaRound` row until its first report.
+_KNOCKED_DOORS = func.coalesce(AreaRound.doors, 0)
+_UNVISITED_DOORS = _ROUND_SIZE - _KNOCKED_DOORS
+DOORS_LEFT = case((_UNVISITED_DOORS < 0, 0), else_=_UNVISITED_DOORS)
+"""SQL for an area's unvisited doors. It is never negative, although tallies can count doors twice.
 
 The query must outer join `AreaRound` on CURRENT_ROUND_CONDITION.
 """
@@ -90,6 +107,7 @@ class RoundProgress(NamedTuple):
 
 
 def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
+    """Add the amounts to their rounds' totals. A round's first amounts create its row."""
     sums: defaultdict[tuple[UUID, int], Counter[str]] = defaultdict(Counter)
     for increment in increments:
         counts = {name: getattr(increment, name) for name in COUNTS}
@@ -102,35 +120,48 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
 
 
 def advance_round(session: Session, area: Area) -> None:
-    """Store the current round's number of doors, and begin the next round of the locked area."""
+    """Store the current round's size, and begin the next round of the locked area."""
     query = (
-        select(AreaRound, _ROUND_DOORS)
-        .join(Area, CURRENT_ROUND_CONDITION)
-        .where(Area.id == area.id)
+        select(AreaRound, _ROUND_SIZE).join(Area, CURRENT_ROUND_CONDITION).where(Area.id == area.id)
     )
-    for ended, door_count in session.execute(query).all():
-        ended.door_count = door_count
+    row = session.execute(query).one_or_none()
+    # A round without reports has no row in which to store the size.
+    if row is not None:
+        ending_round, size = row
+        ending_round.door_count = size
     area.round += 1
 
 
 def rounds_of_area(session: Session, area_id: UUID) -> list[schemas.RoundResponse]:
     """Return the area's rounds that have recorded progress, in round order."""
-    query = select(AreaRound, _ROUND_DOORS).join(Area).where(Area.id == area_id)
+    query = select(AreaRound, _ROUND_SIZE).join(Area).where(Area.id == area_id)
     return [
-        _response(
-            area_round.round,
-            door_count,
-            area_round.doors,
-            area_round.reached,
-            area_round.conversations,
-        )
-        for area_round, door_count in session.execute(query.order_by(AreaRound.round))
+        _round_response(area_round, size)
+        for area_round, size in session.execute(query.order_by(AreaRound.round))
     ]
 
 
 def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgressResponse:
     """Return the combined progress per round of all areas in the unit's subtree."""
     unit_condition = subtree_condition(Area.unit, tree, unit)
+    totals = _sum_areas(session, unit_condition)
+    # If any area is uncounted, the total is too low to compute a round's share from.
+    total_door_count = None if totals.uncounted else totals.door_count
+    return schemas.UnitProgressResponse(
+        unit=unit,
+        areas=totals.free + totals.assigned + totals.done,
+        free=totals.free,
+        assigned=totals.assigned,
+        done=totals.done,
+        uncounted=totals.uncounted,
+        door_count=totals.door_count,
+        doors_left=totals.doors_left,
+        rounds=_sum_rounds(session, unit_condition, total_door_count),
+    )
+
+
+def _sum_areas(session: Session, unit_condition: ColumnElement[bool]) -> Row[*tuple[Any, ...]]:
+    """Sum the areas' doors, and count the areas by status. Each status names a column."""
     status = area_status(clock.now()).label("status")
     areas = (
         select(status, Area.door_count, DOORS_LEFT.label("doors_left"))
@@ -138,45 +169,49 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         .where(unit_condition)
         .subquery()
     )
-    totals = select(
-        func.coalesce(func.sum(areas.c.door_count), 0),
-        func.coalesce(func.sum(areas.c.doors_left), 0),
-        func.count().filter(areas.c.door_count.is_(None)),
-        *(func.count().filter(areas.c.status == counted_status) for counted_status in STATUSES),
+    query = select(
+        func.coalesce(func.sum(areas.c.door_count), 0).label("door_count"),
+        func.coalesce(func.sum(areas.c.doors_left), 0).label("doors_left"),
+        func.count().filter(areas.c.door_count.is_(None)).label("uncounted"),
+        *(func.count().filter(areas.c.status == name).label(name) for name in STATUSES),
     )
-    sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]
-    rounds = (
-        select(AreaRound.round, func.sum(_ROUND_DOORS - Area.door_count), *sums)
+    return session.execute(query).one()
+
+
+def _sum_rounds(
+    session: Session, unit_condition: ColumnElement[bool], total_door_count: int | None
+) -> list[schemas.RoundResponse]:
+    """Sum the progress of the areas by round.
+
+    A round's size covers all areas, also those that have no `AreaRound` row for it. So it starts
+    from `total_door_count`, and each row corrects it by how much the row's size differs from its
+    area's doors today. For example, two areas have 16 and 30 doors, and only the first has a
+    round 1, whose size was 17. The size of round 1 is then 46 + (17 - 16) = 47.
+    """
+    size_correction = func.sum(_ROUND_SIZE - Area.door_count).label("size_correction")
+    sums = [func.sum(getattr(AreaRound, name)).label(name) for name in COUNTS]
+    query = (
+        select(AreaRound.round, size_correction, *sums)
         .join(Area, Area.id == AreaRound.area_id)
         .where(unit_condition)
         .group_by(AreaRound.round)
         .order_by(AreaRound.round)
     )
-    door_count, doors_left, uncounted, free, assigned, done = session.execute(totals).one()
-    return schemas.UnitProgressResponse(
-        unit=unit,
-        areas=free + assigned + done,
-        free=free,
-        assigned=assigned,
-        done=done,
-        uncounted=uncounted,
-        door_count=door_count,
-        doors_left=doors_left,
-        rounds=[
-            _response(number, None if uncounted else door_count + difference, *counts)
-            for number, difference, *counts in session.execute(rounds)
-        ],
-    )
+    rounds = []
+    for row in session.execute(query):
+        size = None if total_door_count is None else total_door_count + row.size_correction
+        rounds.append(_round_response(row, size))
+    return rounds
 
 
-def _response(
-    number: int, door_count: int | None, doors: int, reached: int, conversations: int
+def _round_response(
+    totals: AreaRound | Row[*tuple[Any, ...]], size: int | None
 ) -> schemas.RoundResponse:
     return schemas.RoundResponse(
-        round=number,
-        doors=doors,
-        reached=reached,
-        conversations=conversations,
+        round=totals.round,
+        doors=totals.doors,
+        reached=totals.reached,
+        conversations=totals.conversations,
         # A tally may count a door twice, and the number of doors may have been lowered.
-        share=round(min(1.0, doors / door_count), 4) if door_count else None,
+        share=round(min(1.0, totals.doors / size), 4) if size else None,
     )

@@ -59,7 +59,7 @@ def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse
             AreaResponse,
             area,
             polygon=GeoPolygon(**area.polygon) if area.polygon else None,
-            # The stored form leaves out the numbers that an `Entrance` would show as null.
+            # Pass the stored dicts, since `Entrance` objects would add null fields to the JSON.
             entrances=area.entrances,  # type: ignore[arg-type]
             status=state.status,
             doors_left=state.doors_left,
@@ -84,7 +84,7 @@ def list_assignments(
 def campaigns_of(
     session: Session, assignments: Iterable[AreaAssignment]
 ) -> dict[UUID | None, Campaign]:
-    """The campaigns of the assignments, by id."""
+    """Return the assignments' campaigns by id. The key type allows looking up an id of None."""
     ids = {
         assignment.campaign_id for assignment in assignments if assignment.campaign_id is not None
     }

@@ -149,7 +149,12 @@ class Entrance:
 
     @property
     def floor_doors(self) -> list[int]:
-        return self.doors_by_floor or [self.doors or 0] * (self.floors or 0)
+        """The number of doors on each floor, in whichever form it was sent. Empty if unknown."""
+        if self.doors_by_floor:
+            return self.doors_by_floor
+        if self.floors is None or self.doors is None:
+            return []
+        return [self.doors] * self.floors
 
 
 Entrances = Annotated[list[Entrance], Length(max=MAX_ENTRANCES)]
@@ -173,6 +178,7 @@ class AreaRequest:
     polygon: GeoPolygon | None = None
     door_count: Annotated[int | None, StrictInt(1, MAX_DOOR_COUNT)] = None
     entrances: Entrances = field(default_factory=list)
+    # Two areas of a unit cannot overlap on the map if both are exclusive.
     exclusive: bool = True
     campaign_id: UUID | None = None
     mode: Annotated[str, ChoiceField(*MODES)] = "tally"
@@ -261,6 +267,7 @@ class AreaResponse(AreaRequest):
     assignment: AreaAssignmentResponse | None
 
 
+# An area in any status, with the progress of each round.
 @dataclass(frozen=True, kw_only=True)
 class AreaDoneResponse(AreaResponse):
     rounds: list[RoundResponse]

@@ -1,6 +1,13 @@
+"""Creates, changes and deletes door-knocking areas, and begins their rounds.
+
+An area needs at least one of three descriptions: a list of `entrances`, a total `door_count`, or a
+`polygon` on the map. Two areas of a unit must not overlap on the map if both are `exclusive`.
+"""
+
 from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any
+from uuid import UUID
 
 from shapely import Polygon, prepare
 from sqlalchemy import delete, exists, select, update
@@ -13,7 +20,7 @@ from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
-from services.campaign.areas.doors import (
+from services.campaign.areas.entrances import (
     add_doors,
     change_entrances,
     door_count_of_entrances,
@@ -52,6 +59,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> Created[A
         district=request.district,
         round=1,
         created_at=clock.now(),
+        # A retry is recognised by this hash, even if the area has been changed in between.
         digest=digest(request),
     )
 
@@ -80,6 +88,7 @@ def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
 def _map_columns(geojson: GeoPolygon | None, polygon: Polygon | None) -> dict[str, Any]:
     """The columns that store an area's polygon: the GeoJSON and the bounding box."""
     if geojson is None or polygon is None:
+        # The box is a point at (0, 0), so `_check_overlap` never finds the area nearby.
         return {"polygon": {}, "west": 0.0, "south": 0.0, "east": 0.0, "north": 0.0}
     box = dict(zip(("west", "south", "east", "north"), polygon.bounds, strict=True))
     return {"polygon": asdict(geojson), **box}
@@ -121,26 +130,44 @@ def lock_unit(session: Session, unit: str) -> None:
 
 
 def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -> None:
-    """Update an area. The caller must have locked both the unit and the area."""
-    changes = dict(provided_fields(request))
-    campaign_id = changes.get("campaign_id")
-    if campaign_id not in (None, area.campaign_id):
-        check_campaign(session, tree, campaign_id, area.unit)
-    if "polygon" in changes:
-        polygon = read_polygon(request.polygon.coordinates) if request.polygon else None
-        if polygon is not None:
-            _check_overlap(session, area, polygon)
-        changes |= _map_columns(request.polygon, polygon)
-    if "entrances" in changes:
-        change_entrances(session, area, changes.pop("entrances"), changes.get("door_count"))
-    if {"mode", "entrances"} & provided_fields(request).keys():
-        _check_mode(changes.get("mode", area.mode), entrances_of(area))
-    if "door_count" in changes and request.door_count is None:
-        changes["door_count"] = door_count_of_entrances(entrances_of(area), None)
-    for name, value in changes.items():
+    """Update the fields that the request has. The caller must have locked the unit and the area."""
+    sent = provided_fields(request)
+    if "campaign_id" in sent:
+        _check_new_campaign(session, tree, area, request.campaign_id)
+    new_values = {name: sent[name] for name in ("name", "campaign_id", "mode") if name in sent}
+    if "polygon" in sent:
+        new_values |= _read_new_polygon(session, area, request.polygon)
+    if "entrances" in sent:
+        change_entrances(session, area, request.entrances, sent.get("door_count"))
+    # The next two steps read the area's entrances, so they come after the change of entrances.
+    if "mode" in sent or "entrances" in sent:
+        _check_mode(sent.get("mode", area.mode), entrances_of(area))
+    if "door_count" in sent:
+        new_values["door_count"] = _new_door_count(area, request.door_count)
+    for name, value in new_values.items():
         setattr(area, name, value)
     if not (area.door_count or area.entrances or area.polygon):
         raise invalid("door_count", NOTHING_TO_KNOCK)
+
+
+def _check_new_campaign(session: Session, tree: Tree, area: Area, campaign_id: UUID | None) -> None:
+    if campaign_id is not None and campaign_id != area.campaign_id:
+        check_campaign(session, tree, campaign_id, area.unit)
+
+
+def _read_new_polygon(session: Session, area: Area, geojson: GeoPolygon | None) -> dict[str, Any]:
+    """Validate a new polygon, and return its columns. None takes the area off the map."""
+    polygon = read_polygon(geojson.coordinates) if geojson else None
+    if polygon is not None:
+        _check_overlap(session, area, polygon)
+    return _map_columns(geojson, polygon)
+
+
+def _new_door_count(area: Area, sent_count: int | None) -> int | None:
+    """Return the number that was sent. If null was sent, count the doors of the entrances."""
+    if sent_count is not None:
+        return sent_count
+    return door_count_of_entrances(entrances_of(area), door_count=None)
 
 
 def delete_area(session: Session, area: Area) -> None:
@@ -170,6 +197,7 @@ def begin_round(session: Session, area: Area, number: int) -> None:
     Raises Conflict if the area is assigned. The caller must hold the area's row lock.
     """
     if area.round == number:
+        # The request is a retry.
         return
     if area.round != number - 1:
         raise Conflict(

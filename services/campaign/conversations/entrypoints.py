@@ -352,7 +352,7 @@ class ConversationEntrypoints(Service):
         if is_volunteer(self.caller):
             reports = [replace(report, logged_by=self.caller.subject) for report in reports]
         limits = DailyLimits.lock(session, self.caller, Conversation, reports)
-        # `add_conversations` counts a report towards the day's limit, and raises if it is exceeded.
+        # `count_conversations` counts a report towards the day's limit, and raises if it is over.
         return use_cases.log_conversations(
             session, tree, reports, check_limits=limits.count_conversations
         )

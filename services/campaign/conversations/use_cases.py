@@ -33,8 +33,8 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
-from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.areas.summaries import area_summaries
 from services.campaign.campaigns.campaigns import UNIT_NOT_IN_CAMPAIGN, Campaign
 from services.campaign.campaigns.topics import known_topics
 from services.campaign.conversations.events import ConversationLogged, ConversationVoided

@@ -23,15 +23,10 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.database import upsert_all
-from services.campaign.areas.doors import (
-    TOO_MANY_DOORS,
-    AreaSummary,
-    count_listed_doors,
-    door_id,
-    new_door,
-)
+from services.campaign.areas.doors import TOO_MANY_DOORS, count_listed_doors, door_id, new_door
 from services.campaign.areas.models import NEVER_VISITED_ROUND, Door, Visit
 from services.campaign.areas.progress import RoundProgress
+from services.campaign.areas.summaries import AreaSummary
 from services.campaign.door_knocking.schemas import VisitRequest
 
 FINAL_OUTCOMES = ("declined", "conversation")

@@ -30,9 +30,9 @@ from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
-from services.campaign.areas.doors import AreaSummary, area_summaries, get_area_summary
 from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.schemas import AreaAssignmentResponse
+from services.campaign.areas.summaries import AreaSummary, area_summaries, get_area_summary
 from services.campaign.conversations.permissions import (
     check_day,
     check_own,

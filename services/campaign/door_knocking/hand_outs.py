@@ -33,7 +33,7 @@ from services.campaign.areas.assignments import (
     end_assignments,
     is_replay,
 )
-from services.campaign.areas.doors import AreaSummary, list_next_doors
+from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.events import MODES
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import ASSIGNMENT_IN_ROUND_CONDITION, area_status
@@ -49,6 +49,7 @@ from services.campaign.areas.schemas import (
     Entrances,
     GeoPolygon,
 )
+from services.campaign.areas.summaries import AreaSummary
 from services.campaign.areas.use_cases import lock_unit
 from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText

@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra.database.job_records import take_batch
 from infra.programme.retention import RETENTION
-from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.progress import AreaRound
+from services.campaign.areas.summaries import area_summaries
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:

@@ -14,10 +14,10 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.areas.doors import AreaSummary
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
+from services.campaign.areas.summaries import AreaSummary
 from services.campaign.conversations.events import MAX_COUNT
 from services.campaign.door_knocking.assignment_history import (
     assignment_on,

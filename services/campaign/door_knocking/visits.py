@@ -23,13 +23,11 @@ from infra.database.queries import rows_by_id
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from services.campaign.areas.doors import (
-    AreaSummary,
-    door_id,
-)
+from services.campaign.areas.doors import door_id
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
+from services.campaign.areas.summaries import AreaSummary
 from services.campaign.door_knocking.assignment_history import (
     CLOCK_TOLERANCE,
     assignment_at,

@@ -14,9 +14,9 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.areas.doors import AreaSummary, area_summaries
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.areas.summaries import AreaSummary, area_summaries
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import void_conversation, void_door_reports
 from services.campaign.door_knocking.door_states import DoorStates

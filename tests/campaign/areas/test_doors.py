@@ -7,7 +7,8 @@ import pytest
 
 from infra.core.errors import Invalid, NotFound
 from infra.database import Database
-from services.campaign.areas.doors import append_doors, get_area_summary
+from services.campaign.areas.doors import append_doors
+from services.campaign.areas.summaries import get_area_summary
 from tests.campaign.factories.visits import (
     DAY,
     START,

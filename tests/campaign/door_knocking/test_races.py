@@ -13,7 +13,8 @@ from sqlalchemy import select
 from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation import units
-from services.campaign.areas.doors import append_doors, area_summaries, get_area_summary
+from services.campaign.areas.doors import append_doors
+from services.campaign.areas.summaries import area_summaries, get_area_summary
 from services.campaign.conversations.models import Conversation
 from services.campaign.door_knocking.schemas import VisitRequest
 from services.campaign.door_knocking.visits import log_visits

@@ -8,7 +8,7 @@ import pytest
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.campaign.areas.doors import get_area_summary
+from services.campaign.areas.summaries import get_area_summary
 from services.campaign.door_knocking.results import DoorResultsResponse, door_results
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, TallyRequest
 from services.campaign.door_knocking.tallies import log_tally

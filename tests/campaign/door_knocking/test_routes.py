@@ -8,7 +8,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.localisation import clock
-from services.campaign.areas.doors import append_doors, get_area_summary
+from services.campaign.areas.doors import append_doors
+from services.campaign.areas.summaries import get_area_summary
 from tests.campaign.client import Client
 from tests.campaign.factories.databases import Sample
 from tests.campaign.factories.organisation import add_sample_units

@@ -15,10 +15,11 @@ from infra.core.errors import Invalid
 from infra.database import Created, Database
 from infra.database.idempotent_create import CreateResult
 from infra.domain.organisation import units
-from services.campaign.areas.doors import area_summaries, get_area_summary, list_next_doors
+from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Door, Visit
 from services.campaign.areas.progress import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
+from services.campaign.areas.summaries import area_summaries, get_area_summary
 from services.campaign.areas.use_cases import create_area
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.campaign_progress import campaign_progress

@@ -21,12 +21,14 @@ from services.campaign.annual_plans.queries import (
     get_entry,
 )
 from services.campaign.annual_plans.schemas import AdaptationRequest, EntryPlanned, EntryWhole
-from services.campaign.annual_plans.templates import LinkToMaterial, Template, get_version
+from services.campaign.annual_plans.template_schemas import LinkToMaterial
+from services.campaign.annual_plans.templates import Template, get_version
 
 Adaptations = Mapping[UUID, list[AnnualPlanAdaptation]]
 """Maps the id of each annual plan entry to the overrides that apply to one unit.
 
-Each list starts with the unit's own overrides, followed by its parent's, and so on.
+Each list starts with the unit's own overrides, followed by its parent's, and so on. Only the first
+item is applied.
 """
 
 
@@ -142,7 +144,8 @@ def entry_for_unit(
     template = get_version(session, entry.template_id, entry.version)
     material = template.material
     links = template.links
-    for nearest in adaptations.get(entry.id, [])[:1]:
+    if adaptations.get(entry.id):
+        nearest = adaptations[entry.id][0]
         material = material if nearest.material is None else nearest.material
         links = links if nearest.links is None else nearest.links
     described = [LinkToMaterial(**link) for link in links]

@@ -1,28 +1,22 @@
-"""Calendar feeds of units, which calendar apps can subscribe to."""
+"""Builds the content of a unit's calendar feed, which calendar apps can subscribe to.
 
-from collections.abc import Collection, Iterator
-from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
-from typing import Annotated
-from uuid import UUID
+The feed has the annual plans' entries that apply to the unit, as all-day events, and the open
+activities of the unit and its ancestors. Each becomes an `Occasion`, which is one iCalendar event.
+An app recognises an event that it already has by the `uid`, and sees that the event has changed by
+its higher `sequence`.
+"""
 
-from sqlalchemy import LargeBinary, String, select, update
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from collections.abc import Iterator
+from datetime import date, timedelta
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import public_path_of
-from infra.core.errors import Unauthorized
-from infra.core.ids import new_id
-from infra.database import UtcDateTime
-from infra.database.idempotent_create import Replayable, create_one
-from infra.database.paging import Page, page
-from infra.database.queries import subtree_condition
 from infra.formats.ical import Occasion, period
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import Tree
-from infra.security.link_tokens import digest, new_token
-from infra.validation.fields import NewId, Text, UnitCode
-from infra.validation.query_strings import UnitPageQuery
 from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.adaptations import adaptations_for_unit, apply_adaptations
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
@@ -34,107 +28,6 @@ MAX_ENTRIES = 500
 The same limit applies separately to annual plan entries.
 """
 WORDS = TEXTS["calendars"]
-
-
-class CalendarToken(Replayable):
-    """The secret token in the URL of a unit's calendar feed, stored as a hash.
-
-    The token is in the URL because calendar apps cannot send an access token. `creator` is the
-    member who created the token, or None if another system did.
-    """
-
-    __tablename__ = "calendar_token"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    unit: Mapped[str] = mapped_column(String(64))
-    digest: Mapped[bytes] = mapped_column(LargeBinary)
-    creator: Mapped[UUID | None]
-    made_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    revoked_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
-
-    def revoke(self) -> None:
-        self.revoked_at = self.revoked_at or clock.now()
-
-
-@dataclass(frozen=True, kw_only=True)
-class CalendarQuery:
-    token: Annotated[str | None, Text(20, 100)] = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class CalendarTokenRequest:
-    id: NewId = field(default_factory=new_id)
-
-
-@dataclass(frozen=True, kw_only=True)
-class CalendarTokenResponse(CalendarTokenRequest):
-    """A calendar feed's token. `creator` is the member who created it, or null if a system did."""
-
-    unit: UnitCode
-    creator: UUID | None
-    made_at: datetime
-    revoked_at: datetime | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class CalendarTokenMade(CalendarTokenResponse):
-    """A newly created token for a calendar feed. `address` is the feed's secret URL path.
-
-    The token is revealed only once, so `address` is null if the request is a retry.
-    """
-
-    address: Annotated[str | None, Text(max_length=500)]
-
-
-def create_token(
-    session: Session, tree: Tree, unit: str, token_id: UUID, creator: UUID | None = None
-) -> tuple[CalendarToken, str | None]:
-    """Create a calendar token. Return the stored row and the plaintext token.
-
-    Only the token's hash is stored, so a repeated request gets None instead of the plaintext.
-    """
-    tree.check_active_on(unit, clock.today(), "code")
-    token = new_token()
-    created = create_one(
-        session,
-        CalendarToken(
-            id=token_id, unit=unit, digest=digest(token), creator=creator, made_at=clock.now()
-        ),
-        is_replay=lambda stored: stored.unit == unit,
-    )
-    return created.value, token if created.is_new else None
-
-
-def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
-    """Revoke the calendar tokens of erased or merged members, and set their new `creator`."""
-    theirs = update(CalendarToken).where(CalendarToken.creator.in_(member_ids))
-    session.execute(theirs.where(CalendarToken.revoked_at.is_(None)).values(revoked_at=clock.now()))
-    session.execute(theirs.values(creator=creator))
-
-
-def revoke_tokens_of(
-    session: Session, tree: Tree, creator: UUID, made_before: datetime, kept_units: Collection[str]
-) -> None:
-    """Revoke a member's earlier calendar tokens, except for units in or below `kept_units`."""
-    theirs = select(CalendarToken).filter_by(creator=creator)
-    for token in session.scalars(theirs.where(CalendarToken.made_at < made_before)):
-        if not any(tree.within(token.unit, unit) for unit in kept_units):
-            token.revoke()
-
-
-def check_token(session: Session, token: str, unit: str) -> None:
-    """Raise Unauthorized unless the token from the URL is valid for this unit's calendar."""
-    query = select(CalendarToken.unit).where(
-        CalendarToken.digest == digest(token), CalendarToken.revoked_at.is_(None)
-    )
-    if session.scalar(query) != unit:
-        raise Unauthorized("The link token is not valid for this calendar.")
-
-
-def list_tokens(session: Session, tree: Tree, query: UnitPageQuery) -> Page[CalendarToken]:
-    """Return the calendar tokens of a unit and its descendants, newest first."""
-    statement = select(CalendarToken).where(subtree_condition(CalendarToken.unit, tree, query.unit))
-    return page(session, statement, (CalendarToken.made_at, CalendarToken.id), query)
 
 
 def calendar_entries(
@@ -154,6 +47,7 @@ def calendar_entries(
 def _annual_plan_entries(
     session: Session, tree: Tree, unit: str, since: date
 ) -> Iterator[Occasion]:
+    """Yield the newest entries of published plans that apply to the unit, oldest first."""
     query = (
         select(AnnualPlanEntry)
         .join(AnnualPlan, AnnualPlan.id == AnnualPlanEntry.plan_id)
@@ -175,12 +69,26 @@ def _annual_plan_entries(
 
 
 def _omission_notice(uid: str, title: str, day: date) -> Occasion:
-    return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
+    """Return an all-day event which tells the reader that the calendar leaves older events out.
+
+    `day` is the day of the newest event that was left out. The notice's sequence never rises, so
+    the day is part of its uid, and a notice on another day is a new event.
+    """
+    return Occasion(
+        uid=f"{day}-{uid}",
+        title=title,
+        starts=day,
+        ends=day + timedelta(days=1),
+        sequence=0,
+        cancelled=False,
+        about=None,
+    )
 
 
 def _annual_plan_entry(
     entry: AnnualPlanEntry, adaptations: list[AnnualPlanAdaptation], unit: str
 ) -> Occasion:
+    """Return an entry as the unit sees it. An adaptation is one unit's override of the entry."""
     adapted = apply_adaptations(entry, adaptations)
     is_withdrawn = entry.withdrawn_at is not None
     return Occasion(
@@ -189,16 +97,31 @@ def _annual_plan_entry(
         starts=adapted.from_on,
         # In iCalendar, the end date of an all-day event is exclusive.
         ends=adapted.to_on + timedelta(days=1),
-        # Calendar apps only pick up a change if the sequence number has increased.
-        sequence=sum(adaptation.version for adaptation in adaptations) + is_withdrawn,
+        sequence=_sequence_of(entry, adaptations),
         cancelled=adapted.dropped or is_withdrawn,
         about=entry.phase,
     )
 
 
+def _sequence_of(entry: AnnualPlanEntry, adaptations: list[AnnualPlanAdaptation]) -> int:
+    """Count the changes that the unit and its ancestors have made to an entry, and its withdrawal.
+
+    The versions of all adaptations are summed, although only the nearest one is shown. For example,
+    if the district has adapted the entry twice, and the branch then adapts it once, the sequence
+    rises from 2 to 3. The branch's version alone would lower it to 1.
+
+    The entry itself has no count of changes, so editing the entry does not raise the sequence.
+    """
+    sequence = sum(adaptation.version for adaptation in adaptations)
+    if entry.withdrawn_at is not None:
+        sequence += 1
+    return sequence
+
+
 def _activities(
     session: Session, tree: Tree, unit: str, since: date, site: str | None
 ) -> Iterator[Occasion]:
+    """Yield the newest open activities of the unit and its ancestors, oldest first."""
     first = clock.local_midnight(since)
     query = (
         select(Activity)

@@ -1,4 +1,9 @@
-"""The yearly conference."""
+"""Records and shows which units attended the party's yearly conference.
+
+The conference is an activity of a special kind, of which the party has at most one each year. All
+branches and districts are invited, and its attendance is recorded by unit instead of by member. An
+annual plan can name the conference that belongs to it.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,7 +19,7 @@ from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Base, insert_ignore
 from infra.events import outbox
 from infra.localisation import clock
-from infra.programme.tree import Tree
+from infra.programme.tree import Node, Tree
 from infra.validation.fields import ChoiceField, UnitCode
 from services.campaign.activities.models import STATUSES, Activity, ConferenceYear
 from services.campaign.activities.queries import get_activity
@@ -76,32 +81,19 @@ def attend_conference(
 ) -> Activity:
     """Record that units attended the party's yearly conference.
 
-    This also sets its status to held if it has ended, or if `by_party` is true, which means that
-    the caller has access to the whole party.
+    `by_party` means that the caller has access to the whole party, as head office does. Head office
+    can record attendance from the start of the conference's day, which marks the conference as
+    held. Other callers must wait for its starting time, and mark it as held only after its end.
     """
     activity = get_activity(session, activity_id, lock=True)
-    if not activity.rules.conference:
-        raise NotFound("There is no such conference.")
-    if activity.status == "cancelled":
-        raise Conflict("activity_cancelled", "The conference was cancelled.")
-    if activity.held_on > clock.today():
-        raise Conflict(
-            "activity_not_begun",
-            "The conference is in the future. Record attendance when it has begun.",
-        )
-    if not by_party and activity.starts_at > clock.now():
-        raise Conflict(
-            "activity_not_begun", "The conference has not begun. Record attendance when it has."
-        )
-    for index, unit in enumerate(units):
-        field = f"units.{index}"
-        if tree.check_known(unit, field).kind not in INVITED_KINDS:
-            raise invalid(field, "The unit is not a branch or a district.")
-        tree.check_active_on(unit, activity.held_on, field)
+    _check_can_be_attended(activity, by_party=by_party)
+    _check_invited(tree, units, activity.held_on)
     # Only a party-wide token can mark the conference as held before it ends, because a held
     # conference can no longer be edited.
-    if (by_party or activity.ends_at <= clock.now()) and activity.hold(None):
-        publish_activity(session, activity)
+    if by_party or activity.ends_at <= clock.now():
+        has_changed = activity.hold(activity.held_on)
+        if has_changed:
+            publish_activity(session, activity)
     rows = [{"activity_id": activity_id, "unit": unit} for unit in units]
     new_units = insert_ignore(session, UnitPresent, rows, returning="unit")
     events = (
@@ -110,6 +102,39 @@ def attend_conference(
     )
     outbox.append(session, *events)
     return activity
+
+
+def _check_can_be_attended(activity: Activity, *, by_party: bool) -> None:
+    if not activity.rules.conference:
+        raise NotFound("There is no such conference.")
+    if activity.status == "cancelled":
+        raise Conflict("activity_cancelled", "The conference was cancelled.")
+    is_on_later_day = activity.held_on > clock.today()
+    if is_on_later_day:
+        raise Conflict(
+            "activity_not_begun",
+            "The conference is in the future. Record attendance when it has begun.",
+        )
+    starts_later_today = activity.starts_at > clock.now()
+    if starts_later_today and not by_party:
+        raise Conflict(
+            "activity_not_begun", "The conference has not begun. Record attendance when it has."
+        )
+
+
+def _check_invited(tree: Tree, units: Sequence[str], day: date) -> None:
+    for index, unit in enumerate(units):
+        field = f"units.{index}"
+        if tree.check_known(unit, field).kind not in INVITED_KINDS:
+            raise invalid(field, "The unit is not a branch or a district.")
+        tree.check_active_on(unit, day, field)
+
+
+def _was_invited(node: Node, day: date) -> bool:
+    """Return whether the unit is a branch or a district that had not been closed by `day`."""
+    # `valid_from` is the day of the unit's latest change, which for a closed unit is its closing.
+    was_closed = not node.open and node.valid_from <= day
+    return node.kind in INVITED_KINDS and not was_closed
 
 
 def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> ConferenceResponse:
@@ -124,11 +149,7 @@ def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> Co
     present = session.scalars(
         select(UnitPresent.unit).where(UnitPresent.activity_id == activity.id)
     ).all()
-    invited = [
-        node.code
-        for node in tree
-        if node.kind in INVITED_KINDS and (node.open or day < node.valid_from)
-    ]
+    invited = [node.code for node in tree if _was_invited(node, day)]
     annual_plans = select(AnnualPlan.id).where(AnnualPlan.conference_id == activity.id)
     return ConferenceResponse(
         year=year,

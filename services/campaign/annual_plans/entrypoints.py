@@ -1,3 +1,19 @@
+"""The routes for annual plans, activity templates, the yearly conference and calendar feeds.
+
+The party or a district drafts an annual plan, adds entries that are based on templates, and
+publishes the plan. The units below can then adapt each entry, which means overriding its texts or
+dates for themselves.
+
+A row that the path names is normally accessible to callers in or above the row's unit. Plans and
+templates are also meant for other units, so some routes add marks to the parameter's type:
+
+- `Annotated[AnnualPlan, check_annual_plan_visible]` replaces the normal access check by that
+  function.
+- `UNLOCKED` loads the row without a lock, in a route that writes only to other rows.
+
+An `entry_id` needs no access check of its own, because it is looked up only within the plan.
+"""
+
 from datetime import date
 from typing import Annotated
 from uuid import UUID
@@ -22,11 +38,12 @@ from services.campaign.annual_plans import (
     conferences,
     queries,
     schemas,
+    template_queries,
     templates,
     use_cases,
 )
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
-from services.campaign.annual_plans.calendars import (
+from services.campaign.annual_plans.calendar_tokens import (
     CalendarQuery,
     CalendarToken,
     CalendarTokenMade,
@@ -42,26 +59,30 @@ from services.campaign.annual_plans.conferences import (
     ConferenceResponse,
 )
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
-from services.campaign.annual_plans.queries import annual_plan_progress
-from services.campaign.annual_plans.templates import (
+from services.campaign.annual_plans.queries import annual_plan_adoption
+from services.campaign.annual_plans.template_queries import (
+    describe_template,
+    describe_with_versions,
+    list_reviews,
+    with_grades_and_usage,
+)
+from services.campaign.annual_plans.template_schemas import (
     ReviewRequest,
     ReviewResponse,
-    Template,
+    TemplateHosting,
     TemplateListed,
     TemplateQuery,
     TemplateRequest,
     TemplateResponse,
-    TemplateReview,
     TemplatesQuery,
-    TemplateVersion,
     TemplateWhole,
     VersionRequest,
     VersionResponse,
-    describe_template,
-    describe_with_versions,
-    list_reviews,
-    review_template,
-    with_results,
+)
+from services.campaign.annual_plans.templates import (
+    Template,
+    TemplateReview,
+    TemplateVersion,
 )
 from services.campaign.annual_plans.use_cases import add_entry, change_entry, copy_annual_plan
 
@@ -71,8 +92,26 @@ def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> N
 
     A draft is visible to callers in the plan's unit, in a unit above it, or directly below it.
     """
-    if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
+    is_draft = plan.published_at is None
+    if is_draft and plan.unit != _parent_of(tree, caller.unit):
         caller.require_access(tree, plan.unit)
+
+
+def _units_with_visible_drafts(caller: Caller, tree: Tree) -> list[str] | None:
+    """Return the units whose drafts the caller sees in a list, or None for all units."""
+    if caller.unit == ROOT:
+        return None
+    units = list(tree.subtree(caller.unit))
+    # Child units take part in planning, so they can see their parent's drafts.
+    parent = _parent_of(tree, caller.unit)
+    if parent is not None:
+        units.append(parent)
+    return units
+
+
+def _parent_of(tree: Tree, unit: str) -> str | None:
+    unit_and_ancestors = tree.path(unit)
+    return unit_and_ancestors[1] if len(unit_and_ancestors) > 1 else None
 
 
 def check_template_visible(caller: Caller, tree: Tree, template: Template) -> None:
@@ -99,9 +138,7 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[AnnualPlan]:
         """List the annual plans of a unit, its ancestors and descendants, latest first."""
-        own = self.caller.unit
-        # Child units take part in planning, so they can see their parent's drafts.
-        drafts_of = None if own == ROOT else [*tree.subtree(own), *tree.path(own)[1:2]]
+        drafts_of = _units_with_visible_drafts(self.caller, tree)
         return queries.list_annual_plans(session, tree, query, drafts_of)
 
     @http("GET", "/annual-plans/<uuid:plan_id>", "campaign:read")
@@ -245,7 +282,7 @@ class AnnualPlanEntrypoints(Service):
     ) -> schemas.AdoptionResponse:
         """Show how far a unit and its child units have carried out an annual plan."""
         unit = self._viewing_unit(tree, plan, query.unit)
-        return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
+        return annual_plan_adoption(session, tree, plan.id, unit or plan.unit)
 
     @http(
         "POST",
@@ -311,7 +348,7 @@ class AnnualPlanEntrypoints(Service):
         change_log_retention="short",
     )
     def set_template_hosting(
-        self, session: Session, template: Template, body: templates.TemplateHosting
+        self, session: Session, template: Template, body: TemplateHosting
     ) -> TemplateResponse:
         """Decide whether members may host a template. Accepted offers are not affected."""
         template.set_hosting(is_allowed=body.members_may_host)
@@ -330,8 +367,8 @@ class AnnualPlanEntrypoints(Service):
         self, session: Session, tree: Tree, query: TemplatesQuery
     ) -> Page[TemplateListed]:
         """List the templates visible to a unit, newest first."""
-        page = templates.list_templates(session, tree, query)
-        return Page(with_results(session, page.items), page.next)
+        page = template_queries.list_templates(session, tree, query)
+        return Page(with_grades_and_usage(session, page.items), page.next)
 
     @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", in_stable_api=True)
     def get_template(
@@ -359,7 +396,7 @@ class AnnualPlanEntrypoints(Service):
         body: ReviewRequest,
     ) -> TemplateReview:
         """Store a unit's review of a template version, replacing any earlier review."""
-        return review_template(session, tree, template, body)
+        return templates.review_template(session, tree, template, body)
 
     @http(
         "GET", "/templates/<uuid:template_id>/reviews", "campaign:calendar", response=ReviewResponse
@@ -409,15 +446,18 @@ class AnnualPlanEntrypoints(Service):
         """Get a unit's calendar in iCalendar format."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
+            # A calendar app has only the link token in the URL. Other callers have an access token,
+            # which must cover the unit `code`.
             if query.token is None:
                 self.caller.require_access(tree, code)
             else:
                 check_token(session, query.token, code)
-            name = tree.check_known(code, "code").name
+            name = tree.check_known(code, field="code").name
             occasions = calendars.calendar_entries(
                 session, tree, code, self.settings.public_base_url
             )
         text = render(code, name, clock.today(), occasions)
+        # The response has an ETag, so that an app need not download an unchanged calendar again.
         return RawResponse.tagged(text, CONTENT_TYPE)
 
     @http(
@@ -432,8 +472,10 @@ class AnnualPlanEntrypoints(Service):
     ) -> Created[CalendarTokenMade]:
         """Create a token for a unit's calendar. The URL with the token is returned only once."""
         creator = self.caller.person.member_id if self.caller.person else None
+        # A link token outlives the access token, so refuse a caller whose access is revoked.
         check_may_create_link_token(session, self.caller)
         calendar_token, token = create_token(session, tree, code, body.id, creator)
+        # `token` is None for a retry, because only its hash was stored.
         address = None if token is None else f"/campaign/units/{code}/calendar.ics?token={token}"
         return Created(
             from_attributes(CalendarTokenMade, calendar_token, address=address),
@@ -463,7 +505,11 @@ class AnnualPlanEntrypoints(Service):
         return calendar
 
     def _viewing_unit(self, tree: Tree, plan: AnnualPlan, unit: str | None) -> str | None:
-        """Return the unit whose version of an annual plan to show, or None to show the original."""
+        """Return the unit whose version of an annual plan to show, or None to show the original.
+
+        If the request names no unit, callers in or above the plan's unit see the original, and
+        callers below it see their own unit's version.
+        """
         if unit is None and not self.caller.can_access(tree, plan.unit):
             unit = self.caller.unit
         if unit is not None:

@@ -64,6 +64,7 @@ class AnnualPlanEntry(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     plan_id: Mapped[UUID] = mapped_column(ForeignKey("annual_plan.id"))
     template_id: Mapped[UUID] = mapped_column(ForeignKey("template.id"))
+    # The version of the template.
     version: Mapped[int]
     title: Mapped[str] = mapped_column(String(200))
     phase: Mapped[str | None] = mapped_column(String(80))

@@ -1,6 +1,11 @@
-"""Finds annual plans and their entries, and counts their activities by unit."""
+"""Finds annual plans and their entries, and measures how far units have carried a plan out.
 
-from collections import Counter, defaultdict
+An entry is addressed to the `units` that it lists and to the units below them, optionally only to
+one `unit_kind`, such as branches. A unit carries the entry out by planning and holding an activity
+that refers to it, or opts out by dropping it. The totals of this are the unit's adoption.
+"""
+
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 from uuid import UUID
@@ -18,8 +23,11 @@ from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
 from services.campaign.annual_plans.schemas import AdoptionResponse, UnitAdoption
 
-EntriesByTarget = Mapping[tuple[str, str | None], set[UUID]]
-"""The ids of annual plan entries, by whom they apply to: (unit code, kind of unit or None)."""
+EntriesByAddressee = Mapping[tuple[str, str | None], set[UUID]]
+"""The ids of entries, by a unit that they list and by their `unit_kind`."""
+
+ANY_KIND = None
+"""The `unit_kind` of an entry that applies to units of every kind."""
 
 
 def list_annual_plans(
@@ -80,29 +88,31 @@ class ActivityCount(NamedTuple):
     activities: int
 
 
-def annual_plan_progress(
+def annual_plan_adoption(
     session: Session, tree: Tree, plan_id: UUID, unit: str
 ) -> AdoptionResponse:
+    """Return the adoption of a plan by a unit, and by each of its open children.
+
+    Each total includes the units below. For example, an activity in Malmö counts for the party, and
+    also for the party's child Skåne.
+    """
     entries = active_entries(session, plan_id)
     entry_ids = [entry.id for entry in entries]
-    children = [code for code in tree.children(unit) if tree.check_known(code).open]
-    child_of = {code: child for child in children for code in tree.subtree(child)}
-    activities: defaultdict[str, list[ActivityCount]] = defaultdict(list)
-    for row in count_activities(session, tree, entry_ids, unit):
-        activities[unit].append(row)
-        if row.unit in child_of:
-            activities[child_of[row.unit]].append(row)
-    dropped: Counter[str] = Counter()
-    for code in _units_that_dropped(session, tree, entry_ids, unit):
-        dropped[unit] += 1
-        if code in child_of:
-            dropped[child_of[code]] += 1
-    entries_by_target = _entries_by_target(entries)
-    own, *below = [
-        _unit_adoption(tree, code, entries_by_target, activities[code], dropped[code])
-        for code in (unit, *children)
-    ]
-    return from_attributes(AdoptionResponse, own, plan_id=plan_id, children=below)
+    entries_by_addressee = _entries_by_addressee(entries)
+    activities = count_activities(session, tree, entry_ids, unit)
+    dropping_units = _units_that_dropped(session, tree, entry_ids, unit)
+    total = _unit_adoption(tree, unit, entries_by_addressee, activities, len(dropping_units))
+    children = []
+    for child in tree.children(unit):
+        if not tree.check_known(child).open:
+            continue
+        subtree = set(tree.subtree(child))
+        child_activities = [row for row in activities if row.unit in subtree]
+        dropped = sum(1 for code in dropping_units if code in subtree)
+        children.append(
+            _unit_adoption(tree, child, entries_by_addressee, child_activities, dropped)
+        )
+    return from_attributes(AdoptionResponse, total, plan_id=plan_id, children=children)
 
 
 def count_activities(
@@ -140,7 +150,7 @@ def _units_that_dropped(
     return session.scalars(query).all()
 
 
-def _entries_by_target(entries: Iterable[AnnualPlanEntry]) -> EntriesByTarget:
+def _entries_by_addressee(entries: Iterable[AnnualPlanEntry]) -> EntriesByAddressee:
     entry_ids: defaultdict[tuple[str, str | None], set[UUID]] = defaultdict(set)
     for entry in entries:
         for code in entry.units:
@@ -148,29 +158,44 @@ def _entries_by_target(entries: Iterable[AnnualPlanEntry]) -> EntriesByTarget:
     return entry_ids
 
 
-def _unit_adoption(
-    tree: Tree,
-    unit: str,
-    entries_by_target: EntriesByTarget,
-    activities: Sequence[ActivityCount],
-    dropped: int,
-) -> UnitAdoption:
+def _applicable_entries(
+    tree: Tree, unit: str, entries_by_addressee: EntriesByAddressee
+) -> set[UUID]:
+    """Return the ids of the entries that apply to the unit, or to any open unit below it.
+
+    This is the rule of `AnnualPlanEntry.applies_to`, without testing every entry for every unit.
+    """
     entry_ids: set[UUID] = set()
     for code in tree.subtree(unit):
         node = tree.get(code)
-        if node is not None and node.open:
-            for ancestor in tree.path(code):
-                entry_ids |= entries_by_target.get((ancestor, None), set())
-                entry_ids |= entries_by_target.get((ancestor, node.kind), set())
-    planned = [row for row in activities if row.status == "planned"]
+        if node is None or not node.open:
+            continue
+        # The path has the unit itself and its ancestors. An entry may list any of them.
+        for listed_unit in tree.path(code):
+            entry_ids |= entries_by_addressee.get((listed_unit, ANY_KIND), set())
+            entry_ids |= entries_by_addressee.get((listed_unit, node.kind), set())
+    return entry_ids
+
+
+def _unit_adoption(
+    tree: Tree,
+    unit: str,
+    entries_by_addressee: EntriesByAddressee,
+    activities: Sequence[ActivityCount],
+    dropped: int,
+) -> UnitAdoption:
+    upcoming = [row for row in activities if row.status == "planned"]
     held = [row for row in activities if row.status == "held"]
+    # An entry still counts as planned after its activity has been held.
+    planned_entries = {row.entry_id for row in activities}
+    held_entries = {row.entry_id for row in held}
     return UnitAdoption(
         unit=unit,
         name=tree.check_known(unit).name,
-        entries=len(entry_ids),
-        planned=len({row.entry_id for row in activities}),
-        held=len({row.entry_id for row in held}),
-        activities_planned=sum(row.activities for row in planned),
+        entries=len(_applicable_entries(tree, unit, entries_by_addressee)),
+        planned=len(planned_entries),
+        held=len(held_entries),
+        activities_planned=sum(row.activities for row in upcoming),
         activities_held=sum(row.activities for row in held),
         dropped=dropped,
     )

@@ -16,7 +16,7 @@ from infra.validation.fields import (
     check_distinct,
 )
 from infra.validation.schema import UNSET
-from services.campaign.annual_plans.templates import (
+from services.campaign.annual_plans.template_schemas import (
     MAX_LINKS,
     MAX_MATERIAL_LENGTH,
     MAX_VERSIONS,
@@ -157,11 +157,13 @@ class UnitAdoption:
 
     unit: UnitCode
     name: str
+    # The entries that apply to the unit or to a unit below it.
     entries: int
     planned: int
     held: int
     activities_planned: int
     activities_held: int
+    # The opt-outs. Two units that each drop three entries count as six.
     dropped: int
 
 

@@ -41,10 +41,10 @@ def plan_annual_plan(
     phases = _phases_as_json(request.phases)
     plan = AnnualPlan(**{**vars(request), "phases": phases}, created_at=clock.now())
     plan.digest = digest(request)
-    return create_annual_plan(session, tree, plan)
+    return _insert_annual_plan(session, tree, plan)
 
 
-def create_annual_plan(session: Session, tree: Tree, plan: AnnualPlan) -> Created[AnnualPlan]:
+def _insert_annual_plan(session: Session, tree: Tree, plan: AnnualPlan) -> Created[AnnualPlan]:
     return create_one(
         session,
         plan,
@@ -129,7 +129,7 @@ def add_entry(
     entry = AnnualPlanEntry(**vars(request), plan_id=plan.id, created_at=clock.now())
 
     def check() -> None:
-        _check_template(session, tree, plan, entry)
+        _choose_template_version(session, tree, plan, entry)
         _check_new_entry(session, tree, plan, entry)
 
     return create_one(
@@ -140,7 +140,9 @@ def add_entry(
     )
 
 
-def _check_template(session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry) -> None:
+def _choose_template_version(
+    session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry
+) -> None:
     """Check that the plan may use the entry's activity template, and fill in its version."""
     template = session.get(Template, entry.template_id)
     if template is None or not template.is_visible_to(tree, plan.unit):
@@ -212,7 +214,7 @@ def copy_annual_plan(
         # Do not hash the original plan's fields. They can change between a request and its retry.
         digest=digest(request, plan.id),
     )
-    created = create_annual_plan(session, tree, copy)
+    created = _insert_annual_plan(session, tree, copy)
     if created.is_new:
         _copy_entries(session, plan.id, request)
     return created

@@ -25,7 +25,8 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity, stage_conditions
 from services.campaign.activities.schemas import ActivityRequest, Link, Time
 from services.campaign.activities.use_cases import cancel_activity, check_times, plan_activity
-from services.campaign.annual_plans.templates import Template, read_plan
+from services.campaign.annual_plans.template_queries import latest_texts
+from services.campaign.annual_plans.templates import Template
 from services.campaign.events import MailRequested
 from services.campaign.fields import ImpersonalText
 from services.campaign.known_members import CurrentMember, has_left, lock_merges
@@ -82,7 +83,7 @@ class HostOfferResponse(HostOfferRequest):
 
 
 def describe_offer(session: Session, offer: HostOffer) -> HostOfferResponse:
-    title = read_plan(session, offer.template_id).title
+    title = latest_texts(session, offer.template_id).title
     times = [offer.starts_at.timestamp(), offer.ends_at.timestamp()]
     digest = digest_of([offer.member_id, offer.template_id, title, times, offer.place, offer.link])
     return from_attributes(HostOfferResponse, offer, title=title, digest=digest.hex())

@@ -35,7 +35,7 @@ from services.campaign.activities.attendance import (
 from services.campaign.activities.boards import erase_seats
 from services.campaign.activities.leaders import reassign_leader, release_leaders
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.annual_plans.calendars import replace_creators
+from services.campaign.annual_plans.calendar_tokens import revoke_and_replace_creator
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
 from services.campaign.consultations.ballots import erase_respondents
 from services.campaign.conversations.use_cases import (
@@ -183,7 +183,7 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
-    replace_creators(session, member_ids, None)
+    revoke_and_replace_creator(session, member_ids, None)
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
@@ -239,7 +239,7 @@ def move_to_survivor(session: Session, member_id: UUID) -> None:
     # the surviving member is another person if the merge is a mistake.
     offers = update(HostOffer).filter_by(member_id=member_id)
     session.execute(offers.values(member_id=current_id, leader_is_public=False))
-    replace_creators(session, {member_id}, current_id)
+    revoke_and_replace_creator(session, {member_id}, current_id)
     if has_left(session, current_id):
         _release_commitments(session, {current_id})
 

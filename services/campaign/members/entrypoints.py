@@ -16,7 +16,7 @@ from infra.events.event import Event
 from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
-from services.campaign.annual_plans.calendars import revoke_tokens_of
+from services.campaign.annual_plans.calendar_tokens import revoke_tokens_of
 from services.campaign.known_members import (
     forget_erased,
     lock_and_check_erased,

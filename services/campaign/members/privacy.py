@@ -12,7 +12,7 @@ from services.campaign.activities.attendance import Attendance, ProspectAttendan
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.leaders import LeaderOffer
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.annual_plans.calendars import CalendarToken
+from services.campaign.annual_plans.calendar_tokens import CalendarToken
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent

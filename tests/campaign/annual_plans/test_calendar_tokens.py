@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.annual_plans.calendars import (
+from services.campaign.annual_plans.calendar_tokens import (
     CalendarToken,
     check_token,
     create_token,

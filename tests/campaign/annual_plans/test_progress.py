@@ -11,7 +11,7 @@ from infra.programme.tree import Tree
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
 from services.campaign.annual_plans.queries import (
-    annual_plan_progress,
+    annual_plan_adoption,
     check_entry,
     entries_of_annual_plan,
 )
@@ -63,7 +63,7 @@ def entry_by_title(session: Session, plan: AnnualPlan, title: str) -> AnnualPlan
 
 def progress_counts(session: Session, plan: AnnualPlan, unit: str) -> dict[str, dict[str, Any]]:
     """Return the progress counts for the unit and its children, by unit code."""
-    result = annual_plan_progress(session, unit_tree_of(session), plan.id, unit)
+    result = annual_plan_adoption(session, unit_tree_of(session), plan.id, unit)
     return {
         row.unit: {name: getattr(row, name) for name in NONE} for row in (result, *result.children)
     }
@@ -101,7 +101,7 @@ def test_dropped_entries_are_counted_by_unit(session: Session, plan: AnnualPlan)
         adapt_entry(session, unit_tree, plan, first.id, unit, request)
     session.flush()
 
-    result = annual_plan_progress(session, unit_tree, plan.id, "SE")
+    result = annual_plan_adoption(session, unit_tree, plan.id, "SE")
 
     assert result.dropped == 2
     assert {row.unit: row.dropped for row in result.children} == {

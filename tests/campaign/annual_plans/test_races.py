@@ -12,22 +12,17 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
-from services.campaign.annual_plans.calendars import calendar_entries, create_token, list_tokens
+from services.campaign.annual_plans.calendar_tokens import create_token, list_tokens
+from services.campaign.annual_plans.calendars import calendar_entries
 from services.campaign.annual_plans.models import AnnualPlan
 from services.campaign.annual_plans.queries import (
-    annual_plan_progress,
+    annual_plan_adoption,
     entries_of_annual_plan,
     list_annual_plans,
 )
-from services.campaign.annual_plans.templates import (
-    ReviewRequest,
-    Template,
-    TemplatesQuery,
-    add_version,
-    grades_of_templates,
-    list_templates,
-    review_template,
-)
+from services.campaign.annual_plans.template_queries import grades_of_templates, list_templates
+from services.campaign.annual_plans.template_schemas import ReviewRequest, TemplatesQuery
+from services.campaign.annual_plans.templates import Template, add_version, review_template
 from services.campaign.annual_plans.use_cases import (
     add_entry,
     copy_annual_plan,
@@ -155,7 +150,7 @@ def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
         assert (
             grades_of_templates(session, [source_template.id])[source_template.id]["grade"] == 5.0
         )
-        assert annual_plan_progress(session, unit_tree, plan.id, "skane").activities_held == 1
+        assert annual_plan_adoption(session, unit_tree, plan.id, "skane").activities_held == 1
         (shown,) = plan_for_unit(session, unit_tree, plan, "1280")
         assert shown.held == 1
         assert shown.kind == "theme_meeting"

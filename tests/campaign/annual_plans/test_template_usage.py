@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from services.campaign.annual_plans.templates import (
-    TemplatesQuery,
+from services.campaign.annual_plans.template_queries import (
     describe_template,
     list_templates,
-    with_results,
+    with_grades_and_usage,
 )
+from services.campaign.annual_plans.template_schemas import TemplatesQuery
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.annual_plan import make_template, unit_tree_of
 
@@ -38,7 +38,7 @@ def test_usage_counts_held_activities_of_chosen_unit_and_days(session: Session) 
     session.flush()
 
     listed = list_templates(session, unit_tree_of(session), TemplatesQuery(unit="1280"))
-    rows = with_results(session, listed.items)
+    rows = with_grades_and_usage(session, listed.items)
     usage = {row.id: row for row in rows}
     assert usage[template.id].activities == 3
     assert usage[template.id].participants == 24

@@ -12,16 +12,17 @@ from infra.database.queries import get_row
 from infra.domain.takedowns import REMOVED
 from infra.localisation import clock
 from services.campaign.annual_plans.adaptations import entry_for_unit
-from services.campaign.annual_plans.templates import (
+from services.campaign.annual_plans.template_queries import list_templates, list_versions
+from services.campaign.annual_plans.template_schemas import (
     LinkToMaterial,
     ReviewRequest,
-    Template,
     TemplatesQuery,
+)
+from services.campaign.annual_plans.templates import (
+    Template,
     add_template,
     add_version,
     get_version,
-    list_templates,
-    list_versions,
     review_template,
     take_down,
 )

@@ -21,13 +21,12 @@ from services.campaign.annual_plans.schemas import (
     EntryRequest,
     NextAnnualPlanRequest,
 )
-from services.campaign.annual_plans.templates import (
+from services.campaign.annual_plans.template_schemas import (
     LinkToMaterial,
-    Template,
     TemplateRequest,
     VersionRequest,
-    add_template,
 )
+from services.campaign.annual_plans.templates import Template, add_template
 from services.campaign.annual_plans.use_cases import (
     add_entry,
     change_entry,

@@ -22,7 +22,8 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.public_pages import list_public_activities
 from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.use_cases import restore_activity
-from services.campaign.annual_plans.templates import Template, TemplateRequest, add_template
+from services.campaign.annual_plans.template_schemas import TemplateRequest
+from services.campaign.annual_plans.templates import Template, add_template
 from services.campaign.hosting import offers
 from services.campaign.hosting.entrypoints import HostAnswerRequest
 from services.campaign.hosting.led_activities import use_cases as leading

@@ -26,7 +26,8 @@ from services.campaign.activities.queries import lock_later_dates
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
 from services.campaign.activities.signups.use_cases import count_signups
 from services.campaign.activities.use_cases import cancel_activity
-from services.campaign.annual_plans.templates import VersionRequest, read_plan
+from services.campaign.annual_plans.template_queries import latest_texts
+from services.campaign.annual_plans.template_schemas import VersionRequest
 
 SHEET_PERIOD = timedelta(days=7)
 """How long before an activity's start, and after its end, the leader sees participants' names."""
@@ -131,7 +132,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
         unit_name=tree.check_known(activity.unit).name,
         link=activity.link if activity.has_leader else None,
         signed_up=sum(count_signups(session, [activity.id])[activity.id]),
-        plan=read_plan(session, template_id) if template_id else None,
+        plan=latest_texts(session, template_id) if template_id else None,
         has_sheet=_has_sheet(activity),
         public_path=public_path_of(tree, activity.unit, activity.id) if activity.open else None,
         leader_answer=not_none(activity.leader_answer),

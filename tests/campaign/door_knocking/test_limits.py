@@ -181,6 +181,22 @@ def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> N
     assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
 
 
+def test_empty_tally_is_refused_at_daily_report_limit(phone: Phone) -> None:
+    tallied = phone.take_area()
+    assert phone.tally(tallied, no_answer=400, declined=400, return_later=200).ok
+    assert_refused(phone.tally(tallied), 422, "no_answer")
+
+
+def test_clock_tolerance_after_end_of_link_reaches_past_midnight(phone: Phone) -> None:
+    midnight = clock.local_midnight(clock.today() - timedelta(days=1))
+    opened_at = midnight - timedelta(hours=1)
+    visited = phone.add_area("visits")
+    period = {"assigned_at": opened_at.isoformat(), "until": phone.until.isoformat()}
+    phone.as_officer(f"/areas/{visited}/assignments", {"assignee": phone.subject, **period})
+    phone.open_link(opened_at, midnight - timedelta(minutes=5))
+    assert phone.visit_errors(visit(visited, 1, at=midnight + timedelta(minutes=2))) == []
+
+
 def test_expired_link_accepts_only_reports_dated_while_it_was_valid(phone: Phone) -> None:
     now = clock.now()
     day = timedelta(days=1)

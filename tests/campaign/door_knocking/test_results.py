@@ -118,3 +118,11 @@ def test_latest_day_is_the_default_and_names_its_neighbours(database: Database) 
     assert latest.later is None
     assert first.earlier is None
     assert first.later == ON
+
+
+def test_default_day_is_today_once_today_has_a_conversation(database: Database) -> None:
+    with database.transaction() as session:
+        make_conversation(session, held_on=clock.today() - DAY)
+        make_conversation(session, held_on=clock.today())
+
+    assert results(database, None).on == clock.today()

@@ -79,11 +79,7 @@ from services.campaign.annual_plans.template_schemas import (
     VersionRequest,
     VersionResponse,
 )
-from services.campaign.annual_plans.templates import (
-    Template,
-    TemplateReview,
-    TemplateVersion,
-)
+from services.campaign.annual_plans.templates import Template, TemplateReview, TemplateVersion
 from services.campaign.annual_plans.use_cases import add_entry, change_entry, copy_annual_plan
 
 

@@ -9,12 +9,7 @@ from collections.abc import Collection, Sequence
 from typing import Any, TypedDict
 from uuid import UUID
 
-from sqlalchemy import (
-    Row,
-    Select,
-    func,
-    select,
-)
+from sqlalchemy import Row, Select, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database.paging import Page, page, page_of_rows

@@ -12,14 +12,7 @@ from uuid import UUID
 from marshmallow.validate import Length
 
 from infra.core.ids import new_id
-from infra.validation.fields import (
-    IsoDate,
-    NewId,
-    QueryBool,
-    QueryInt,
-    StrictInt,
-    UnitCode,
-)
+from infra.validation.fields import IsoDate, NewId, QueryBool, QueryInt, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.activities.schemas import KindWord, Link
 from services.campaign.fields import FIRST_DAY, ImpersonalText

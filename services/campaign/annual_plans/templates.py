@@ -10,16 +10,7 @@ from dataclasses import asdict
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import (
-    JSON,
-    ForeignKey,
-    String,
-    Text,
-    false,
-    or_,
-    select,
-    update,
-)
+from sqlalchemy import JSON, ForeignKey, String, Text, false, or_, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid, recheck_after_pending_events

@@ -12,12 +12,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any
 
-from sqlalchemy import (
-    delete,
-    exists,
-    select,
-    update,
-)
+from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid

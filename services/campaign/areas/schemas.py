@@ -10,14 +10,7 @@ from marshmallow.validate import Length, Regexp
 
 from infra.core.ids import new_id
 from infra.domain.person_references import PersonReference
-from infra.validation.fields import (
-    ChoiceField,
-    NewId,
-    QueryInt,
-    StrictInt,
-    Text,
-    UnitCode,
-)
+from infra.validation.fields import ChoiceField, NewId, QueryInt, StrictInt, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.campaign.areas.events import END_REASONS, MODES

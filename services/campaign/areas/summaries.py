@@ -5,11 +5,7 @@ from dataclasses import dataclass
 from typing import cast
 from uuid import UUID
 
-from sqlalchemy import (
-    Table,
-    bindparam,
-    select,
-)
+from sqlalchemy import Table, bindparam, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound

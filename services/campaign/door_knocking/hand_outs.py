@@ -20,11 +20,7 @@ from infra.database.idempotent_create import ID_IN_USE, was_created_by_caller
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.validation.fields import (
-    ChoiceField,
-    StrictInt,
-    UnitCode,
-)
+from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import (

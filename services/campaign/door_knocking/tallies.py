@@ -19,10 +19,7 @@ from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.areas.summaries import AreaSummary
 from services.campaign.conversations.events import MAX_COUNT
-from services.campaign.door_knocking.assignment_history import (
-    assignment_on,
-    assignments_of_areas,
-)
+from services.campaign.door_knocking.assignment_history import assignment_on, assignments_of_areas
 from services.campaign.door_knocking.door_conversations import (
     check_campaign_day,
     conversation_report,

@@ -228,6 +228,13 @@ def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None
     assert phone.visit_errors(late) == ["visited_at"]
 
 
+def test_phone_cannot_log_visit_in_area_of_another_volunteer(phone: Phone) -> None:
+    visited = phone.add_area("visits")
+    assignment = {"assignee": str(uuid4()), "until": phone.until.isoformat()}
+    phone.as_officer(f"/areas/{visited}/assignments", assignment)
+    assert phone.visit_errors(visit(visited, 1)) == ["visited_at"]
+
+
 def test_phone_cannot_void_reports_older_than_its_link(phone: Phone) -> None:
     report = phone.as_officer("/conversations", {**phone.report(5, 2), "logged_by": phone.subject})
     assert_refused(phone.post(f"/conversations/{report['id']}/void", {}), 422, "id")

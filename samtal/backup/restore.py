@@ -184,6 +184,10 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
         for name in target.existing_databases(settings):
             engine.clear(settings, name)
         marker.unlink()
+        click.echo(
+            "The databases are now empty. Restore this or another backup before you start Samtal.",
+            err=True,
+        )
         raise
     marker.unlink()
     (settings.home / removals.FILE).unlink(missing_ok=True)

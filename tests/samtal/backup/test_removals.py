@@ -120,6 +120,12 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert str(RESET) in session.scalars(revocations).one()
 
 
+def test_failed_restore_says_that_the_data_is_gone(samtal: Installation, tmp_path: Path) -> None:
+    with patch.object(restore, "mark_restored", side_effect=OSError):
+        output = samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
+    assert "The databases are now empty." in output
+
+
 @pytest.mark.parametrize("how", ["into an empty folder", "replacing", "with other tools"])
 def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, how: str) -> None:
     with acting_as(uuid4(), "SE", "registrar"), transaction(samtal, "membership") as session:

@@ -75,6 +75,7 @@ def check_users(management: ManagementApi, client: Client) -> str:
     allowed = {
         connection["name"]: Grant.of_connection(connection["scopes"], connection["events"])
         for connection in connections
+        if not connection["suspended_at"]
     }
     if names := [
         name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, Grant()))

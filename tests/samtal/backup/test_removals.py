@@ -191,6 +191,14 @@ def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path
         assert set(session.scalars(select(Passkey.member_id))) == {STAYS, later}
 
 
+def test_second_restore_warns_that_removals_may_be_missing(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    command = ("restore", "--replace", "--without-backup", tmp_path / "night")
+    assert "missing" not in samtal.samtal(*command)
+    assert "may be missing" in samtal.samtal(*command)
+
+
 def test_revoked_systems_stay_revoked_and_changed_ones_are_suspended(
     samtal: Installation, tmp_path: Path
 ) -> None:

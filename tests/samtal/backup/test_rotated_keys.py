@@ -64,3 +64,34 @@ def test_backup_from_before_the_rotation_gets_the_new_key(
     samtal.samtal("rotate-keys")
     with membership() as database:
         assert Vaults(Cipher(KEYS)).open(database).index("email", "a") == new.index("email", "a")
+
+
+def test_erasure_under_the_old_key_holds_in_a_backup_with_the_new_key(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(restore, "_catch_up", lambda _: None)
+    samtal = Installation(tmp_path / "var", {})
+    samtal.home.mkdir()
+    for service in SERVICES:
+        copy_empty_file(service, samtal.home / f"{service}.db")
+    url = f"sqlite:///{samtal.home}/membership.db"
+    with closing(Database(url, "membership")) as database:
+        with database.transaction() as session:
+            apply_units(session)
+        create_member(database, Vaults(CIPHER).open(database), member_number="1")
+    samtal.samtal("backup", tmp_path / "old key")
+    samtal.env["SAMTAL_DATA_KEY"] = ",".join(KEYS)
+    samtal.samtal("rotate-keys")
+    samtal.samtal("backup", tmp_path / "new key")
+    samtal.destroy_folder()
+    samtal.samtal("restore", tmp_path / "old key")
+    with closing(Database(url, "membership")) as database:
+        vault = Vaults(Cipher(KEYS)).open(database)
+        erased = create_member(database, vault, member_number="2", **LEFT)
+        with database.transaction() as session:
+            erase_member(session, vault, session.get_one(Member, erased.id), allow_all_units)
+
+    samtal.samtal("restore", "--replace", "--without-backup", tmp_path / "new key")
+
+    with closing(Database(url, "membership")) as database, pytest.raises(Erased):
+        create_member(database, Vaults(Cipher(KEYS)).open(database), member_number="2", **LEFT)

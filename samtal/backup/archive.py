@@ -128,6 +128,7 @@ def read_manifest(path: Path, archive: ZipFile) -> Manifest:
         # A newer manifest may have other fields, so this check comes before they are read.
         _check_not_newer(path, fields["version"], fields["commit"], fields["known_revisions"])
         manifest = Manifest(**fields)
+        # These calls only validate the manifest: each raises if a field is malformed.
         datetime.fromisoformat(manifest.taken_at)
         for name in {*SERVICES, *manifest.files}:
             archive.getinfo(manifest.files[name])

@@ -1,9 +1,18 @@
-"""Takes the nightly and interim backups, and deletes the old backups and saved logs."""
+"""Takes the nightly and interim backups, and deletes the old backups and saved logs.
+
+The watcher calls `back_up_if_due` every few seconds. A backup is due each night at
+BACKUP_TIME, and is kept for the retention period. With SAMTAL_BACKUP_MINUTES, interim backups are
+taken in between. They have the same content, but each is deleted as soon as a newer backup exists.
+
+The reason is the secrecy of ballots. If only one member voted between two backups, anybody who has
+both backups and the key can compare them, and see how that member voted.
+"""
 
 import shutil
 from contextlib import suppress
 from datetime import UTC, datetime, time, timedelta
 from pathlib import Path
+from typing import NamedTuple
 
 import click
 import structlog
@@ -25,29 +34,33 @@ After a long stop or a lost disk, old backups may be the only ones.
 
 RESERVE_MB = 100
 MIN_GAP = timedelta(hours=1)
+"""The shortest time between two backups that are both kept."""
 
 INTERIM_FILE_NAME = "samtal-%Y%m%dT%H%M%SZ-interim.backup"
 LOGS_FILE_NAME = "logs-%Y%m%dT%H%M%SZ.gz"
 """The name under which scripts/save-logs saves the containers' logs."""
 
 
+class DatedFile(NamedTuple):
+    taken_at: datetime
+    path: Path
+
+
 def back_up_if_due(settings: Config, folder: Path) -> None:
     """Delete expired backups, and take a nightly or an interim backup if one is due."""
     try:
         backups = _list_files(folder, FILE_NAME)
-        evidence = _list_files(folder, REPLACED_FILE_NAME) + _list_files(folder, LOGS_FILE_NAME)
-        for taken_at, path in backups[:-MIN_BACKUPS] + evidence:
-            if taken_at < clock.now() - RETENTION.backups:
-                path.unlink()
-        name = FILE_NAME
-        minutes = settings.backup_minutes
-        if backups and backups[-1][0] > last_night() - MIN_GAP:
-            newest_at = _delete_superseded(folder)
-            if minutes is None or clock.now() < newest_at + timedelta(minutes=minutes):
+        _delete_expired(folder, backups)
+        if _has_tonights_backup(backups):
+            _delete_superseded(folder)
+            if not _is_interim_due(settings, folder):
                 return
-            name = INTERIM_FILE_NAME
-        _check_room(folder, backups[-1][1].stat().st_size if backups else 0)
-        path, manifest = take(settings, folder / clock.now().strftime(name))
+            name_format = INTERIM_FILE_NAME
+        else:
+            name_format = FILE_NAME
+        last_bytes = backups[-1].path.stat().st_size if backups else 0
+        _check_room(folder, last_bytes)
+        path, manifest = take(settings, folder / clock.now().strftime(name_format))
         # The file is encrypted, and the folder's owner must be able to copy it elsewhere.
         path.chmod(0o644)
         _delete_superseded(folder)
@@ -61,35 +74,54 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
         log.warning("subscribers_not_saved", file=path.name, reason=manifest.why_no_subscribers)
 
 
-def _delete_superseded(folder: Path) -> datetime:
-    """Delete all interim backups except the newest backup, and return that backup's time.
+def _delete_expired(folder: Path, backups: list[DatedFile]) -> None:
+    """Delete old backups, old saved logs, and old copies of data that a restore replaced."""
+    other_files = _list_files(folder, REPLACED_FILE_NAME) + _list_files(folder, LOGS_FILE_NAME)
+    for file in backups[:-MIN_BACKUPS] + other_files:
+        if file.taken_at < clock.now() - RETENTION.backups:
+            file.path.unlink()
 
-    A backup that follows a kept one within MIN_GAP counts as an interim backup. The earlier one is
-    kept, because it may be from before an upgrade or a mistake.
-    Two backups with only one ballot between them reveal that ballot to anybody who has the key.
+
+def _has_tonights_backup(backups: list[DatedFile]) -> bool:
+    # A manual backup at 02:30 counts, since one at 03:00 would follow it too closely to be kept.
+    return bool(backups) and backups[-1].taken_at > last_night() - MIN_GAP
+
+
+def _is_interim_due(settings: Config, folder: Path) -> bool:
+    if settings.backup_minutes is None:
+        return False
+    newest = max(_list_files(folder, FILE_NAME) + _list_files(folder, INTERIM_FILE_NAME))
+    return clock.now() >= newest.taken_at + timedelta(minutes=settings.backup_minutes)
+
+
+def _delete_superseded(folder: Path) -> None:
+    """Delete each interim backup, unless it is the newest backup of any kind.
+
+    A backup that follows a kept one within MIN_GAP also counts as interim. Of manual backups at
+    14:00 and 14:20, the first is thus kept, because it may be from before an upgrade or a mistake.
     """
     interim = _list_files(folder, INTERIM_FILE_NAME)
-    kept: list[tuple[datetime, Path]] = []
-    for taken_at, path in _list_files(folder, FILE_NAME):
-        if kept and taken_at < kept[-1][0] + MIN_GAP:
-            interim.append((taken_at, path))
+    kept: list[DatedFile] = []
+    for backup in _list_files(folder, FILE_NAME):
+        if kept and backup.taken_at < kept[-1].taken_at + MIN_GAP:
+            interim.append(backup)
         else:
-            kept.append((taken_at, path))
-    newest_at, _ = max(interim + kept)
-    for taken_at, path in interim:
-        if taken_at < newest_at:
-            path.unlink()
-    return newest_at
+            kept.append(backup)
+    newest = max(interim + kept)
+    for backup in interim:
+        if backup.taken_at < newest.taken_at:
+            backup.path.unlink()
 
 
-def _list_files(folder: Path, name_format: str) -> list[tuple[datetime, Path]]:
+def _list_files(folder: Path, name_format: str) -> list[DatedFile]:
     """Return the time and path of each file whose name has this format, oldest first."""
     files = []
     for path in folder.iterdir():
         with suppress(ValueError):
-            files.append((datetime.strptime(path.name, name_format).replace(tzinfo=UTC), path))
+            taken_at = datetime.strptime(path.name, name_format).replace(tzinfo=UTC)
+            files.append(DatedFile(taken_at, path))
     # Ignore files dated in the future, which would otherwise count as tonight's backup.
-    return sorted(dated_file for dated_file in files if dated_file[0] <= clock.now())
+    return sorted(file for file in files if file.taken_at <= clock.now())
 
 
 def last_night() -> datetime:

@@ -119,13 +119,13 @@ def _run(
                 yield process
                 process.wait()
             except BaseException:
-                # Otherwise pg_restore could commit after its database has been cleared.
+                # A failed restore clears the database next, and pg_restore must not commit later.
                 process.kill()
                 process.wait()
                 raise
         if process.returncode:
             errors.seek(0)
-            # Later lines can quote a row.
+            # Show only the first line, because later lines can quote a row with personal data.
             reason = errors.readline().decode(errors="replace").strip()
             if "version" in reason:
                 reason += f": install {program} in the server's version"

@@ -1,12 +1,22 @@
 """Repeats, after a restore, the erasures, opt-outs and revocations made since the backup.
 
-They are saved to an encrypted file in the data folder, so that they survive a failed restore.
+Suppose that Monday's backup is restored on Thursday, and that Anna was erased on Tuesday. The
+backup would bring her back. `save` therefore reads the removals from Thursday's data, "the replaced
+data", and `reapply` repeats them in the restored data. In between, they are in an encrypted file in
+the data folder, so that they survive a failed restore.
+
+An erased person leaves a row behind, but a deleted passkey, signature or picture does not. For
+those, we save what still exists, and afterwards remove whatever else the backup has.
+
+That is only right if the replaced data once had everything that the backup has. Suppose that the
+operator, on Friday, restores Wednesday's backup over Monday's restored data. That data lacks
+Wednesday's new passkeys although nobody revoked them. `_known_until` tells the two cases apart.
 """
 
 import os
 from contextlib import suppress
 from datetime import date, datetime
-from typing import TypedDict
+from typing import NamedTuple, TypedDict
 from uuid import UUID
 
 import click
@@ -57,33 +67,52 @@ FILE = "removals"
 PICTURE_SERVICES = ("membership", "campaign")
 
 
+class SavedIndex(NamedTuple):
+    """An ErasedIndex as JSON values. Such a blind index keeps an erased person out of imports."""
+
+    id: str
+    blind_index: str
+    new_from: str
+    unit: str
+    identified_by: str | None
+    was_pseudonymised: bool
+
+
 class Removals(TypedDict):
-    """The erasures and revocations that a restore must repeat, read before the data is replaced.
+    """What `save` has read from the replaced data. Ids and times are strings, for JSON."""
 
-    `members` has the day and reason of each erased member's departure. `indexes` has keyed hashes
-    of erased people's details, which keep them from being imported again. `valid_keys` lists the
-    passkeys and canvass links that were still valid, and `signatures` the petition signatures that
-    still existed, because deleted rows cannot be listed. `created_at` identifies the installation.
-    `index_keys` is the encrypted IndexKeys of the hashes. `pictures` has, for each service whose
-    data could be read, the version of each picture by the id of its owner.
-    """
-
+    # The history of the replaced data. `created_at` also identifies the installation.
     created_at: str
     backed_up_at: str | None
     restored_at: str | None
+
+    # What had been removed.
     members: dict[str, tuple[str, str | None]]
-    indexes: list[tuple[str, str, str, str, str | None, bool]]
-    index_keys: str | None
+    """The day and reason of each erased member's departure, by id.
+
+    A pseudonymised member has not left, so the reason is None and the day is not used.
+    """
     prospects: list[str]
+    indexes: list[tuple[str, str, str, str, str | None, bool]]
+    """The fields of each SavedIndex."""
+    index_keys: str | None
+    """The encrypted keys with which `indexes` were hashed, or None if nothing was ever indexed."""
+    recorded_opt_outs: opt_outs.Saved
+    """The opt-outs that officers and systems had recorded in the register."""
+    choices: opt_outs.Saved | None
+    """What people had turned off in the mail service, or None if its data was unreadable."""
+
+    # What still existed.
     signatures: list[str]
     pictures: dict[str, dict[str, str]]
+    """For each service whose data was readable, each picture's version by its owner's id."""
     valid_keys: list[str]
+    """The ids of the passkeys and of the valid canvass links."""
     connections: connections.Fingerprints
-    recorded_opt_outs: opt_outs.Saved
-    choices: opt_outs.Saved | None
 
 
 def save(settings: Config) -> None:
+    """Write the present data's removals to FILE, before a restore replaces that data."""
     try:
         removals = _read(settings)
     except click.ClickException as error:
@@ -101,11 +130,12 @@ def save(settings: Config) -> None:
 
 def _read(settings: Config) -> Removals:
     with open_database(settings, "access") as database, database.read_only() as session:
-        keys = session.scalars(
+        valid_ids = session.scalars(
             select(Passkey.id).union(select(CanvassLink.id).where(valid_link_condition()))
         ).all()
         fingerprints = connections.read(session)
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
+    # A prospect who joined loses the link to the member when that member is erased.
     erased_member_condition = (Prospect.status == "joined") & Prospect.member_id.is_(None)
     prospects = select(Prospect.id).where(
         Prospect.status.in_((DELETED, WITHDRAWN)) | erased_member_condition
@@ -122,28 +152,29 @@ def _read(settings: Config) -> Removals:
                 for member in session.execute(erased).all()
                 for merged_id in merged_ids_of(session, member.id)
             },
-            indexes=[
-                (
-                    str(erased_index.id),
-                    erased_index.blind_index.hex(),
-                    str(erased_index.new_from),
-                    erased_index.unit,
-                    erased_index.identified_by,
-                    erased_index.was_pseudonymised,
-                )
-                for erased_index in session.scalars(select(ErasedIndex))
-            ],
+            indexes=[(*_as_saved(index),) for index in session.scalars(select(ErasedIndex))],
             index_keys=index_keys.decode() if index_keys else None,
             prospects=[str(prospect_id) for prospect_id in session.scalars(prospects)],
             signatures=[
                 str(signature_id) for signature_id in session.scalars(select(Signature.id))
             ],
             pictures=_list_pictures(settings),
-            valid_keys=[str(key_id) for key_id in keys],
+            valid_keys=[str(key_id) for key_id in valid_ids],
             connections=fingerprints,
             recorded_opt_outs=opt_outs.read_recorded(settings),
             choices=opt_outs.read_choices(settings),
         )
+
+
+def _as_saved(index: ErasedIndex) -> SavedIndex:
+    return SavedIndex(
+        id=str(index.id),
+        blind_index=index.blind_index.hex(),
+        new_from=str(index.new_from),
+        unit=index.unit,
+        identified_by=index.identified_by,
+        was_pseudonymised=index.was_pseudonymised,
+    )
 
 
 def _list_pictures(settings: Config) -> dict[str, dict[str, str]]:
@@ -160,56 +191,71 @@ def _list_pictures(settings: Config) -> dict[str, dict[str, str]]:
     return pictures
 
 
-def _delete_pictures(settings: Config, service: str, kept: dict[str, str]) -> None:
-    """Delete the pictures that were removed or replaced after the backup."""
-    with open_database(settings, service) as database, database.transaction() as session:
-        for picture in session.execute(select(Picture.id, Picture.version)).all():
-            if kept.get(str(picture.id)) != picture.version:
-                session.execute(delete(Picture).filter_by(id=picture.id))
-
-
 def reapply(settings: Config, taken_at: datetime) -> str:
-    """Redo the erasures and revocations made since the backup. Return a report for the operator."""
+    """Repeat the saved removals in the restored data, and return a report for the operator.
+
+    `taken_at` is when the backup was taken.
+    """
     since = f"Erasures, opt-outs and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
     with open_database(settings, "membership") as database:
         with database.transaction() as session:
             created_at = session.scalars(select(FeedHead.created_at)).one()
             cancel_waiting_erasures(session)
+        # Either no data was replaced, or it belonged to another installation.
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
-        known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
         cipher = Cipher(settings.secrets.data_keys)
         with database.transaction() as session:
-            hasher = _align_index_keys(session, cipher, removals["index_keys"])
+            converter = _align_index_keys(session, cipher, removals["index_keys"])
         vault = Vaults(cipher).open(database)
         with database.transaction() as session:
-            erased = _erase_members(session, vault, removals) + _erase_prospects(
-                session, vault, removals
-            )
-            erased += withdraw_all_but(session, set(map(UUID, removals["signatures"])), known_until)
-            _keep_out(session, removals, hasher)
+            erased = _erase_people(session, vault, removals)
+            if converter is not None:
+                _add_erased_indexes(session, removals, converter)
+            _delete_applications(session, removals)
+
+    known_until = _known_until(removals)
     with open_database(settings, "access") as database, database.transaction() as session:
-        ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
+        revoked = _revoke_passkeys_and_links(session, _ids(removals["valid_keys"]), known_until)
         suspended = connections.reapply(
             session, removals["connections"], knows_backup=taken_at <= known_until
         )
-    report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
-    for label in suspended:
-        report += f"\nThe {label} differs from the backup, and is suspended: give it a new secret."
-    choices = removals.get("choices")
-    opt_outs.reapply(settings, removals.get("recorded_opt_outs", []), choices or [])
-    if choices is None:
-        report += "\nPeople who unsubscribed may get mail again: their choices could not be read."
-    unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
-    # The removals are known to be complete only if the replaced data descends from this backup.
-    if hasher and unbroken_since <= taken_at <= known_until:
-        for service, kept in removals["pictures"].items():
-            _delete_pictures(settings, service, kept)
-        if len(removals["pictures"]) < len(PICTURE_SERVICES):
-            return f"{report}\nRemoved pictures may be back: the replaced data was damaged."
-        return report
-    return f"{report}\n{since} may be missing: the replaced data was older, or itself restored."
+    report = [f"People erased again: {erased}. Passkeys and links ended again: {revoked}."]
+    report += [
+        f"The {label} differs from the backup, and is suspended: give it a new secret."
+        for label in suspended
+    ]
+
+    opt_outs.reapply(settings, removals["recorded_opt_outs"], removals["choices"] or [])
+    if removals["choices"] is None:
+        report.append(
+            "People who unsubscribed may get mail again: their choices could not be read."
+        )
+
+    if converter is None or not _descends_from_backup(removals, taken_at):
+        report.append(f"{since} may be missing: the replaced data was older, or itself restored.")
+    else:
+        report += _delete_removed_pictures(settings, removals)
+    return "\n".join(report)
+
+
+def _known_until(removals: Removals) -> datetime:
+    """Return the time of the latest backup that the replaced data has taken or was restored from.
+
+    Taking a backup records its time in the data, so a later backup was taken of other data. What
+    was created after this time may therefore be missing without having been removed.
+    """
+    return datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
+
+
+def _descends_from_backup(removals: Removals, taken_at: datetime) -> bool:
+    """Whether the backup was taken of the replaced data, and no restore has happened since.
+
+    Only then is the replaced data sure to have every removal that was made after the backup.
+    """
+    last_restored_at = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
+    return last_restored_at <= taken_at <= _known_until(removals)
 
 
 def _load(settings: Config) -> Removals | None:
@@ -225,10 +271,16 @@ def _load(settings: Config) -> Removals | None:
 
 
 def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -> BlindIndex | None:
-    """Repeat later rotations of the index key, so that a restore does not bring back a stolen key.
+    """Repeat later rotations of the index key, and return a converter for the saved indexes.
 
-    `encrypted` has the keys of the replaced data. Returns the hasher that converts its indexes for
-    the restored data, or None if those keys cannot be read or come from a different rotation.
+    Each rotation adds a key to a list, and hashes every blind index once more with the new key.
+    `encrypted` has the list of the replaced data.
+
+    - The backup has [k1], and the replaced data [k1, k2]: the restored indexes are hashed with k2,
+      because k1 may have been stolen. The converter has no keys, and so changes nothing.
+    - The backup has [k1, k2], and the replaced data [k1]: the converter hashes with k2.
+    - The backup has [k1, k2], and the replaced data [k1, k3] or unreadable keys: the result is
+      None. The indexes cannot be converted, and the replaced data has another history.
     """
     if encrypted is None:
         return BlindIndex()
@@ -237,11 +289,20 @@ def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -
     except InvalidToken:
         return None
     restored = read_index_keys(session, cipher)
-    keys = restored["keys"] if restored else []
-    if any(one != other for one, other in zip(keys, saved["keys"], strict=False)):
+    restored_keys = restored["keys"] if restored else []
+    if any(one != other for one, other in zip(restored_keys, saved["keys"], strict=False)):
         return None
     advance_indexes(session, cipher, saved)
-    return blind_index_of_keys(keys[len(saved["keys"]) :])
+    keys_only_in_backup = restored_keys[len(saved["keys"]) :]
+    return blind_index_of_keys(keys_only_in_backup)
+
+
+def _erase_people(session: Session, vault: Vault, removals: Removals) -> int:
+    """Erase members, prospects and signers of petitions again, and return their number."""
+    count = _erase_members(session, vault, removals)
+    count += _erase_prospects(session, vault, removals)
+    count += withdraw_all_but(session, _ids(removals["signatures"]), _known_until(removals))
+    return count
 
 
 def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
@@ -252,6 +313,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             continue
         keep_officer_name(session, vault, member)
         if member.status == "member":
+            # The departure also came after the backup, and must be repeated before the erasure.
             if reason is None:  # Only pseudonymising erases a member who has not left.
                 pseudonymise(session, load_tree(session), vault, member)
                 count += 1
@@ -267,41 +329,43 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
     return count
 
 
-def _keep_out(session: Session, removals: Removals, hasher: BlindIndex | None) -> None:
-    """Stop imports and pending applications from bringing back people erased since the backup."""
+def _add_erased_indexes(session: Session, removals: Removals, converter: BlindIndex) -> None:
+    """Stop imports from bringing back erased people, also those who joined after the backup."""
     indexes = [
         ErasedIndex(
-            id=UUID(index_id),
-            blind_index=hasher.hash(bytes.fromhex(blind_index)),
-            new_from=date.fromisoformat(new_from),
-            unit=unit,
-            identified_by=identified_by,
-            was_pseudonymised=was_pseudonymised,
+            id=UUID(saved.id),
+            blind_index=converter.hash(bytes.fromhex(saved.blind_index)),
+            new_from=date.fromisoformat(saved.new_from),
+            unit=saved.unit,
+            identified_by=saved.identified_by,
+            was_pseudonymised=saved.was_pseudonymised,
         )
-        for index_id, blind_index, new_from, unit, identified_by, was_pseudonymised in removals[
-            "indexes"
-        ]
-        if hasher
+        for saved in map(SavedIndex._make, removals["indexes"])
     ]
     insert_ignore(session, ErasedIndex, indexes)
+
+
+def _delete_applications(session: Session, removals: Removals) -> None:
+    """Delete the applications of people who were admitted, and then erased, after the backup."""
     for application in session.scalars(select(Application)).all():
+        # An admitted applicant keeps the application's id as their member id.
         if str(application.id) in removals["members"]:
             session.delete(application)
 
 
 def _erase_prospects(session: Session, vault: Vault, removals: Removals) -> int:
     stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
-    ids = set(stored) & set(map(UUID, removals["prospects"]))
+    ids = set(stored) & _ids(removals["prospects"])
     for prospect_id in ids:
         erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
     return len(ids)
 
 
-def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
-    """Revoke again the passkeys and door-knocking links that were revoked after the backup.
+def _revoke_passkeys_and_links(session: Session, valid: set[UUID], known_until: datetime) -> int:
+    """Revoke again the passkeys and canvass links that were revoked after the backup.
 
-    `valid` has the ids that still worked in the replaced data. That data knows nothing after
-    `known_until`, so later passkeys and links are kept. Returns the number revoked.
+    `valid` has the ids that still worked in the replaced data. That data may never have had those
+    that were created after `known_until`, so they are kept. Returns the number revoked.
     """
     passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
     removed = set(session.scalars(passkeys)) - valid
@@ -315,3 +379,23 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     for member_id in owners - set(session.scalars(select(Passkey.member_id))):
         revoke_tokens(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)
+
+
+def _delete_removed_pictures(settings: Config, removals: Removals) -> list[str]:
+    """Delete the pictures that were removed or replaced after the backup. Return any warning.
+
+    A picture has no time of creation to compare with `_known_until`. Call this only if the replaced
+    data descends from the backup, or it would delete pictures that nobody has removed.
+    """
+    for service, kept in removals["pictures"].items():
+        with open_database(settings, service) as database, database.transaction() as session:
+            for picture in session.execute(select(Picture.id, Picture.version)).all():
+                if kept.get(str(picture.id)) != picture.version:
+                    session.execute(delete(Picture).filter_by(id=picture.id))
+    if len(removals["pictures"]) < len(PICTURE_SERVICES):
+        return ["Removed pictures may be back: the replaced data was damaged."]
+    return []
+
+
+def _ids(saved: list[str]) -> set[UUID]:
+    return set(map(UUID, saved))

@@ -1,4 +1,15 @@
-"""`samtal restore`: loads a backup into a stopped installation."""
+"""`samtal restore`: loads a backup into a stopped installation.
+
+The command backs up any present data, empties the databases, loads the backup, and repeats the
+erasures and revocations that the backup lacks (see `removals`). If that fails, it empties the
+databases again, because half of a backup could expose people who have been erased.
+
+Two files in the data folder let the operator simply run the command again:
+
+- UNFINISHED_RESTORE exists while the databases may hold a part of the backup. It is left behind
+  only if the process is killed, and the services then refuse to start.
+- `removals.FILE` has the removals of the replaced data. It stays until a restore has succeeded.
+"""
 
 import json
 import signal
@@ -65,7 +76,7 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
     header = encryption.read_header(path)
     data_key.check_exists(header)
     settings = config.load(decrypts=True)
-    # Leave the installation empty also when a supervisor stops the command.
+    # Treat SIGTERM like Ctrl-C, so that `_restore_or_clear` can clear a half-loaded backup.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     data_key.check(settings, header, [header.encrypted_key])
     try:
@@ -77,13 +88,10 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
                 _restore_subscribers(settings, file)
                 click.echo(f"Restored the subscribers of {manifest.taken_at[:19]}Z.")
                 return
-            has_data = target.check(settings, replace=replace)
+            has_data = target.check(settings, replace=replace)  # Refuses data without --replace.
             _announce(manifest, replaces_data=has_data)
-            # After a killed restore, the databases hold a part of the backup.
-            if has_data and not (settings.home / UNFINISHED_RESTORE).exists():
-                if not without_backup:
-                    _back_up_present_data(settings, path)
-                removals.save(settings)
+            if has_data:
+                _save_present_data(settings, path, without_backup=without_backup)
             report = _restore_or_clear(settings, manifest, file)
     except (OSError, sqlite3.Error, SQLAlchemyError) as error:
         reason = getattr(error, "strerror", None) or first_line(error)
@@ -92,6 +100,12 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
         ) from error
     except KeyboardInterrupt:
         raise click.ClickException("The restore was interrupted: restore again.") from None
+    _print_outcome(settings, manifest, report)
+    _catch_up(settings)
+    click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
+
+
+def _print_outcome(settings: Config, manifest: Manifest, report: str) -> None:
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
     click.echo(report)
     click.echo("Any erasure that was waiting for its day is cancelled: ask for it again.")
@@ -103,19 +117,23 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
     click.echo("Repeat any later end of a role, change of address, takedown or revocation.")
     if len(settings.secrets.data_keys) > 1:
         click.echo("If the backup is older than your newest data key, run samtal rotate-keys now.")
-    _catch_up(settings)
-    click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
 
 
 def _check_engine(settings: Config, manifest: Manifest) -> None:
+    """Raise ClickException if this installation's kind of database cannot take the backup."""
     if manifest.engine == "postgresql":
         if settings.embedded:
             raise click.ClickException(
                 "This backup is from PostgreSQL: set SAMTAL_DATABASE_URL and SAMTAL_AMQP_URI."
             )
         postgres.check_can_restore(settings)
-    elif not settings.embedded and (unknown := archive.list_unknown_migrations(manifest.revisions)):
-        # Moving from SQLite to PostgreSQL runs the migrations, so this version must have them all.
+        return
+    if settings.embedded:
+        return
+    # `read_manifest` has refused backups that newer code took. A migration can still be unknown, if
+    # the operator upgraded, went back to older code, and then took the backup. Moving from SQLite
+    # to PostgreSQL builds the schema from the migrations, so this version must have them all.
+    if unknown := archive.list_unknown_migrations(manifest.revisions):
         raise click.ClickException(
             f"This backup was taken after a rollback. To move it to PostgreSQL, install the "
             f"version that has the migration {', '.join(unknown)}, and restore again."
@@ -141,6 +159,17 @@ def describe_age(age: timedelta) -> str:
     return "less than two minutes"
 
 
+def _save_present_data(settings: Config, backup: Path, *, without_backup: bool) -> None:
+    """Back up the data that `backup` will replace, and save its removals."""
+    # After a killed restore, the present data is only a part of a backup. Saving its removals
+    # would overwrite the real ones, which the killed attempt saved.
+    if (settings.home / UNFINISHED_RESTORE).exists():
+        return
+    if not without_backup:
+        _back_up_present_data(settings, backup)
+    removals.save(settings)
+
+
 def _back_up_present_data(settings: Config, backup: Path) -> None:
     """Save the data that `backup` will replace, since it may be evidence of a breach."""
     folder = Path("/backups") if is_compose() else backup.parent
@@ -159,21 +188,22 @@ def _back_up_present_data(settings: Config, backup: Path) -> None:
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
     """Restore a backup and report the erasures that were reapplied. A failure leaves no data."""
     engine = sqlite if settings.embedded else postgres
-    is_move = manifest.engine == "sqlite" and not settings.embedded
-    load = move.load if is_move else engine.load
+    is_move_to_postgres = manifest.engine == "sqlite" and not settings.embedded
+    load = move.load if is_move_to_postgres else engine.load
     taken_at = datetime.fromisoformat(manifest.taken_at)
     marker = settings.home / UNFINISHED_RESTORE
     marker.touch()
     try:
-        for name in {*target.existing_databases(settings), *manifest.files}:
-            engine.clear(settings, name)
-        for name, member in manifest.files.items():
-            load(settings, name, file, member)
-        for name in SERVICES:
-            _migrate_restored(settings, name)
+        for service in {*target.existing_databases(settings), *manifest.files}:
+            engine.clear(settings, service)
+        for service, zip_entry in manifest.files.items():
+            load(settings, service, file, zip_entry)
+        for service in SERVICES:
+            _migrate_restored(settings, service)
         report = removals.reapply(settings, taken_at)
         last_backup.record(settings, taken_at)
         with open_database(settings, "membership") as database, database.transaction() as session:
+            # The record of who read whose details since the backup is lost, so note the gap.
             session.add(AccessLogGap(starts_at=taken_at, ends_at=clock.now()))
             record_command(session, "restore_backup")
         if not settings.embedded:
@@ -181,8 +211,8 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
             if archive.SUBSCRIBERS in file.namelist():
                 _restore_subscribers(settings, file)
     except BaseException:
-        for name in target.existing_databases(settings):
-            engine.clear(settings, name)
+        for service in target.existing_databases(settings):
+            engine.clear(settings, service)
         marker.unlink()
         click.echo(
             "The databases are now empty. Restore this or another backup before you start Samtal.",
@@ -202,6 +232,7 @@ def _migrate_restored(settings: Config, service: str) -> None:
 
 
 def _restore_subscribers(settings: Config, file: ZipFile) -> None:
+    """Recreate the backup's broker users, if their connections still grant the same access."""
     if archive.SUBSCRIBERS not in file.namelist():
         raise click.ClickException(
             "This backup has no subscribers, because it is from embedded mode or RabbitMQ did not "
@@ -224,10 +255,11 @@ def _restore_subscribers(settings: Config, file: ZipFile) -> None:
 
 
 def _catch_up(settings: Config) -> None:
+    """Run the services in a child process until they have handled each other's events."""
     advice = f"The data is restored. Start Samtal, and run samtal doctor: {start_command()}"
     try:
         catch_up(settings)
     except click.ClickException as error:
         raise click.ClickException(f"{error.message}\n{advice}") from error
-    except Stopped:
+    except Stopped:  # The operator interrupted the wait.
         raise click.ClickException(advice) from None

@@ -130,6 +130,7 @@ def _check(pem: bytes, host: str) -> None:
 def _install(pem: bytes) -> None:
     with NamedTemporaryFile(dir=FOLDER, delete=False) as draft:
         draft.write(pem)
-    # The gateway and the broker run as other users. No service mounts this folder.
+    # The gateway and the broker run as other users, so everybody must be able to read the file.
+    # The services still cannot read its private key, because none of them mounts this folder.
     Path(draft.name).chmod(0o644)
     Path(draft.name).replace(FOLDER / "site.pem")

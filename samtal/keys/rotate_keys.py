@@ -1,3 +1,10 @@
+"""`samtal rotate-keys`: makes old keys useless, for example after they were stolen.
+
+The operator has put a new data key first in SAMTAL_DATA_KEY. The command encrypts everything again
+with that key, and then revokes what a holder of the old keys could have forged. Every step can be
+repeated, so a run that stops halfway loses nothing, as long as the old key is still listed.
+"""
+
 from secrets import token_bytes, token_hex
 
 import click
@@ -49,6 +56,7 @@ def command() -> None:
         with database.transaction() as session:
             record_command(session, "rotate_keys")
         count = _rotate_members(database, cipher, "Encrypting")
+        # A second pass finds work only if a running service has written with an old key meanwhile.
         late_count = _rotate_members(database, cipher, "Checking")
     if late_count:
         raise click.ClickException(
@@ -57,29 +65,40 @@ def command() -> None:
         )
     count += _rotate_campaign(settings, cipher)
     count += _rotate_webhooks(settings)
-    is_replaced = _rotate_indexes(settings, cipher)
+    has_new_index_key = _rotate_indexes(settings, cipher)
     _sign_everybody_out(settings)
     if settings.broker_api:
         lock_out_subscribers(settings, ManagementApi(settings))
-    if (settings.home / TOKEN_FILE).exists():
-        check_stopped(
-            settings, [], "stop it and run this command again, to replace the signing key"
-        )
-        (settings.home / TOKEN_FILE).unlink()
-        click.echo("The signing key is replaced, so earlier tokens no longer work.")
+    _discard_generated_signing_key(settings)
     click.echo(
         f"{count} values encrypted again. All use the first key. Keep the older keys for as long "
         "as you keep backups from before the rotation, which cannot be restored without them."
     )
-    if is_replaced:
+    if has_new_index_key:
         click.echo(
             "The key for blind indexes is replaced. Mailed codes and invitations, and the links "
             "of an open survey round, no longer work."
         )
 
 
+def _discard_generated_signing_key(settings: Config) -> None:
+    """Delete the signing key that embedded mode has generated. The next start generates another."""
+    key_file = settings.home / TOKEN_FILE
+    if not key_file.exists():
+        return
+    # A running service has the key in memory. It does not matter who has a database open.
+    remedy = "stop it and run this command again, to replace the signing key"
+    check_stopped(settings, databases=[], remedy=remedy)
+    key_file.unlink()
+    click.echo("The signing key is replaced, so earlier tokens no longer work.")
+
+
 def lock_out_subscribers(settings: Config, management: ManagementApi) -> None:
-    """Replace the secrets that an earlier key yields with unknown ones. The queues are kept."""
+    """Give random secrets to the subscribers whose secrets were derived from an earlier key.
+
+    Whoever has that key could compute their broker passwords and client secrets. The queues are
+    kept for when the subscribers get new settings.
+    """
     for user in find_outdated(settings, management):
         name = user["name"]
         with open_database(settings, "access") as database, database.transaction() as session:
@@ -91,14 +110,18 @@ def lock_out_subscribers(settings: Config, management: ManagementApi) -> None:
 
 
 def _sign_everybody_out(settings: Config) -> None:
-    """Revoke all sessions and invitations as a restore does, since old keys may have made them."""
+    """Revoke all sessions and invitations, since a holder of the old keys may have made them.
+
+    The access service refuses those that are older than its database's last restore, so it is
+    enough to record a restore now.
+    """
     with open_database(settings, "access") as database, database.transaction() as session:
         if inspect(session.connection()).has_table(FeedHead.__tablename__):
             session.execute(update(FeedHead).values(restored_at=clock.now()))
 
 
 def _rotate_indexes(settings: Config, cipher: Cipher) -> bool:
-    """Replace the key for blind indexes, and return False if it was already replaced."""
+    """Replace the key for blind indexes. Return False if that was done for this data key before."""
     with open_database(settings, "membership") as database, database.read_only() as session:
         keys = next_index_keys(session, cipher)
     if keys is None:
@@ -111,6 +134,7 @@ def _rotate_indexes(settings: Config, cipher: Cipher) -> bool:
 
 
 def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:
+    """Re-encrypt the register, under a progress bar's `title`. Return how many values changed."""
     count = 0
     unreadable = 0
     with database.read_only() as session:

@@ -1,8 +1,18 @@
 """`samtal secrets`: creates the operator's key file, and each container's secrets.
 
-The operator keeps copies of the key file, so nothing that opens the running site may come from it.
-Signing keys and the servers' passwords are derived from the server secret instead, which is in no
-backup either. A new machine simply generates another.
+All secrets come from two sources:
+
+- The **key file**, secrets/samtal.env, has the data keys (SAMTAL_DATA_KEY), and SAMTAL_SECRET, from
+  which the mail service's own key is derived. The operator keeps copies of this file elsewhere,
+  because backups cannot be read without it. The secrets folder also has an "installed copy", which
+  shows which keys the present data uses.
+- The **server secret** exists only in the secrets folder. The keys that sign tokens, and all
+  passwords for PostgreSQL and RabbitMQ, are derived from it. A stolen backup or copy of the key
+  file therefore gives no access to the running site. A new machine simply generates another.
+
+The command writes one subfolder for each container, with only the secrets that it needs. PostgreSQL
+and RabbitMQ normally run in such containers. If the operator rents an "external" server instead,
+the command sets that server up, by logging in as its administrator.
 """
 
 import hmac
@@ -87,7 +97,9 @@ class Seed:
 class Logins:
     """Builds the URL, with its password, by which a user reaches PostgreSQL or RabbitMQ.
 
-    `tls` is an external database's `sslmode=…`, and `api` an external broker's management API.
+    `database` and `broker_nodes` are written as host:port. `tls` is an external database's
+    `sslmode=…`, and `api` an external broker's management API. Both are empty for Samtal's own
+    containers. Whoever uses a database URL replaces `{service}` in it with a service's name.
     """
 
     seed: Seed
@@ -139,22 +151,26 @@ def command(
     try:
         _refuse_obsolete(folder)
         database_admin = _checked_database(file, folder, demo)
-        broker_admin, broker = _checked_broker(file, folder, broker)
-        keys, server = _prepare_keys(file, folder, rotate)
-        tls = ""
-        if database_admin:
-            database = servers.address(database_admin)
-            tls = database_admin.query
-        made = contents(keys, Logins(server, database, broker, demo, tls, broker_admin))
-        for container, files in made.items():
+        broker_admin, broker_nodes = _checked_broker(file, folder, broker)
+        keys, server_seed = _prepare_keys(file, folder, rotate)
+        logins = Logins(
+            seed=server_seed,
+            database=servers.address(database_admin) if database_admin else database,
+            broker_nodes=broker_nodes,
+            is_demo=demo,
+            tls=database_admin.query if database_admin else "",
+            api=broker_admin,
+        )
+        files_by_container = contents(keys, logins)
+        for container, files in files_by_container.items():
             _write_folder(folder / container, files)
         if broker_admin:
-            definitions = json.loads(made["rabbitmq"]["definitions.json"])
+            definitions = json.loads(files_by_container["rabbitmq"]["definitions.json"])
             servers.call_broker(broker_admin, "POST", "definitions", definitions)
-            _write(file.with_name(servers.BROKER_ADMIN), servers.address(broker_admin), 0o444)
+            _write(_record_of(servers.BROKER_ADMIN, file), servers.address(broker_admin), 0o444)
         if database_admin:
-            _set_up_database(database_admin, server, demo)
-            _write(file.with_name(servers.DATABASE_ADMIN), database, 0o444)
+            _set_up_database(database_admin, server_seed, demo)
+            _write(_record_of(servers.DATABASE_ADMIN, file), logins.database, 0o444)
     except OSError as error:
         raise ConfigError(
             f"The secrets cannot be written to {file} and {folder} ({error.strerror}): "
@@ -164,9 +180,10 @@ def command(
 
 
 def _refuse_obsolete(folder: Path) -> None:
-    """Raise ObsoleteData for a release candidate's secrets, which new ones would lock out.
+    """Raise ObsoleteData if a pre-release version of Samtal wrote the folder.
 
-    They are recognised by their database passwords, which came from the key file.
+    Those versions derived the database passwords from the key file. The new passwords that this
+    command writes would not work with their database.
     """
     password_file = folder / "postgres/admin_password"
     if password_file.exists() and (folder / INSTALLED_COPY).exists():
@@ -176,23 +193,28 @@ def _refuse_obsolete(folder: Path) -> None:
 
 
 def _checked_database(file: Path, folder: Path, is_demo: bool) -> SplitResult | None:
+    """Check the external database, and return its administrator's URL, or None if there is none."""
     admin = servers.read_admin(servers.DATABASE_ADMIN, ("postgresql", "postgres"), servers.ROLES)
-    is_new = _is_new_server(admin, file.with_name(servers.DATABASE_ADMIN), folder)
-    if admin:
-        # Providers often suggest `require`, which accepts any certificate.
-        admin = admin._replace(query=NO_TLS if NO_TLS in admin.query else "sslmode=verify-full")
-        roles, *_ = _create_databases(Seed(token_urlsafe(32)), is_demo)
-        checks = [servers.REQUIRE_UNUSED, roles] if is_new else [roles]
-        servers.execute(admin, ["BEGIN", *checks, "ROLLBACK"])
+    is_new = _is_new_server(admin, _record_of(servers.DATABASE_ADMIN, file), folder)
+    if admin is None:
+        return None
+    # Replace the URL's options. Providers often suggest `require`, which accepts any certificate.
+    tls = NO_TLS if NO_TLS in admin.query else "sslmode=verify-full"
+    admin = admin._replace(query=tls)
+    # A dry run: create the roles with throwaway passwords, and roll that back.
+    create_roles, *_ = _database_statements(Seed(token_urlsafe(32)), is_demo)
+    checks = [servers.REQUIRE_UNUSED, create_roles] if is_new else [create_roles]
+    servers.execute(admin, ["BEGIN", *checks, "ROLLBACK"])
     return admin
 
 
 def _checked_broker(
     file: Path, folder: Path, nodes: tuple[str, ...]
 ) -> tuple[SplitResult | None, tuple[str, ...]]:
+    """Check any external broker. Return its administrator's URL or None, and the nodes to use."""
     ours = (users.operator().name, *SERVICES)
     admin = servers.read_admin(servers.BROKER_ADMIN, ("https", "http"), ours)
-    is_new = _is_new_server(admin, file.with_name(servers.BROKER_ADMIN), folder)
+    is_new = _is_new_server(admin, _record_of(servers.BROKER_ADMIN, file), folder)
     if admin:
         port = 5671 if admin.scheme == "https" else 5672
         nodes = nodes or (f"{admin.hostname}:{port}",)
@@ -200,8 +222,19 @@ def _checked_broker(
     return admin, nodes or ("rabbitmq:5672",)
 
 
+def _record_of(setting: str, key_file: Path) -> Path:
+    """Return the file that records which external server was last set up for this setting.
+
+    For example, secrets/SAMTAL_DATABASE_ADMIN contains "db.example:5432".
+    """
+    return key_file.with_name(setting)
+
+
 def _is_new_server(admin: SplitResult | None, record: Path, folder: Path) -> bool:
-    """Compare a setting with the record of its last set-up. Raises ConfigError if it is gone."""
+    """Whether this installation has yet to set up the server that `admin` names.
+
+    Raises ConfigError if an external server is recorded, but its setting has been removed.
+    """
     if not (record.exists() and (folder / SERVER_SECRET_FILE).exists()):
         return True
     if not admin:
@@ -212,18 +245,19 @@ def _is_new_server(admin: SplitResult | None, record: Path, folder: Path) -> boo
     return record.read_text("utf-8").strip() != servers.address(admin)
 
 
-def _set_up_database(admin: SplitResult, server: Seed, is_demo: bool) -> None:
+def _set_up_database(admin: SplitResult, seed: Seed, is_demo: bool) -> None:
     """Create the roles and databases, and try every login that Samtal will use."""
-    servers.execute(admin, _create_databases(server, is_demo))
+    servers.execute(admin, _database_statements(seed, is_demo))
     for name in SERVICES:
         database = DEMO_DATABASE.format(service=name) if is_demo else name
         for role in (name, "operator"):
-            login = f"{role}:{server.password('database', role)}@{servers.address(admin)}"
+            login = f"{role}:{seed.password('database', role)}@{servers.address(admin)}"
             advice = f"Let pg_hba.conf and any pooler admit {role} to {database}, and try again"
             servers.execute(admin._replace(netloc=login, path=database), ["BEGIN", "END"], advice)
 
 
 def _prepare_keys(file: Path, folder: Path, rotate: bool) -> tuple[KeyFile, Seed]:
+    """Return the key file's keys and the server secret, after creating or rotating them."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     keys = _load_or_create(file, folder / INSTALLED_COPY)
     stored = folder / SERVER_SECRET_FILE
@@ -232,7 +266,7 @@ def _prepare_keys(file: Path, folder: Path, rotate: bool) -> tuple[KeyFile, Seed
         _write(stored, token_urlsafe(32), 0o400)
     if rotate:
         keys = KeyFile.generate(*keys.data_keys)
-        # The installed copy comes first, because the key file can be recovered from it.
+        # Write the installed copy first. After a crash, the key file can be recreated from it.
         _write(folder / INSTALLED_COPY, keys.text(), 0o444)
         _write(file, keys.text(), 0o600)
     return keys, Seed(stored.read_text("utf-8").strip())
@@ -266,11 +300,13 @@ def _write_folder(folder: Path, files: dict[str, str]) -> None:
     else:
         (folder / MOUNTED_FILE.name).unlink(missing_ok=True)
     for name, text in files.items():
-        # The containers have different user ids. Nobody else reaches their folders.
+        # Readable by all, because the containers have different user ids. That is safe, since a
+        # container mounts only its own subfolder, and the parent folder is private.
         _write(folder / name, text, 0o444)
 
 
 def _write(path: Path, text: str, mode: int) -> None:
+    """Replace a file atomically, so that a crash cannot leave half a secret."""
     with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent, delete=False) as draft:
         draft.write(text.strip() + "\n")
         draft.flush()
@@ -297,6 +333,8 @@ def contents(keys: KeyFile, logins: Logins) -> dict[str, dict[str, str]]:
     }
     files["membership"]["data_key"] = data_key
     files["campaign"]["data_key"] = data_key
+    # Mail gets its own key, which cannot decrypt the register. It encrypts only the sign-in codes
+    # and invitations that wait to be sent. A rotation revokes those, so no older key is kept.
     mail_key = Seed(keys.secret).derive("data key of mail")
     files["mail"]["data_key"] = urlsafe_b64encode(mail_key).decode()
     files["access"]["signing_key"] = signing_key
@@ -317,7 +355,11 @@ def contents(keys: KeyFile, logins: Logins) -> dict[str, dict[str, str]]:
 
 
 def _postgres_files(seed: Seed, is_demo: bool) -> dict[str, str]:
-    script = [r"\set ON_ERROR_STOP on", r"\set VERBOSITY terse", *_create_databases(seed, is_demo)]
+    script = [
+        r"\set ON_ERROR_STOP on",
+        r"\set VERBOSITY terse",
+        *_database_statements(seed, is_demo),
+    ]
     return {
         "admin_password": seed.password("database", "postgres"),
         "databases.sql": "\n".join(script),
@@ -330,6 +372,6 @@ def _rabbitmq_files(seed: Seed) -> dict[str, str]:
     return {"definitions.json": json.dumps(users.definitions("samtal", everybody, passwords))}
 
 
-def _create_databases(seed: Seed, is_demo: bool) -> list[str]:
+def _database_statements(seed: Seed, is_demo: bool) -> list[str]:
     passwords = {role: seed.password("database", role) for role in servers.ROLES}
     return servers.database_statements(passwords, DEMO_DATABASE if is_demo else "{service}")

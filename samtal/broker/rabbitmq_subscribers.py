@@ -2,6 +2,9 @@
 
 Each subscriber has a user, and a policy that limits its queues. By default, Samtal creates one
 queue for the subscriber. A trusted subscriber gets two exchanges, and declares its own queues.
+
+The policy also marks a user as a subscriber: `atlas` is one if the policy `subscriber-atlas`
+exists. "Definitions" are RabbitMQ's JSON format for importing and exporting users, queues and more.
 """
 
 import re
@@ -12,14 +15,14 @@ from typing import Any
 import click
 
 from infra.config import SERVICES
-from infra.events.event import routing_key
+from infra.events.event import routing_key, type_of
 from infra.transport.rabbitmq import topology
 from samtal.broker import users
 from samtal.broker.amqp import queue_counts
 from samtal.broker.management_api import ManagementApi
 
 SUBSCRIBER_SCOPE = "broker:subscriber"
-"""Marks a subscriber's connection, so that the subscriber is missed if the broker loses it."""
+"""Marks a subscriber's connection, so that the doctor notices if the broker has lost its user."""
 
 TRUSTED_SCOPE = "broker:trusted"
 EVENT_EXCHANGES = tuple(map(topology.exchange_of, SERVICES))
@@ -81,16 +84,24 @@ def load_limits(management: ManagementApi) -> dict[str, int]:
     }
 
 
+def is_subscriber(management: ManagementApi, name: str) -> bool:
+    return name in load_limits(management)
+
+
 def find_user(management: ManagementApi, name: str) -> dict[str, Any] | None:
-    """Return the subscriber's RabbitMQ user, or None. Raises if a non-subscriber has the name."""
-    # The exported definitions are sure to have the password's hash.
+    """Return the RabbitMQ user with this name and its password's hash, or None."""
     everyone: list[dict[str, Any]] = management.get("definitions")["users"]
-    user = next((candidate for candidate in everyone if candidate["name"] == name), None)
-    if user and name not in load_limits(management):
+    return next((user for user in everyone if user["name"] == name), None)
+
+
+def check_name_not_taken(management: ManagementApi, name: str) -> None:
+    """Raise ClickException if a user or a queue that is not a subscriber's has this name."""
+    if is_subscriber(management, name):
+        return
+    if find_user(management, name):
         raise click.ClickException(f"{name} is a user with other permissions. Use another name.")
-    if management.get("queues", management.vhost, name) and name not in load_limits(management):
+    if management.get("queues", management.vhost, name):
         raise click.ClickException(f"{name} is the name of another queue. Use another name.")
-    return user
 
 
 def load_grants(management: ManagementApi) -> dict[str, Grant]:
@@ -113,23 +124,30 @@ def read_grants(definitions: Mapping[str, list[dict[str, Any]]]) -> dict[str, Gr
         name = permissions["user"]
         if POLICY_PREFIX + name not in policies:
             continue
-        # A user without topic permissions on a readable exchange may bind every key. This happens
-        # when an exchange is recreated, because RabbitMQ 4 deletes its topic permissions with it.
-        keys = {
-            exchange: ["#"]
-            for exchange in EVENT_EXCHANGES
-            if re.search(permissions["read"], exchange)
-        }
-        for topics in definitions["topic_permissions"]:
-            if topics["user"] == name and topics["exchange"] in EVENT_EXCHANGES:
-                keys[topics["exchange"]] = users.names_in(topics["read"])
-        events = frozenset(
-            str(topology.event_type_of(exchange, key))
-            for exchange in keys
-            for key in keys[exchange]
-        )
-        grants[name] = Grant(events, is_trusted=permissions["configure"] != users.NOTHING)
+        events = _readable_events(permissions, definitions["topic_permissions"])
+        may_declare_queues = permissions["configure"] != users.NOTHING
+        grants[name] = Grant(events, is_trusted=may_declare_queues)
     return grants
+
+
+def _readable_events(
+    permissions: Mapping[str, Any], topic_permissions: list[dict[str, Any]]
+) -> frozenset[str]:
+    """Return the event types that the topic permissions allow the user of `permissions`."""
+    # A user without topic permissions on a readable exchange may bind every key. This happens when
+    # an exchange is recreated, because RabbitMQ 4 deletes its topic permissions with it. The result
+    # then has a type such as "campaign.#.v1", which nobody is granted, so it `exceeds` any grant.
+    keys_by_exchange = {
+        exchange: ["#"] for exchange in EVENT_EXCHANGES if re.search(permissions["read"], exchange)
+    }
+    for topics in topic_permissions:
+        if topics["user"] == permissions["user"] and topics["exchange"] in EVENT_EXCHANGES:
+            keys_by_exchange[topics["exchange"]] = users.names_in(topics["read"])
+    return frozenset(
+        type_of(exchange.removesuffix(".events"), key)
+        for exchange, keys in keys_by_exchange.items()
+        for key in keys
+    )
 
 
 def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
@@ -140,7 +158,7 @@ def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
     current = load_grants(management).get(name)
     if current is None:
         # A subscriber without permissions was left behind by an interrupted command.
-        return name in load_limits(management)
+        return is_subscriber(management, name)
     return current.exceeds(grant) or current.is_trusted != grant.is_trusted
 
 
@@ -153,7 +171,8 @@ def save(
     vhost = management.vhost
     user = users.subscriber(name, grant.events, is_trusted=grant.is_trusted)
     limits = TRUSTED_USER_LIMITS if grant.is_trusted else DEFAULT_USER_LIMITS
-    definitions = users.definitions(vhost, [user], {})
+    # This gives the permissions and exchanges. The account and its policies are set below.
+    definitions = users.definitions(vhost, [user], passwords={})
     definitions["users"] = [users.account(user, password_hash) | {"limits": limits}]
     definitions["policies"] = [
         {
@@ -209,7 +228,9 @@ def _clear(management: ManagementApi, name: str) -> None:
     for kind in ("queues", "exchanges"):
         for owned in _list_owned(management, kind, name):
             management.delete(kind, vhost, owned)
-    # A reply queue has no owner in its name, but no honest client binds it to events.
+    # A trusted subscriber could keep its events by binding a standalone client's reply queue to
+    # them. Such a name does not show its owner, but there is no proper reason for that binding, so
+    # delete every reply queue or exchange that has one.
     for binding in management.get("bindings", vhost) or []:
         target = binding["destination"]
         if binding["source"] in EVENT_EXCHANGES and re.search(users.STANDALONE_REPLIES, target):
@@ -219,7 +240,9 @@ def _clear(management: ManagementApi, name: str) -> None:
 def load_queues(management: ManagementApi, connection: Any) -> list[SubscriberQueue]:
     """Return the subscribers' queues that receive events, or are bound to nothing.
 
-    Queue counts are read over AMQP, because RabbitMQ is removing them from the management API.
+    Unbound queues are included so that the doctor can report lost bindings. Queues for RPC are
+    left out. Queue counts are read over AMQP, because RabbitMQ is removing them from the
+    management API.
     """
     queues = []
     for subscriber, limit in sorted(load_limits(management).items()):
@@ -232,8 +255,12 @@ def load_queues(management: ManagementApi, connection: Any) -> list[SubscriberQu
             )
             # Every queue is bound to the default exchange, whose name is empty.
             is_unbound = not any(binding["source"] for binding in bindings)
-            if (events or is_unbound) and (counts := queue_counts(connection, name)):
-                queues.append(SubscriberQueue(subscriber, name, events, *counts, limit))
+            if not (events or is_unbound):
+                continue
+            counts = queue_counts(connection, name)
+            if counts is not None:
+                waiting, consumers = counts
+                queues.append(SubscriberQueue(subscriber, name, events, waiting, consumers, limit))
     return queues
 
 

@@ -3,6 +3,11 @@
 Each user has three name patterns: configure (declare, delete), write (publish, bind a queue) and
 read (consume, bind to an exchange). The patterns apply to both exchanges and queues. Topic
 permissions further restrict the routing keys on an exchange.
+
+Each service publishes its events on its own exchange, such as `campaign.events`. RPC calls and
+their replies share RPC_EXCHANGE. A call's routing key is `service.method`, such as
+`mail.internal_export_person`, and a reply's is a UUID that the caller has chosen. A service also
+has a spare queue, which gets its calls while the broker node with its main RPC queue is down.
 """
 
 import os
@@ -10,7 +15,7 @@ from base64 import b64encode
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from hashlib import sha256
-from typing import Any
+from typing import Any, NamedTuple
 
 from infra.config import SERVICES
 from infra.events.event import routing_key
@@ -45,6 +50,7 @@ NOTHING = "^$"
 """The permission pattern that allows no queue or exchange."""
 
 STANDALONE_PREFIX = rf"^rpc\.reply-({'|'.join(STANDALONE_CLIENTS)})-"
+"""How the reply queues of nameko's standalone clients, which are not services, are named."""
 
 STANDALONE_REPLIES = f"{STANDALONE_PREFIX}{REPLY_KEY}$"
 """The pattern of the standalone clients' reply queues, which all trusted subscribers may use.
@@ -76,6 +82,14 @@ class User:
     """Whether the user is an external system with its own exchanges for events and RPC."""
 
 
+class CallRoute(NamedTuple):
+    """A binding that passes the RPC calls to `service` on from one exchange to another."""
+
+    source: str
+    destination: str
+    service: str
+
+
 def operator() -> User:
     return User("samtal", ".*", ".*", ".*", tags="administrator")
 
@@ -89,18 +103,22 @@ def service(name: str) -> User:
     permissions, and read the calls between other services.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), rpc_queue_of(name), spare_queue_of(name))
-    others = [exchange_of(other) for other in SERVICES if other != name]
-    owned = _names(exchange_of(name), *queues)
-    read = _names(*queues, RPC_EXCHANGE, *others)
-    write = f"{owned}|{_names(RPC_EXCHANGE)}|^{SUBSCRIBER_RPC_EXCHANGE_PATTERN}$"
-    no_call = rf"^(?!({_any_of(SERVICES)})\.)"
-    if name not in CALLING_SERVICES:
-        topics = Topics(RPC_EXCHANGE, write=no_call, read=rf"^{name}\.")
-        return User(name, owned, write, read, [topics])
-    replies = rf"|^rpc\.reply-{name}-"
-    calls = rf"{no_call}|^[a-z]+\.{CALLING_SERVICES[name]}$"
-    topics = Topics(RPC_EXCHANGE, write=calls, read=rf"^{name}\.|^{REPLY_KEY}$")
-    return User(name, owned + replies, write + replies, read + replies, [topics])
+    other_exchanges = [exchange_of(other) for other in SERVICES if other != name]
+    configure = [_names(exchange_of(name), *queues)]
+    # A reply to a trusted subscriber's call goes to that subscriber's own RPC exchange.
+    write = [*configure, _names(RPC_EXCHANGE), f"^{SUBSCRIBER_RPC_EXCHANGE_PATTERN}$"]
+    read = [_names(*queues, RPC_EXCHANGE, *other_exchanges)]
+    # Every service may reply, with any routing key that does not begin like a call to a service.
+    sent_keys = [rf"^(?!({_any_of(SERVICES)})\.)"]
+    received_keys = [rf"^{name}\."]
+    if name in CALLING_SERVICES:
+        reply_queues = rf"^rpc\.reply-{name}-"
+        for patterns in (configure, write, read):
+            patterns.append(reply_queues)
+        sent_keys.append(rf"^[a-z]+\.{CALLING_SERVICES[name]}$")
+        received_keys.append(f"^{REPLY_KEY}$")
+    topics = Topics(RPC_EXCHANGE, write="|".join(sent_keys), read="|".join(received_keys))
+    return User(name, "|".join(configure), "|".join(write), "|".join(read), [topics])
 
 
 def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = False) -> User:
@@ -129,7 +147,9 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
     read = "|".join([own, *(_names(topic.exchange) for topic in topics)])
     calls = Topics(
         rpc_exchange_of(name),
+        # Any routing key except an internal call, such as `mail.internal_export_person`.
         write=rf"^(?!({_any_of(SERVICES)})\.{INTERNAL_PREFIX})",
+        # Calls to the subscriber's own services, and replies to its calls.
         read=rf"^{name}[.:-]|^{REPLY_KEY}$",
     )
     return User(name, own, own, read, [*topics, calls], owns_exchanges=True)
@@ -146,6 +166,13 @@ def owned_by(name: str) -> str:
     A name is the system's name, optionally followed by `.`, `-` or `:` and a suffix. It may have a
     prefix that nameko or Spring Cloud Stream adds. System names contain none of these separators,
     and nameko's prefix ends at the first `--`, so no queue belongs to two systems.
+
+    For example, the system `atlas` owns these names:
+
+    - `atlas` and `atlas.parked`, which have no prefix
+    - `evt-campaign-area_assigned--atlas.on_area`, the queue of a nameko event handler
+    - `rpc-atlas` and `rpc.reply-atlas-1f0c…`, nameko's queues for calls and replies
+    - `campaign.events.atlas`, the queue of a Spring consumer group
     """
     nameko = r"evt-((?!--).)+--|rpc-|rpc\.reply-"
     spring = rf"({_any_of(map(exchange_of, SERVICES))})\."
@@ -166,16 +193,8 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     ]
     external = [user.name for user in users if user.owns_exchanges]
     exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
+    # Each spare queue is fed by an exchange with the same name as the queue.
     exchanges += [SPARE_RPC_EXCHANGE, *map(spare_queue_of, SERVICES)]
-    routes = [
-        (rpc_exchange_of(name), service_name, RPC_EXCHANGE)
-        for name in external
-        for service_name in SERVICES
-    ]
-    routes += [
-        (SPARE_RPC_EXCHANGE, service_name, spare_queue_of(service_name))
-        for service_name in SERVICES
-    ]
     return {
         **({"users": created} if created else {}),
         "vhosts": [{"name": vhost}],
@@ -197,6 +216,7 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
             }
             for exchange in [*exchanges, RPC_EXCHANGE]
         ],
+        # If no queue is bound for a call, RPC_EXCHANGE hands the call to SPARE_RPC_EXCHANGE.
         "policies": [
             {
                 "name": SPARE_RPC_EXCHANGE,
@@ -208,10 +228,22 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
             }
         ],
         "bindings": [
-            binding(vhost, source, f"{callee}.*", destination, "exchange")
-            for source, callee, destination in routes
+            binding(vhost, route.source, f"{route.service}.*", route.destination, "exchange")
+            for route in _call_routes(external)
         ],
     }
+
+
+def _call_routes(external_systems: Sequence[str]) -> list[CallRoute]:
+    from_systems = [
+        CallRoute(rpc_exchange_of(system), RPC_EXCHANGE, callee)
+        for system in external_systems
+        for callee in SERVICES
+    ]
+    to_spare_queues = [
+        CallRoute(SPARE_RPC_EXCHANGE, spare_queue_of(callee), callee) for callee in SERVICES
+    ]
+    return from_systems + to_spare_queues
 
 
 def account(user: User, password_hash: str) -> dict[str, Any]:
@@ -246,6 +278,7 @@ def hashed(password: str, salt: bytes | None = None) -> str:
 
 
 def _names(*names: str) -> str:
+    """Return a regex that matches exactly these names."""
     return f"^({_any_of(names)})$"
 
 

@@ -1,3 +1,13 @@
+"""`samtal subscriber`: gives other systems access to the events on the broker.
+
+A subscriber has two records with the same name: a RabbitMQ user with a password, and a connection
+in the access service with a client secret, for reading the feeds over HTTP.
+
+Both secrets are stored only as hashes, yet `add` can print them again. They are derived from the
+installation's signing key, the name and a random salt. RabbitMQ keeps that salt at the start of the
+user's password hash, so reusing it gives the same secrets, and a new salt replaces both.
+"""
+
 import hmac
 import os
 import sys
@@ -17,6 +27,7 @@ from samtal.broker import rabbitmq_subscribers, users
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import SUBSCRIBER_SCOPE, TRUSTED_SCOPE, Grant
+from samtal.client import Json
 from samtal.integrations import connection, event_types
 from samtal.terminal import stdout_console
 
@@ -24,6 +35,9 @@ LOOPBACK = ("localhost", "127.0.0.1")
 
 MAX_EVENTS = 500_000
 """The default capacity of a subscriber's queue. A full queue takes less than 0.5 GB."""
+
+NEW_CONNECTION: Json = {"scopes": [], "events": [], "unit": ROOT}
+"""The values that a new subscriber gets for the options that are left out."""
 
 TRUSTED_ALLOWS = (
     "A trusted subscriber gets no prepared queue. It can declare its own queues, bind them to its "
@@ -99,40 +113,63 @@ def add(
     connections to the broker and deletes its queues. The system then catches up from the feeds.
     """
     settings, management = _connect()
+    rabbitmq_subscribers.check_name_not_taken(management, name)
     user = rabbitmq_subscribers.find_user(management, name)
-    limits = rabbitmq_subscribers.load_limits(management)
     stored = connection.find(settings, name)
-    if stored and name not in limits and SUBSCRIBER_SCOPE not in stored["scopes"]:
+    if stored:
+        _check_not_plain_connection(management, stored)
+    reused_salt = None if new_password else _find_salt(settings, user, stored)
+    salt = reused_salt or os.urandom(users.SALT_BYTES)
+    password, secret = _derive_credentials(settings, name, salt)
+
+    previous = stored or NEW_CONNECTION
+    grant = Grant(frozenset(events or previous["events"]), trusted)
+    if not (grant.events or trusted):
+        raise click.UsageError("Name the events with --events, or use --trusted for RPC alone.")
+    deletes_queues = rabbitmq_subscribers.needs_clearing(management, name, grant)
+    if deletes_queues and not yes and sys.stdin.isatty():
+        click.confirm(f"This change deletes the queues of {name}. Continue?", abort=True, err=True)
+
+    scopes = _with_broker_scopes(scopes or previous["scopes"], grant)
+    connection.save(settings, name, scopes, sorted(grant.events), unit or previous["unit"], secret)
+    max_events = max_events or rabbitmq_subscribers.load_limits(management).get(name, MAX_EVENTS)
+    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), grant, max_events)
+
+    if deletes_queues:
+        click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
+    if trusted:
+        click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
+    had_secrets = user is not None or stored is not None
+    if had_secrets and reused_salt is None:
+        # Close the AMQP connections that were opened with the old password.
+        management.delete("connections", "username", name)
+        click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
+    if broker is None:
+        _warn_if_port_is_closed(settings)
+    _print_settings(settings, name, _amqp_uri(settings, name, password, broker), secret, grant)
+    if not grant.events.issuperset(previous["events"]):
+        # Its present tokens can still read the withdrawn events from the feeds.
+        connection.wait_for_token_expiry(settings, name)
+
+
+def _check_not_plain_connection(management: ManagementApi, stored: Json) -> None:
+    """Refuse to take over the connection of a system that is not a subscriber."""
+    name = stored["name"]
+    is_on_broker = rabbitmq_subscribers.is_subscriber(management, name)
+    if not is_on_broker and SUBSCRIBER_SCOPE not in stored["scopes"]:
         raise click.ClickException(
             f"{name} is a connection without a broker user. Use another name, or first run: "
             f"samtal connection revoke {name}"
         )
-    current_salt = None if new_password else _find_salt(settings, user, stored)
-    replaces_secrets = (user or stored) and not current_salt
-    salt = current_salt or os.urandom(users.SALT_BYTES)
-    password, secret = _derive_credentials(settings, name, salt)
-    stored = stored or {"scopes": [], "events": [], "unit": ROOT}
-    grant = Grant(frozenset(events or stored["events"]), trusted)
-    if not (grant.events or trusted):
-        raise click.UsageError("Name the events with --events, or use --trusted for RPC alone.")
-    is_clearing = rabbitmq_subscribers.needs_clearing(management, name, grant)
-    if is_clearing and not yes and sys.stdin.isatty():
-        click.confirm(f"This change deletes the queues of {name}. Continue?", abort=True, err=True)
-    scopes = [scope for scope in scopes or stored["scopes"] if scope != TRUSTED_SCOPE]
-    scopes += ["events:read", SUBSCRIBER_SCOPE, *([TRUSTED_SCOPE] if trusted else [])]
-    connection.save(settings, name, scopes, sorted(grant.events), unit or stored["unit"], secret)
-    max_events = max_events or limits.get(name, MAX_EVENTS)
-    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), grant, max_events)
-    if is_clearing:
-        click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
-    if trusted:
-        click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
-    if replaces_secrets:
-        management.delete("connections", "username", name)
-        click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
-    _print_settings(settings, name, _amqp_uri(settings, name, password, broker), secret, grant)
-    if not grant.events.issuperset(stored["events"]):
-        connection.wait_for_token_expiry(settings, name)
+
+
+def _with_broker_scopes(chosen: list[str], grant: Grant) -> list[str]:
+    """Add a subscriber's scopes. The scope for trust follows `grant`, whatever was chosen."""
+    scopes = [scope for scope in chosen if scope != TRUSTED_SCOPE]
+    scopes += ["events:read", SUBSCRIBER_SCOPE]
+    if grant.is_trusted:
+        scopes.append(TRUSTED_SCOPE)
+    return scopes
 
 
 def _print_settings(settings: Config, name: str, uri: str, secret: str, grant: Grant) -> None:
@@ -152,8 +189,8 @@ def _print_settings(settings: Config, name: str, uri: str, secret: str, grant: G
 def remove(name: str, yes: bool) -> None:
     """Revoke a system's connection, and delete its broker user, queues and exchanges."""
     settings, management = _connect()
-    rabbitmq_subscribers.find_user(management, name)
-    if name not in rabbitmq_subscribers.load_limits(management):
+    rabbitmq_subscribers.check_name_not_taken(management, name)
+    if not rabbitmq_subscribers.is_subscriber(management, name):
         # A broker that was wiped has forgotten its subscribers, but their connections remain.
         stored = connection.find(settings, name)
         if stored is None or SUBSCRIBER_SCOPE not in stored["scopes"]:
@@ -161,7 +198,7 @@ def remove(name: str, yes: bool) -> None:
             return
     if not yes and sys.stdin.isatty():
         click.confirm(f"Delete {name} and its queues?", abort=True)
-    # Revoke first, so that the command can be rerun if access is unreachable.
+    # Revoke first. If the access service is down, nothing has changed, and a rerun works.
     connection.revoke(settings, name)
     rabbitmq_subscribers.remove(management, name)
     click.echo(f"{name} was removed. Its tokens end within a minute.")
@@ -190,13 +227,14 @@ def list_subscribers() -> None:
 
 
 def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, str]:
-    """Return the broker password and the client secret.
-
-    Both are stored only as hashes. Deriving them lets a repeated command print them again.
-    """
+    """Return the broker password and the client secret."""
     key = str(settings.secrets.signing_key or settings.secrets.token_key).encode()
     digest = hmac.new(key, b"subscriber %s %s" % (name.encode(), salt), "sha512").hexdigest()
     return digest[:40], digest[-40:]
+
+
+def _salt_of(user: Json) -> bytes:
+    return b64decode(user["password_hash"])[: users.SALT_BYTES]
 
 
 def find_outdated(settings: Config, management: ManagementApi) -> Iterator[dict[str, Any]]:
@@ -204,7 +242,7 @@ def find_outdated(settings: Config, management: ManagementApi) -> Iterator[dict[
     names = rabbitmq_subscribers.load_limits(management)
     for user in management.get("definitions")["users"]:
         if user["name"] in names:
-            salt = b64decode(user["password_hash"])[: users.SALT_BYTES]
+            salt = _salt_of(user)
             password, _ = _derive_credentials(settings, user["name"], salt)
             if users.hashed(password, salt) != user["password_hash"]:
                 yield user
@@ -216,7 +254,7 @@ def _find_salt(
     """Return the salt from which a subscriber's credentials were derived, if they still work."""
     if user is None or stored is None or stored["suspended_at"]:
         return None
-    salt = b64decode(user["password_hash"])[: users.SALT_BYTES]
+    salt = _salt_of(user)
     _, secret = _derive_credentials(settings, user["name"], salt)
     return salt if connection.has_secret(settings, stored, secret) else None
 
@@ -228,15 +266,21 @@ def _connect() -> tuple[Config, ManagementApi]:
     return settings, ManagementApi(settings)
 
 
-def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) -> str:
-    internal_uri = (settings.amqp_uri or "").split(";")[0]
-    address = urlsplit(broker or settings.public_broker or internal_uri)
-    is_closed = settings.public_broker and settings.broker_bind in LOOPBACK
-    if is_closed and not broker and address.hostname not in LOOPBACK:
+def _warn_if_port_is_closed(settings: Config) -> None:
+    """Warn if the broker has a public host name, but listens only on this machine."""
+    if not settings.public_broker or urlsplit(settings.public_broker).hostname in LOOPBACK:
+        return
+    if settings.broker_bind in LOOPBACK:
         click.echo(
             "The broker's port is closed to the network. To open it, add "
             "SAMTAL_BROKER_BIND=0.0.0.0 to .env, and run: docker compose up --detach",
             err=True,
         )
+
+
+def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) -> str:
+    """Return the subscriber's URI, with the virtual host of Samtal's own."""
+    internal_uri = (settings.amqp_uri or "").split(";")[0]
+    address = urlsplit(broker or settings.public_broker or internal_uri)
     host = address.netloc.rpartition("@")[2]
     return f"{address.scheme}://{name}:{password}@{host}{urlsplit(internal_uri).path}"

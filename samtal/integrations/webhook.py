@@ -23,7 +23,7 @@ HEADER = click.option(
 
 
 def _read_header(name: str | None) -> Json:
-    """Return the request's `header`. As an argument, its value would be in the shell's history."""
+    """Read the header's value from stdin, since an argument would stay in the shell's history."""
     if name is None:
         return {}
     if ":" in name:

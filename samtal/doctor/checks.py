@@ -1,4 +1,8 @@
-"""Runs the checks of `samtal doctor`, skipping those that an earlier failure would make fail."""
+"""Runs the checks of `samtal doctor`, skipping those that an earlier failure would make fail.
+
+The caller first runs `check_essentials`. If the database, the broker and all services work, it goes
+on to `check_details`. Otherwise it can use `check_during_failure`, to show what still works.
+"""
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -24,7 +28,7 @@ from samtal.doctor import (
     webhooks,
 )
 from samtal.doctor.counters import check_counters
-from samtal.doctor.finding import Finding, about, check
+from samtal.doctor.finding import Finding, assign_part, check
 from samtal.doctor.gateway import certificate_findings, check_gateway
 from samtal.doctor.machine import check_clock, check_disk
 from samtal.doctor.sign_in import check_address, check_chair, check_matching, check_provider
@@ -33,7 +37,11 @@ SCOPES = ("metrics:read", "events:read", "ops", "access:settings")
 
 
 class DoctorRun:
-    """One run of `samtal doctor`'s checks. With `everything`, none is skipped after a failure."""
+    """One run of `samtal doctor`'s checks.
+
+    `everything` is the option --all. It keeps checking after a failure, and adds two checks that
+    only give information.
+    """
 
     def __init__(self, settings: Config, *, everything: bool = False) -> None:
         self.settings = settings
@@ -43,51 +51,51 @@ class DoctorRun:
         with ThreadPoolExecutor(len(SERVICES)) as pool:
             answers = zip(SERVICES, pool.map(self.client.is_up, SERVICES), strict=True)
         self.running = [service for service, is_up in answers if is_up]
-        self.is_running = False
-        """Whether `check_essentials` found that the servers and all services work."""
+        """The services that answer over HTTP."""
+        self.essentials_work = False
+        """Whether the database, the broker and all services work. `check_essentials` sets it."""
 
     def check_essentials(self) -> list[Finding]:
         """Run the checks that are fast enough to repeat every few seconds."""
         settings = self.settings
-        stored = database.connection_finding(settings)
-        connected = broker.connection_finding(settings)
+        database_connection = database.connection_finding(settings)
+        broker_connection = broker.connection_finding(settings)
         if not self.running:
-            if is_compose() and not stored.ok and not connected.ok:
-                return [Finding(False, "services", f"Samtal is stopped. Run: {start_command()}")]
-            if stored.ok and connected.ok and (unstarted := first_start.finding(settings)):
-                return [unstarted]
-        storage = [stored]
-        if self._allows(storage):
-            storage += database.schema_findings(settings)
-        if self._allows(storage):
-            storage.append(data_key.finding(settings))
-        findings = [*about("database", storage), *about("broker", [connected])]
-        if self._allows(storage):
+            explanation = self._explain_no_services(database_connection, broker_connection)
+            if explanation:
+                return [explanation]
+        database_findings = self._check_database(database_connection)
+        may_use_database = self._may_continue_after(database_findings)
+        findings = assign_part("database", database_findings)
+        findings += assign_part("broker", [broker_connection])
+        if may_use_database:
             findings += self._check_services()
-        self.is_running = all(finding.ok for finding in findings)
-        # An outage must not skip the detailed checks, which may find its cause.
+        self.essentials_work = all(finding.ok for finding in findings)
+
+        # Later failures don't count as essential, so the detailed checks still run. They may find
+        # the cause of an outage that a service reports here, such as an unreachable mail server.
         findings += services.outage_findings(self.client, self.running)
-        if self._allows(storage) and "membership" in self.running:
+        if may_use_database and "membership" in self.running:
             findings.append(last_backup.finding(settings))
             if is_compose():
                 findings.append(last_backup.copy_finding(settings))
         # Checked even when a server is down, because a full disk may be what stopped the server.
         if settings.embedded or is_compose():
-            findings += about("disk", [check("disk", check_disk, settings.home)])
+            findings += assign_part("disk", [check("disk", check_disk, settings.home)])
         findings += images.findings()
-        return findings + about("certificate", certificate_findings(settings))
+        return findings + assign_part("certificate", certificate_findings(settings))
 
     def check_details(self) -> Iterator[Finding]:
         """Run the slower checks, such as the mail server login, after `check_essentials`."""
         settings = self.settings
         client = self.client
         running = self.running
-        if not (self.is_running or self.everything):
+        if not (self.essentials_work or self.everything):
             return
         if settings.embedded:
             yield from key_location.findings(settings)
         else:
-            yield from about("broker", broker.findings(settings))
+            yield from assign_part("broker", broker.findings(settings))
             for service in SERVICES:
                 yield from database.findings(settings, service)
         for service in running:
@@ -101,11 +109,11 @@ class DoctorRun:
         if "metrics" in running:
             yield check("counters", check_counters, settings)
         if "mail" in running:
-            yield from about("mail", mail.findings(client))
+            yield from assign_part("mail", mail.findings(client))
         yield from webhooks.findings(settings)
 
-    def check_remaining(self) -> Iterator[Finding]:
-        """Check the work of what still runs, when a failure makes `check_details` skip it."""
+    def check_during_failure(self) -> Iterator[Finding]:
+        """Check the services that still run. This replaces `check_details` during a failure."""
         for service in SERVICES:
             if service in self.running:
                 yield from services.findings(self.client, service)
@@ -118,12 +126,34 @@ class DoctorRun:
         if "access" in self.running:
             yield from webhooks.findings(self.settings)
 
-    def _allows(self, findings: Sequence[Finding]) -> bool:
+    def _explain_no_services(
+        self, database_connection: Finding, broker_connection: Finding
+    ) -> Finding | None:
+        """Return one finding in place of many if all is stopped, or if Samtal has never run."""
+        if is_compose() and not database_connection.ok and not broker_connection.ok:
+            return Finding(False, "services", f"Samtal is stopped. Run: {start_command()}")
+        if database_connection.ok and broker_connection.ok:
+            return first_start.finding(self.settings)
+        return None
+
+    def _check_database(self, connection: Finding) -> list[Finding]:
+        """Check the schemas if the connection works, and then the data key if they are current."""
+        findings = [connection]
+        if self._may_continue_after(findings):
+            findings += database.schema_findings(self.settings)
+        if self._may_continue_after(findings):
+            findings.append(data_key.finding(self.settings))
+        return findings
+
+    def _may_continue_after(self, findings: Sequence[Finding]) -> bool:
         return self.everything or all(finding.ok for finding in findings)
 
     def _check_services(self) -> Iterator[Finding]:
         stopped = []
-        for service in (candidate for candidate in SERVICES if candidate not in self.running):
+        for service in SERVICES:
+            if service in self.running:
+                continue
+            # A service that keeps crashing needs another remedy than being started.
             if restarts := services.restart_findings(self.settings, service):
                 yield from restarts
             else:

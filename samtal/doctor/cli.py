@@ -41,7 +41,7 @@ def command(everything: bool, wait: int) -> None:
     try:
         settings = config.load()
     except ConfigError as error:
-        Finding(False, "configuration", str(error)).print(0)
+        Finding(False, "configuration", str(error)).print(width=0)
         sys.exit(1)
     deadline = time.monotonic() + wait
     doctor_run, findings = _examine(settings, everything=everything)
@@ -57,7 +57,7 @@ def command(everything: bool, wait: int) -> None:
             click.echo(_summarise(findings))
         notes = [finding for finding in findings if finding.remark == "note"]
         for finding in list_needing_attention(findings) + notes:
-            finding.print(0)
+            finding.print(width=0)
         _print_rows(doctor_run, findings)
     sys.exit(1 if causes else 0)
 
@@ -65,17 +65,18 @@ def command(everything: bool, wait: int) -> None:
 def _examine(settings: Config, *, everything: bool) -> tuple[DoctorRun, list[Finding]]:
     doctor_run = DoctorRun(settings, everything=everything)
     findings = [*doctor_run.check_essentials(), *doctor_run.check_details()]
-    if doctor_run.is_running:
+    if doctor_run.essentials_work:
         findings += _watcher_findings(doctor_run.client)
     return doctor_run, findings
 
 
 def _print_rows(doctor_run: DoctorRun, findings: list[Finding]) -> None:
-    if not doctor_run.is_running:
+    """Print the table of services. During a failure, first check those that still run."""
+    if not doctor_run.essentials_work:
         # Without their database, the services cannot say how they are.
         if not doctor_run.running or state_of("database", findings) == "failing":
             return
-        findings = [*findings, *doctor_run.check_remaining()]
+        findings = [*findings, *doctor_run.check_during_failure()]
     rows = list_rows(findings)
     click.echo()
     for row in rows:

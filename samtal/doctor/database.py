@@ -16,7 +16,7 @@ from infra.database import Database, migrate
 from infra.observability.remedies import explain_outage
 from infra.transport.rabbitmq.unpublished import unpublished
 from samtal.broker.amqp import advice_for
-from samtal.doctor.finding import Finding, about, check
+from samtal.doctor.finding import Finding, assign_part, check
 from samtal.doctor.machine import check_clock, check_disk
 from samtal.installation.migrate import first_line
 from services.access.pages.status import Part
@@ -81,7 +81,9 @@ def schema_findings(settings: Config) -> Iterator[Finding]:
 
 def findings(settings: Config, service: str) -> Iterator[Finding]:
     for name, (part, function) in CHECKS.items():
-        yield from about(part, [check(f"{service} {name}", _query, settings, service, function)])
+        yield from assign_part(
+            part, [check(f"{service} {name}", _query, settings, service, function)]
+        )
 
 
 def _query(settings: Config, service: str, function: Check) -> str:

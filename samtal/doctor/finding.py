@@ -1,4 +1,12 @@
-"""The result of one check."""
+"""The result of one check, and the three ways in which many results are summarised.
+
+- `list_causes` leaves out failures that follow from another, so that the operator sees the cause.
+- `list_rows` makes the table that `samtal doctor` prints last, with one row for each service.
+- `state_of` gives the state of a part of the status page, such as "database" or "mail".
+
+A check that is run on one service has a name that begins with the service. For example, the finding
+"campaign publishing" has the `service` "campaign" and the `kind` "publishing".
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
@@ -23,9 +31,12 @@ UPDATES = "security updates"
 COPY = "off-site copy"
 """The name of the finding about the copy of the backups."""
 
+DEFAULT_PART: Part = "services"
+
 CAUSES = {
     "publishing": {"disk", "broker disk", "broker memory", "broker queues"},
     "broker disk": {"disk"},
+    # These are the kinds of the findings "mail waiting" and "mail server".
     "waiting": {"server"},
     OPERATOR_MAIL: {"server"},
     "backup": {NIGHTLY_BACKUP},
@@ -41,34 +52,44 @@ CAUSES = {
         for kind in (f"{service} outage", f"{service} feed outage")
     },
 }
-"""Maps each kind of check to the other checks whose failure would make it fail too."""
+"""Maps each `Finding.kind` to the kinds whose failure would make it fail too.
+
+For example, a full disk stops publishing, so if both checks fail, only "disk" is reported.
+"""
 
 
 class Finding(NamedTuple):
-    """The result of a check. If the check failed, `text` says how to fix the problem.
-
-    `part` is the row of the status page that shows the result. `time` is set only for the checks of
-    the last backup and of the certificate's expiry. `summary` is what the check adds to the
-    doctor's row for its service, subscriber or webhook.
-
-    A check that passed can have a `remark`. A "note" only informs. With "to do", Samtal works and
-    /health says so, but the operator must act, as when the backups are no longer copied.
-    """
+    """The result of a check. If the check failed, `text` says how to fix the problem."""
 
     ok: bool
     name: str
     text: str
-    part: Part = "services"
+    part: Part = DEFAULT_PART
+    """The part of the status page that shows the result."""
     remark: Literal["unused", "note", "to do"] | None = None
+    """Qualifies a check that passed.
+
+    "unused" means that the feature is not set up, and a "note" only informs. With "to do", Samtal
+    works, but the operator must act, as when the backups are no longer copied.
+    """
     time: datetime | None = None
+    """When the last backup was taken, or when the certificate expires. Other checks have none."""
     summary: str | None = None
+    """A few words for the doctor's table, such as "keeps restarting"."""
+
+    @property
+    def service(self) -> str | None:
+        first_word = self.name.partition(" ")[0]
+        return first_word if first_word in SERVICES else None
 
     @property
     def kind(self) -> str:
-        """The kind of check: the finding's name without any service name in front."""
-        first, _, rest = self.name.partition(" ")
-        # Each publisher's loss has its own things to check, so each must be shown.
-        return rest if first in SERVICES and rest != "lost events" else self.name
+        """The name without its service. Failures of the same kind are reported as one."""
+        rest = self.name.partition(" ")[2]
+        # "campaign lost events" and "training lost events" stay apart, as their remedies differ.
+        if self.service is None or rest == "lost events":
+            return self.name
+        return rest
 
     def print(self, width: int = NAME_WIDTH) -> None:
         mark = click.style("ok    ", fg="green") if self.ok else click.style("not ok", fg="red")
@@ -88,10 +109,10 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
         return Finding(False, name, error.message)
 
 
-def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
-    """Set the status page row (`part`) of each finding that still has the default row."""
+def assign_part(part: Part, findings: Iterable[Finding]) -> list[Finding]:
+    """Put the findings in a part of the status page, unless they have chosen their own part."""
     return [
-        finding._replace(part=part) if finding.part == "services" else finding
+        finding._replace(part=part) if finding.part == DEFAULT_PART else finding
         for finding in findings
     ]
 
@@ -107,7 +128,8 @@ def list_causes(findings: Iterable[Finding]) -> list[Finding]:
             by_kind.setdefault(finding.kind, []).append(finding)
     causes = []
     for kind, (first, *others) in by_kind.items():
-        if CAUSES.get(kind, set()).isdisjoint(by_kind):
+        is_explained = any(cause in by_kind for cause in CAUSES.get(kind, ()))
+        if not is_explained:
             services = ", ".join(other.name.partition(" ")[0] for other in others)
             text = f"{first.text} (also in {services})" if others else first.text
             causes.append(first._replace(text=text))
@@ -121,21 +143,28 @@ def list_needing_attention(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def list_rows(findings: Iterable[Finding]) -> list[Finding]:
-    """Combine the findings into one row for each service, subscriber and webhook."""
-    by_subject: dict[str, list[Finding]] = {service: [] for service in SERVICES}
+    """Combine the findings into one row for each service, subscriber and webhook.
+
+    A row's text lists its findings' summaries, and then its failed checks that have no summary,
+    such as "has lost events, publishing not ok". Without any summary, there is no row.
+    """
+    by_row: dict[str, list[Finding]] = {service: [] for service in SERVICES}
     for finding in findings:
-        first = finding.name.partition(" ")[0]
-        by_subject.setdefault(first if first in SERVICES else finding.name, []).append(finding)
-    rows = []
-    for subject, own in by_subject.items():
-        if summaries := [finding.summary for finding in own if finding.summary]:
-            summaries += [
-                f"{finding.kind} not ok" for finding in own if not (finding.ok or finding.summary)
-            ]
-            row = Finding(all(finding.ok for finding in own), subject, ", ".join(summaries))
-            has_note = row.ok and any(finding.remark == "note" for finding in own)
-            rows.append(row._replace(remark="note") if has_note else row)
-    return rows
+        by_row.setdefault(finding.service or finding.name, []).append(finding)
+    return [
+        _combine(name, own)
+        for name, own in by_row.items()
+        if any(finding.summary for finding in own)
+    ]
+
+
+def _combine(name: str, findings: Sequence[Finding]) -> Finding:
+    failures = [finding for finding in findings if not finding.ok]
+    texts = [finding.summary for finding in findings if finding.summary]
+    texts += [f"{failure.kind} not ok" for failure in failures if not failure.summary]
+    row = Finding(not failures, name, ", ".join(texts))
+    has_note = any(finding.remark == "note" for finding in findings)
+    return row._replace(remark="note") if row.ok and has_note else row
 
 
 def state_of(part: Part, findings: Sequence[Finding]) -> State:

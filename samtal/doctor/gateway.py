@@ -4,7 +4,6 @@ import socket
 import ssl
 import warnings
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from datetime import timedelta
 from urllib.parse import urlsplit
 
@@ -30,15 +29,17 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
     """Raise ClickException unless the gateway passes requests on to the given services."""
     if settings.embedded and not (settings.gateway_address or settings.public_base_url):
         return "built into access"
-    public = None if settings.gateway_address else settings.public_base_url
-    address = settings.gateway_address or DEFAULT_ADDRESS
+    # Prefer the gateway's own address, if it is set. The last resort is its usual local port.
+    public_url = settings.public_base_url or ""
+    uses_public_url = bool(public_url) and not settings.gateway_address
+    target = public_url if uses_public_url else settings.gateway_address or DEFAULT_ADDRESS
     setting = "SAMTAL_GATEWAY_ADDRESS" if settings.gateway_address else "SAMTAL_PUBLIC_URL"
     try:
-        url = public or _local_url(address)
-        missed = [name for name in services if not _reaches(url, name, verify=bool(public))]
+        url = target if uses_public_url else _local_url(target)
+        missed = [name for name in services if not _reaches(url, name, is_public=uses_public_url)]
     except requests.exceptions.SSLError as error:
         raise click.ClickException(
-            f"TLS fails at {public or address}. Check that its certificate is valid for this name. "
+            f"TLS fails at {target}. Check that its certificate is valid for this name. "
             "For a private certificate authority, set REQUESTS_CA_BUNDLE to its certificate"
         ) from error
     except OSError as error:
@@ -48,40 +49,41 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
                 "run: docker compose restart gateway"
             ) from error
         raise click.ClickException(
-            f"no answer at {public or address}. {REMEDY}. If it is elsewhere, set {setting}"
+            f"no answer at {target}. {REMEDY}. If it is elsewhere, set {setting}"
         ) from error
     if missed:
         paths = ", ".join(f"/{name}/" for name in missed)
         raise click.ClickException(
             f"{url} does not pass on {paths}. {REMEDY}. If it is elsewhere, set {setting}"
         )
-    if url.startswith("https:") and (settings.public_base_url or "").startswith("http:"):
+    if url.startswith("https:") and public_url.startswith("http:"):
         raise click.ClickException(f"{url} needs TLS. Begin SAMTAL_PUBLIC_URL with https://")
     return f"{url} reaches {', '.join(services)}"
 
 
 def _local_url(address: str) -> str:
+    """Turn an address such as "127.0.0.1:8080" into a URL, by finding out whether it has TLS."""
     # With TLS, the gateway answers unencrypted requests with 400.
-    has_tls = _get(f"http://{address}/", verify=False).status_code == requests.codes.bad_request
+    has_tls = _get(f"http://{address}/", is_public=False).status_code == requests.codes.bad_request
     return f"{'https' if has_tls else 'http'}://{address}"
 
 
-def _reaches(url: str, service: str, *, verify: bool) -> bool:
-    response = _get(f"{url}/{service}/health/live", verify=verify)
+def _reaches(url: str, service: str, *, is_public: bool) -> bool:
+    response = _get(f"{url}/{service}/health/live", is_public=is_public)
     # Another web server may answer any path with a page and status 200.
     return response.ok and response.headers.get("Content-Type", "").startswith("application/json")
 
 
-def _get(url: str, *, verify: bool) -> requests.Response:
+def _get(url: str, *, is_public: bool) -> requests.Response:
     """Send a request without credentials.
 
-    A certificate names only the public host, so `verify` is false for a local URL. Only requests to
-    the public URL use this machine's proxy and REQUESTS_CA_BUNDLE.
+    The certificate is verified only for the public URL, because it does not name a local address.
+    Only requests to the public URL use this machine's proxy and REQUESTS_CA_BUNDLE.
     """
     with requests.Session() as session, warnings.catch_warnings():
         warnings.simplefilter("ignore", InsecureRequestWarning)
-        session.trust_env = verify
-        return session.get(url, verify=verify, timeout=SINGLE_TRY_TIMEOUTS)
+        session.trust_env = is_public
+        return session.get(url, verify=is_public, timeout=SINGLE_TRY_TIMEOUTS)
 
 
 def certificate_findings(settings: Config) -> Iterator[Finding]:
@@ -96,24 +98,29 @@ def certificate_findings(settings: Config) -> Iterator[Finding]:
     name = str(public.hostname)
     for address in filter(None, (settings.gateway_address, public.netloc)):
         server = urlsplit(f"//{address}")
-        with suppress(OSError):
-            yield _check_certificate(name, (str(server.hostname), server.port or 443))
-            return
+        try:
+            finding = _check_certificate(name, (str(server.hostname), server.port or 443))
+        except OSError:
+            continue  # No answer here, so try the next address.
+        yield finding
+        return
 
 
 def _check_certificate(name: str, address: tuple[str, int]) -> Finding:
+    """Check that the certificate at `address` is for the host `name`, and not about to expire."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
     served = _shake_hands(context, name, address)
     certificate = x509.load_der_x509_certificate(served)
     expiry = certificate.not_valid_after_utc
-    # ACME clients renew when a third of the lifetime is left, and a lifetime can be days.
+    # Automatic renewal begins when a third of the lifetime is left, so complain only when half of
+    # that has passed too. A 6-day certificate thus gets a margin of 1 day, and not of 14.
     margin = min(EXPIRY_MARGIN, (expiry - certificate.not_valid_before_utc) / 6)
     problem = None
     if expiry - clock.now() < margin:
         problem = f"{'expired' if expiry < clock.now() else 'expires'} on {expiry:%Y-%m-%d}"
-    # With the certificate itself trusted, OpenSSL checks only the host name.
+    # Connect again, now trusting this very certificate, so that OpenSSL checks only the host name.
     context.load_verify_locations(cadata=served)
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     context.check_hostname = True

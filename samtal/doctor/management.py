@@ -25,6 +25,7 @@ from samtal.feeds.subscriptions import subscriptions
 from samtal.integrations.subscriber import find_outdated
 
 Binding = tuple[str, str]
+"""An exchange and a routing key, such as ("campaign.events", "area_assigned")."""
 
 
 def findings(settings: Config) -> Iterator[Finding]:
@@ -65,21 +66,22 @@ def check_users(management: ManagementApi, client: Client) -> str:
 
     This can happen because revoking a system's access in Samtal does not change its RabbitMQ user.
     """
-    if not (grants := rabbitmq_subscribers.load_grants(management)):
+    grants = rabbitmq_subscribers.load_grants(management)
+    if not grants:
         return "no subscribers"
     try:
         connections = client.get_once("access", "/connections")["items"]
     except click.ClickException:
         return "not checked: access does not answer"
-    # A chair can reuse a revoked name, but cannot grant any events or trust.
+    # Compare the grants, and not just the names. A chair may have created a new connection under a
+    # revoked system's name, but that connection has neither events nor trust.
     allowed = {
         connection["name"]: Grant.of_connection(connection["scopes"], connection["events"])
         for connection in connections
         if not connection["suspended_at"]
     }
-    if names := [
-        name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, Grant()))
-    ]:
+    names = [name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, Grant()))]
+    if names:
         commands = "; ".join(f"samtal subscriber remove {name}" for name in names)
         raise click.ClickException(
             "a system has more access to the broker than it was granted. To keep the system, add "
@@ -93,16 +95,16 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
     try:
         management = ManagementApi(settings)
         with connect(settings) as connection:
-            subscribers = rabbitmq_subscribers.load_queues(management, connection)
+            queues = rabbitmq_subscribers.load_queues(management, connection)
         outdated = [user["name"] for user in find_outdated(settings, management)]
-        users = rabbitmq_subscribers.load_grants(management)
+        broker_users = set(rabbitmq_subscribers.load_grants(management))
     except click.ClickException as error:
         yield Finding(False, "subscribers", error.message)
         return
-    # The checks of access say why it does not answer.
+    # If the access service does not answer, other checks report that.
     with suppress(click.ClickException):
         connections = Client(settings, ["access:settings"]).get_once("access", "/connections")
-        yield from find_cut_off(connections["items"], users, subscribers)
+        yield from find_cut_off(connections["items"], broker_users, queues)
     for name in outdated:
         text = (
             "its secrets come from an earlier key, so that key's holder can guess them until a "
@@ -110,42 +112,57 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
             "--trusted if it is trusted)"
         )
         yield Finding(True, f"subscriber {name}", text, remark="note")
-    for subscriber in subscribers:
-        waiting = f"{subscriber.waiting} of {subscriber.max_events} waiting"
-        summary = f"{waiting}, {subscriber.consumers} consumers"
-        text = summary
-        ok = 2 * subscriber.waiting < subscriber.max_events
-        if subscriber.is_full:
-            text += ". The queue drops its oldest events. Restart the subscriber to read the feed"
-        elif not ok:
-            text += ". Check that the subscriber is running"
-        yield Finding(ok, f"subscriber {subscriber.name}", text, summary=summary)
+    yield from map(_queue_finding, queues)
+
+
+def _queue_finding(queue: SubscriberQueue) -> Finding:
+    summary = f"{queue.waiting} of {queue.max_events} waiting, {queue.consumers} consumers"
+    text = summary
+    is_below_half = 2 * queue.waiting < queue.max_events
+    if queue.is_full:
+        text += ". The queue drops its oldest events. Restart the subscriber to read the feed"
+    elif not is_below_half:
+        text += ". Check that the subscriber is running"
+    return Finding(is_below_half, f"subscriber {queue.name}", text, summary=summary)
 
 
 def find_cut_off(
-    connections: Sequence[Json], users: Collection[str], queues: Sequence[SubscriberQueue]
+    connections: Sequence[Json], broker_users: Collection[str], queues: Sequence[SubscriberQueue]
 ) -> Iterator[Finding]:
     """Yield a failure for each subscriber that has lost its broker user or its bindings."""
     for connection in connections:
         if SUBSCRIBER_SCOPE not in connection["scopes"] or connection["suspended_at"]:
             continue
         name = connection["name"]
-        is_trusted = TRUSTED_SCOPE in connection["scopes"]
-        bound = [queue.events for queue in queues if queue.subscriber == name]
-        granted = {event.removesuffix(".v1") for event in connection["events"]}
-        # A trusted subscriber chooses which of its events to bind, and may need no queue.
-        is_deaf = granted and bound and not any(bound)
-        if name not in users or (is_deaf if is_trusted else granted.difference(*bound)):
-            lost = "bindings" if name in users else "broker user"
-            text = (
-                f"it has lost its {lost}, and misses events. Run: samtal subscriber add {name}"
-                f"{' --trusted' if is_trusted else ''}. Then restart the system with the printed "
-                "settings, and have it read what it missed from the feeds"
-            )
-            yield Finding(False, f"subscriber {name}", text, summary=f"has lost its {lost}")
+        own_queues = [queue for queue in queues if queue.subscriber == name]
+        if name not in broker_users:
+            lost = "broker user"
+        elif _has_lost_bindings(connection, own_queues):
+            lost = "bindings"
+        else:
+            continue
+        option = " --trusted" if TRUSTED_SCOPE in connection["scopes"] else ""
+        text = (
+            f"it has lost its {lost}, and misses events. Run: samtal subscriber add {name}{option}"
+            ". Then restart the system with the printed settings, and have it read what it missed "
+            "from the feeds"
+        )
+        yield Finding(False, f"subscriber {name}", text, summary=f"has lost its {lost}")
+
+
+def _has_lost_bindings(connection: Json, queues: Sequence[SubscriberQueue]) -> bool:
+    # Bindings name version 1 of an event without a suffix, and later versions with theirs.
+    granted = {event.removesuffix(".v1") for event in connection["events"]}
+    bound = {event for queue in queues for event in queue.events}
+    if TRUSTED_SCOPE in connection["scopes"]:
+        # It chooses which events to bind, and may need no queue. Only queues of which none is bound
+        # are a sign of loss.
+        return bool(granted and queues) and not bound
+    return not granted.issubset(bound)
 
 
 def _check_bindings(management: ManagementApi, service: str) -> str:
+    """Raise ClickException unless the service's queue gets exactly the events that it handles."""
     routes = {
         event_class.type(): (exchange_of(event_class.event_source), event_class.routing_key())
         for event_class in all_event_classes()
@@ -162,8 +179,10 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
     bindings = _bindings(management, queue)
     missing = expected - bindings
     unexpected = bindings - expected
-    if (dead_letter_queue, "") not in _bindings(management, dead_letter_queue):
-        missing.add((dead_letter_queue, ""))
+    # The dead-letter queue is bound, without a routing key, to an exchange with the same name.
+    dead_letter_binding = (dead_letter_queue, "")
+    if dead_letter_binding not in _bindings(management, dead_letter_queue):
+        missing.add(dead_letter_binding)
     if missing:
         raise click.ClickException(
             f"missing {_format(missing)}. Stop {service}, delete the queue {queue} and start "
@@ -219,12 +238,14 @@ def _check_disks(management: ManagementApi) -> str:
                 "Free some space there. Events wait in the outboxes meanwhile"
             )
         texts.append(f"{free:.1f} GB free")
+    if texts:
+        return ", ".join(texts)
     # Nodes that collect no metrics still report their alarms.
-    if not texts and (nodes := _nodes_with_alarm(management, "disk")):
+    if nodes := _nodes_with_alarm(management, "disk"):
         raise click.ClickException(
             f"{nodes} is short of disk space and blocks publishers. Free some space there"
         )
-    return ", ".join(texts) or "no alarm"
+    return "no alarm"
 
 
 def _check_memory(management: ManagementApi) -> str:

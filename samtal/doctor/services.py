@@ -46,7 +46,7 @@ def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]
         # The other checks name a service that does not answer.
         with suppress(click.ClickException):
             for outage in client.get_once(service, "/outages")["outages"]:
-                # Most remedies only lead back to the doctor.
+                # Most remedies say "run samtal doctor", which is no help in the doctor's output.
                 remedy = "Remove the cause." if "doctor" in outage["remedy"] else outage["remedy"]
                 text = f"began {outage['seconds']} s ago: {outage['error'].rstrip('.')}. {remedy}"
                 kind = f"{outage['down']} outage"

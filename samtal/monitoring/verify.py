@@ -1,8 +1,12 @@
 """`samtal verify`: compares the three core counters and the number of members with the records.
 
-It reads a snapshot of each database, and takes the snapshot of metrics first. The records are then
-ahead of the counters by exactly the events that are on their way, which are subtracted. The
-comparison is therefore exact while people are working, and blocks nobody.
+The metrics service counts recruits, conversations and course completions from events. The other
+services have the records themselves. While people work, the counters are always a little behind.
+
+The command therefore reads a snapshot of each database, that of metrics first, and subtracts the
+events that metrics had not yet counted. For example, campaign has 103 conversations in Malmö, and
+the counter says 100. If the events of 3 conversations are uncounted, the numbers agree. The
+comparison is thus exact, and blocks nobody.
 """
 
 import heapq
@@ -12,6 +16,7 @@ from contextlib import ExitStack, contextmanager
 from datetime import date, timedelta
 from operator import attrgetter
 from typing import Any
+from uuid import UUID
 
 import click
 import structlog
@@ -57,6 +62,8 @@ ROUTING_KEYS = [
     routing_key(event_type) for event_type in (*verification.COMPARED_EVENTS, *UNIT_EVENTS)
 ]
 MAX_EVENTS = 30_000
+"""The most uncounted events to read from one service. With more, the command waits."""
+BY_DAY = attrgetter("day")
 WAIT_SECONDS = 120
 POLL_SECONDS = 1.0
 
@@ -91,11 +98,12 @@ def verify_if_due(settings: Config) -> None:
         since = clock.now() - RECHECK_AFTER if latest.differences else last_night()
         if since <= latest.verified_at <= clock.now():
             return
-    log.info("counters_compared", differences=sum(1 for _ in verify(settings, WAIT_SECONDS)))
+    difference_count = sum(1 for _ in verify(settings, WAIT_SECONDS))
+    log.info("counters_compared", differences=difference_count)
 
 
 def verify(settings: Config, wait_seconds: int) -> Iterator[Difference]:
-    """Yield each difference, and then store their number for the doctor."""
+    """Yield each difference. After the last one, store their number for the doctor."""
     result = Verification(id=1, verified_at=clock.now(), differences=0)
     with _caught_up(settings, wait_seconds) as (sessions, uncounted):
         for difference in compare(sessions, uncounted):
@@ -106,48 +114,75 @@ def verify(settings: Config, wait_seconds: int) -> Iterator[Difference]:
 
 
 def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Iterator[Difference]:
-    """Yield the differences that the events on their way, `uncounted`, do not explain."""
-    coming = {(e.data["code"], e.data["version"]) for e in uncounted if e.type in UNIT_EVENTS}
-    versions = sessions["membership"].execute(
-        select(UnitVersion.unit, UnitVersion.version, UnitVersion.parent, UnitVersion.valid_from)
-    )
-    arrived = [row for row in versions if (row.unit, row.version) not in coming]
-    # Records in a unit that membership has lost in a failover still belong to the party's total.
-    codes = {service: set(sessions[service].scalars(select(Unit.code))) for service in RECORDS}
-    lost = (codes["campaign"] | codes["training"]) - codes["membership"]
-    history = UnitHistory([*arrived, *((code, 1, ROOT, date.min) for code in lost)])
-    by_day = attrgetter("day")
-    ahead = sorted(
-        (increment for e in uncounted for increment in verification.increments_of(e)), key=by_day
+    """Yield the differences between counters and records that `uncounted` does not explain."""
+    history = _load_unit_history(sessions, uncounted)
+    # An increment is an amount to add to one counter, for one unit and day.
+    uncounted_increments = sorted(
+        (increment for event in uncounted for increment in verification.increments_of(event)),
+        key=BY_DAY,
     )
     for service, (prefix, select_records) in RECORDS.items():
         rows = sessions[service].execute(select_records(), execution_options=STREAMED)
-        records = (Increment(unit, Measure(prefix + part), day, n) for day, unit, part, n in rows)
-        subtracted = reversed_increments(
-            increment for increment in ahead if increment.measure.startswith(prefix)
+        recorded = (
+            Increment(unit, Measure(prefix + suffix), day, amount)
+            for day, unit, suffix, amount in rows
         )
-        expected = heapq.merge(records, subtracted, key=by_day)
+        subtracted = reversed_increments(
+            increment for increment in uncounted_increments if increment.measure.startswith(prefix)
+        )
+        expected = heapq.merge(recorded, subtracted, key=BY_DAY)
         yield from verification.find_differences(sessions["metrics"], history, prefix, expected)
-    members = [(unit, n) for unit, n in sessions["membership"].execute(select_members())]
+    members = [(unit, count) for unit, count in sessions["membership"].execute(select_members())]
     members += [
-        (increment.unit, -increment.amount) for increment in ahead if increment.measure == MEMBERS
+        (increment.unit, -increment.amount)
+        for increment in uncounted_increments
+        if increment.measure == MEMBERS
     ]
     yield from verification.find_member_differences(sessions["metrics"], history, members)
+
+
+def _load_unit_history(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> UnitHistory:
+    """Return each unit's parent over time, without the changes that metrics has yet to count.
+
+    A unit's counters include the units below it, so the records must be summed by the same tree.
+    """
+    uncounted_versions = {
+        (event.data["code"], event.data["version"])
+        for event in uncounted
+        if event.type in UNIT_EVENTS
+    }
+    versions = sessions["membership"].execute(
+        select(UnitVersion.unit, UnitVersion.version, UnitVersion.parent, UnitVersion.valid_from)
+    )
+    counted = [row for row in versions if (row.unit, row.version) not in uncounted_versions]
+    # A failover can make membership lose a unit in which other services have records. Those still
+    # belong to the party's total, so give the unit a version 1 that has always been below the root.
+    codes = {service: set(sessions[service].scalars(select(Unit.code))) for service in RECORDS}
+    lost_codes = (codes["campaign"] | codes["training"]) - codes["membership"]
+    stand_ins = [(code, 1, ROOT, date.min) for code in lost_codes]
+    return UnitHistory([*counted, *stand_ins])
 
 
 @contextmanager
 def _caught_up(
     settings: Config, wait_seconds: int
 ) -> Iterator[tuple[dict[str, Session], list[Event[Any]]]]:
-    """Wait for metrics to count its present backlog, then yield snapshots and uncounted events."""
+    """Wait for metrics to count its present backlog, then yield snapshots and uncounted events.
+
+    Without the wait, events that are never counted would be subtracted too, and a stalled metrics
+    service would pass. Events that are published during the wait may remain uncounted.
+    """
     deadline = time.monotonic() + wait_seconds
-    earlier_ids = None
+    backlog: set[UUID] | None = None  # None until the uncounted events have been listed once.
     while True:
         with open_snapshots(settings) as sessions:
-            if (uncounted := list_uncounted(sessions)) is not None:
-                ids = {event.id for event in uncounted}
-                earlier_ids = ids if earlier_ids is None else earlier_ids & ids
-                if not earlier_ids:
+            uncounted = list_uncounted(sessions)
+            if uncounted is not None:
+                uncounted_ids = {event.id for event in uncounted}
+                if backlog is None:
+                    backlog = uncounted_ids
+                backlog &= uncounted_ids
+                if not backlog:
                     yield sessions, uncounted
                     return
         if time.monotonic() >= deadline:
@@ -160,6 +195,7 @@ def _caught_up(
 
 @contextmanager
 def open_snapshots(settings: Config) -> Iterator[dict[str, Session]]:
+    """Yield a read-only session for each service, whose data stays as it was when it was opened."""
     with ExitStack() as stack:
         sessions = {}
         for service in ("metrics", *RECORDS):
@@ -175,17 +211,24 @@ def open_snapshots(settings: Config) -> Iterator[dict[str, Session]]:
 
 
 def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
-    """Return the events that are on their way to the counters, or None if they are too many."""
+    """Return the events that metrics has not counted, or None if they exceed MAX_EVENTS.
+
+    They are either in a service's feed, or still in its outbox.
+    """
     bodies = []
     for source in RECORDS:
         session = sessions[source]
+        # Metrics has handled every event up to its cursor, and possibly some later ones.
         cursor = sessions["metrics"].get(Cursor, ("metrics", source))
         after = feed_table.resume_position(session, cursor.position, cursor.epoch) if cursor else 0
         page = feed_table.read(session, after, MAX_EVENTS, ROUTING_KEYS)
-        if page.next < page.head or page.pending > MAX_EVENTS:
+        feed_has_more = page.next < page.head
+        outbox_is_too_long = page.pending > MAX_EVENTS
+        if feed_has_more or outbox_is_too_long:
             return None
         unmarked = inbox.unprocessed(sessions["metrics"], "metrics", source, page.entries)
         bodies += [entry.body for entry in unmarked]
         unsent = session.scalars(select(OutboxRow.body).where(OutboxRow.name.in_(ROUTING_KEYS)))
+        # These have no position yet. `decode` needs one, but the comparison does not use it.
         bodies += [feed_table.with_position(body, page.head + 1, page.epoch) for body in unsent]
     return [decode(body) for body in bodies]

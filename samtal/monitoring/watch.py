@@ -1,6 +1,9 @@
 """`samtal watch`: the long-running process that monitors an installation and takes its backups.
 
-It is not a nameko service, and needs neither the database nor the broker to send its mail.
+In each round, the `Watcher` runs the doctor's checks, starts the background jobs that are due, and
+sends the result to the status page. The `Notifier` decides when to mail the operator.
+
+The watcher is not a nameko service, so it can send mail while the database or the broker is down.
 """
 
 import signal
@@ -74,13 +77,19 @@ def command(folder: Path | None) -> None:
 
 
 class WatcherJob:
-    """A background job, such as the nightly backup. A failed job is retried with backoff."""
+    """A background job, such as the nightly backup. A failed job is retried with backoff.
 
-    def __init__(self, name: str, part: Part, work: Callable[[], None], seconds: int = 0) -> None:
+    Without `pause_seconds`, it may start in every round, and `work` itself decides whether
+    anything is due.
+    """
+
+    def __init__(
+        self, name: str, part: Part, work: Callable[[], None], pause_seconds: int = 0
+    ) -> None:
         self._name = name
         self._part = part
         self._work = work
-        self._seconds = seconds
+        self._pause_seconds = pause_seconds
         self._thread: Thread | None = None
         self._due_at = 0.0
         self._retry_seconds = 0.0
@@ -88,7 +97,8 @@ class WatcherJob:
         """The error of the job's last attempt as a one-item list, or empty if it did not fail."""
 
     def start_if_due(self) -> None:
-        if time.monotonic() >= self._due_at and not (self._thread and self._thread.is_alive()):
+        is_running = self._thread is not None and self._thread.is_alive()
+        if not is_running and time.monotonic() >= self._due_at:
             self._thread = Thread(target=self._run, daemon=True)
             self._thread.start()
 
@@ -101,7 +111,7 @@ class WatcherJob:
             self.failures = [Finding(False, self._name, _describe(self._name, error), self._part)]
             self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
             log.warning("watcher_job_failed", job=self._name, error=self.failures[0].text)
-        self._due_at = time.monotonic() + max(self._seconds, self._retry_seconds)
+        self._due_at = time.monotonic() + max(self._pause_seconds, self._retry_seconds)
 
 
 class Watcher:
@@ -112,13 +122,16 @@ class Watcher:
         self._mail = WatcherJob(OPERATOR_MAIL, "mail", self._notifier.send_unsent)
         renew = partial(certificate.renew, settings)
         self._renewal = WatcherJob(RENEWAL, "certificate", renew, RENEWAL_INTERVAL_SECONDS)
-        self._backup = WatcherJob(
-            NIGHTLY_BACKUP, "backup", lambda: back_up_if_due(settings, folder) if folder else None
-        )
+        self._backup: WatcherJob | None = None
+        if folder:
+            back_up = partial(back_up_if_due, settings, folder)
+            self._backup = WatcherJob(NIGHTLY_BACKUP, "backup", back_up)
         self._verification = WatcherJob(VERIFICATION, "services", partial(verify_if_due, settings))
         self._details: list[Finding] = []
-        self._details_due_at = 0.0
-        self._quiet_until = time.monotonic() + START_SECONDS
+        """The result of the latest detailed checks, which is reused until they are due again."""
+        self._details_due_at = time.monotonic()
+        self._has_worked = False
+        self._start_deadline = time.monotonic() + START_SECONDS
 
     def run_round(self) -> None:
         try:
@@ -126,43 +139,58 @@ class Watcher:
         except Exception as error:
             findings = [Finding(False, "watcher", _describe("watcher", error))]
         causes = list_causes(findings)
-        if time.monotonic() >= self._quiet_until:
+        is_starting = not self._has_worked and time.monotonic() < self._start_deadline
+        if not is_starting:
             self._notifier.observe(list_needing_attention(findings))
         self._mail.start_if_due()
         logging.DEDUPLICATOR.log_repeats()
         if any(cause.name == "database" for cause in causes):
-            return
+            return  # The access service could not store the report.
         # Ignore errors, because the status page itself shows when reports stop arriving.
         with suppress(click.ClickException):
             parts = [_describe_part(part, findings, causes) for part in PARTS]
             self._client.put("access", "/status", {"parts": parts})
 
     def _examine(self) -> list[Finding]:
+        """Run the checks, start the jobs that are due, and return all current findings."""
         doctor_run = DoctorRun(self._settings)
         findings = doctor_run.check_essentials()
-        if not doctor_run.is_running:
-            self._details = []
-            self._details_due_at = 0
-        elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
-            self._details = list(doctor_run.check_details())
-            self._quiet_until = 0
-            self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
-            self._verification.start_if_due()
-        if doctor_run.is_running and self._verification.failures:
-            self._verification.start_if_due()
+        if doctor_run.essentials_work:
+            has_new_details = self._refresh_details(doctor_run)
+            self._has_worked = True
+            # The verification starts with the detailed checks, but a retry does not wait for them.
+            if has_new_details or self._verification.failures:
+                self._verification.start_if_due()
             findings += self._verification.failures
+        else:
+            # The details are outdated, and are checked again as soon as Samtal works.
+            self._details = []
+            self._details_due_at = time.monotonic()
         self._renewal.start_if_due()
-        # A renewal may fail for days before it matters.
+        # A failed renewal is retried for days, so report it only once the certificate check fails.
         if state_of("certificate", findings) == "failing":
             findings += self._renewal.failures
-        if state_of("database", findings) != "failing":
+        if self._backup and state_of("database", findings) != "failing":
             self._backup.start_if_due()
             findings += self._backup.failures
         return findings + self._details + self._mail.failures
 
+    def _refresh_details(self, doctor_run: DoctorRun) -> bool:
+        """Run the detailed checks if they are due, and return whether they ran."""
+        # A change must be confirmed by new checks, and not by the reused result.
+        is_due = time.monotonic() >= self._details_due_at or self._notifier.has_unreported_change
+        if is_due:
+            self._details = list(doctor_run.check_details())
+            self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
+        return is_due
+
 
 class Notifier:
-    """Mails the operator when the set of failing checks has changed for two rounds in a row."""
+    """Mails the operator when the set of failing checks has changed for two rounds in a row.
+
+    For example, a check that fails at 12:00:00 and again at 12:00:15 causes one mail. If it had
+    passed at 12:00:15, there would have been none.
+    """
 
     def __init__(self, settings: Config) -> None:
         self._settings = settings
@@ -171,7 +199,7 @@ class Notifier:
         self._unsent: deque[bytes] = deque()
 
     @property
-    def is_in_doubt(self) -> bool:
+    def has_unreported_change(self) -> bool:
         """Whether the failing checks differ from those last reported to the operator."""
         return self._observed != self._reported
 
@@ -180,7 +208,8 @@ class Notifier:
         causes = [cause for cause in causes if cause.name != OPERATOR_MAIL]
         previous = self._observed
         self._observed = {cause.kind for cause in causes}
-        if self.is_in_doubt and self._observed == previous:
+        is_confirmed = self._observed == previous
+        if self.has_unreported_change and is_confirmed:
             self._reported = self._observed
             problems = [f"{cause.name}: {cause.text}" for cause in causes]
             if causes:
@@ -188,6 +217,7 @@ class Notifier:
             else:
                 log.info("status_changed", problems=problems)
             if len(self._unsent) == MAX_UNSENT:
+                # Keep the first mails, and let the present state replace the latest.
                 self._unsent.pop()
             self._unsent.append(self._compose(causes))
 
@@ -195,13 +225,14 @@ class Notifier:
         """Mail the queued alerts. On failure, raise ClickException and keep the unsent alerts."""
         mail = self._settings.mail
         if mailbox_path(self._settings):
-            return
+            return  # There is no SMTP relay, or this is the demo. The log has the changes.
         if mail.operator is None:
             raise click.ClickException("nobody is told of problems. Set SAMTAL_OPERATOR_EMAIL")
         while self._unsent:
             envelope = Envelope(mail.sender.addr_spec, mail.operator.addr_spec, self._unsent[0])
             try:
                 with open_transport(self._settings) as transport:
+                    # `begin` lets the mail service cancel at the last moment. An alert always goes.
                     outcome = transport.send(envelope, begin=lambda: True)
             except ServerDown as error:
                 raise click.ClickException(f"{error} Check SAMTAL_SMTP_URL") from error
@@ -212,7 +243,9 @@ class Notifier:
     def _compose(self, causes: Sequence[Finding]) -> bytes:
         mail = self._settings.mail
         site = self._settings.site
-        parts = ", ".join(dict.fromkeys(cause.name if cause.ok else cause.part for cause in causes))
+        # A failure is named by its part of the status page. A "to do", which is ok, by its name.
+        topics = [cause.name if cause.ok else cause.part for cause in causes]
+        parts = ", ".join(dict.fromkeys(topics))
         message = EmailMessage(policy.SMTP)
         message["From"] = mail.sender
         message["To"] = mail.operator or mail.sender
@@ -230,6 +263,7 @@ class Notifier:
 
 
 def _describe(job: str, error: Exception) -> str:
+    """Return an error's text for the operator. An unexpected error is also logged."""
     if isinstance(error, click.ClickException):
         return error.message
     log.error("job_failed", job=job, exc_info=error)
@@ -237,6 +271,7 @@ def _describe(job: str, error: Exception) -> str:
 
 
 def _describe_part(part: Part, findings: Sequence[Finding], causes: Sequence[Finding]) -> Json:
+    """Return one part of the status page, as the access service expects it."""
     problems = [
         {"check": cause.name, "text": " ".join(cause.text.split())[:MAX_PROBLEM_LENGTH]}
         for cause in causes

@@ -33,7 +33,6 @@ CONNECT_READ_TIMEOUTS = (3.0, 60.0)
 SINGLE_TRY_TIMEOUTS = (2.0, 5.0)
 TOKEN_LIFE_SECONDS = 3600
 CALLER = "samtal-cli"
-BATCH_SIZE = 1000
 PAGE_SIZE = 500
 NOT_JSON = "The answer is not JSON. Check that no other program uses the service's port."
 
@@ -87,7 +86,7 @@ class Client:
         self._scopes = " ".join(scopes)
         self._caller = caller
         self._local = threading.local()
-        self._served: Counter[str] = Counter()
+        self._completed: Counter[str] = Counter()
         """The number of completed requests by service, from all threads."""
         self._token = ""
         self._renew_at = 0.0
@@ -106,11 +105,13 @@ class Client:
 
     def pages(self, service: str, path: str, **params: Any) -> Iterator[Json]:
         """Yield every item of a paginated list, fetching one page at a time."""
-        cursor: str | None = ""
-        while cursor is not None:
-            page = self.get(service, path, limit=PAGE_SIZE, cursor=cursor or None, **params)
+        cursor = None
+        while True:
+            page = self.get(service, path, limit=PAGE_SIZE, cursor=cursor, **params)
             yield from page["items"]
             cursor = page["next"]
+            if cursor is None:
+                return
 
     def call(
         self,
@@ -125,33 +126,33 @@ class Client:
 
         Raises Unreachable if the service does not respond, and Refused if it returns an error.
 
-        A request that finds the service busy or down is retried, never before `Retry-After`. The
-        retries go on for as long as the service completes other requests of this client. Include an
-        id in create requests, so that a retry cannot create a duplicate.
-
-        A request that times out is not retried, because the service may still be working on it.
+        A request that finds the service busy or down is retried, never before `Retry-After`. A
+        connection can also break after the service has acted, so include an id in create requests,
+        or a retry could create a duplicate. A request that times out is not retried, because the
+        service may still be working on it.
         """
         data = None if body is None else orjson.dumps(body)
         retries = 0
-        served = self._served[service]
+        completed_before = self._completed[service]
         while True:
             try:
                 response = self._send(
                     service, method, path, CONNECT_READ_TIMEOUTS, headers, data=data, params=params
                 )
             except requests.RequestException as error:
-                limit = len(RETRY_DELAYS_SECONDS) if served else FIRST_CONTACT_RETRIES
-                if retries >= limit or not isinstance(error, requests.ConnectionError):
+                if not _may_reconnect(error, retries, has_answered=completed_before > 0):
                     raise self._unreachable(service, error) from error
                 retry_after = 0
             else:
-                if served != self._served[service]:
-                    retries = 0
-                    served = self._served[service]
-                is_busy = response.status_code in RETRIED_STATUSES
-                if not is_busy or retries == len(RETRY_DELAYS_SECONDS):
-                    self._served[service] += not is_busy
+                if response.status_code not in RETRIED_STATUSES:
+                    self._completed[service] += 1
                     return _content(service, f"{method} {path}", response)
+                # If other threads' requests get through, the service is only busy, so keep trying.
+                if self._completed[service] != completed_before:
+                    retries = 0
+                    completed_before = self._completed[service]
+                if retries == len(RETRY_DELAYS_SECONDS):
+                    raise Refused(service, f"{method} {path}", response)
                 retry_after = _retry_after_seconds(response)
             time.sleep(max(retry_after, RETRY_DELAYS_SECONDS[retries]))
             retries += 1
@@ -228,6 +229,12 @@ class Client:
 def sign_token(settings: Config, scopes: str, caller: str = CALLER) -> str:
     """Return a new party-wide token that is valid for one hour."""
     return Tokens(settings.secrets).sign(caller, scopes, ROOT, TOKEN_LIFE_SECONDS)
+
+
+def _may_reconnect(error: requests.RequestException, retries: int, *, has_answered: bool) -> bool:
+    """Whether to retry a request that got no response. `has_answered` is about earlier requests."""
+    max_retries = len(RETRY_DELAYS_SECONDS) if has_answered else FIRST_CONTACT_RETRIES
+    return isinstance(error, requests.ConnectionError) and retries < max_retries
 
 
 def _retry_after_seconds(response: requests.Response) -> int:

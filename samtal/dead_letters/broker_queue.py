@@ -24,7 +24,7 @@ from samtal.dead_letters.sanitize import sanitize
 IDLE_TIMEOUT_SECONDS = 2.0
 MAX_SHOWN = 100
 MAX_PREFETCH = 65_535
-"""The most that AMQP allows. Messages that a command keeps count towards it until the end."""
+"""AMQP's highest limit on unacknowledged messages, which include all that a command skips."""
 
 SERVICE = click.argument("service", type=click.Choice(SERVICES))
 

@@ -175,7 +175,8 @@ def _selections(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool
 ) -> list[dict[str, Any]]:
     """Return the request bodies. `--subscription` alone selects all its dead letters."""
-    if bool(ids) + (event_type is not None) + every > 1:
+    selectors = [bool(ids), event_type is not None, every]
+    if selectors.count(True) > 1:
         raise click.UsageError("Use only one of IDs, --type and --all.")
     if ids:
         texts = list(dict.fromkeys(map(str, ids)))

@@ -1,4 +1,12 @@
-"""The `samtal import` commands."""
+"""The `samtal import` commands.
+
+Conversations and completions are read here, and an `Importer` sends their rows to the API.
+
+A file of members is instead uploaded to the membership service, which keeps the import's state. The
+command asks for a preview, which counts the changes and has "findings": warnings, and questions
+such as whether to add the file's roles. Each preview replaces the one before, and `Upload.apply`
+carries out the latest.
+"""
 
 import sys
 from collections.abc import Collection
@@ -81,7 +89,15 @@ def command() -> None:
 @click.option("--fees-only", is_flag=True, help="Only change fees, and fill in missing numbers.")
 @click.option("--complete/--partial", default=None, help="Whether the file has all members.")
 @click.option("--any-year", is_flag=True, help="Apply a file that seems to be for another year.")
-def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **values: Any) -> None:
+def members(
+    unit: str | None,
+    ended: int | None,
+    answer: tuple[str, ...],
+    fees_only: bool,
+    complete: bool | None,
+    any_year: bool,
+    **values: Any,
+) -> None:
     """Upload a file of members, print a preview of the changes, and apply them.
 
     If the file raises questions, the command prints them and uses the proposed answers. On a
@@ -90,7 +106,6 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
     grants no permissions without --answer, and ends no membership without --ended.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
-    fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
     options = TableOptions(**values)
     client = _client(scopes)
     code = ROOT if unit is None else _code_of_unit(client, unit)
@@ -103,14 +118,15 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
     with open_rejects(options.rejects, options.file) as rejects:
         try:
             fields = _choose_fields(upload, code, options)
-            preview = upload.preview(fields, answers)
-            while preview["open_questions"]:
-                check_answers(findings := upload.findings(), answers)
-                answers |= ask_open_questions(findings, is_terminal=_is_terminal())
-                preview = upload.preview(fields, answers)
-            withheld = _withhold(client, upload, preview, answers, ended)
+            preview, answers = _settle_questions(upload, fields, answers)
+            findings = upload.findings()
+            check_answers(findings, answers)
+            withheld = {}
+            if not _is_terminal():
+                withheld = _list_unconfirmed(client, findings, preview, answers, ended)
             if withheld:
-                preview = upload.preview(fields, answers | dict.fromkeys(withheld, "skip"))
+                skips = dict.fromkeys(withheld, "skip")
+                preview = upload.preview(fields, answers | skips)
             _print(describe_findings(upload.findings()) + list(withheld.values()))
             is_complete = _check_coverage(preview, complete=complete, any_year=any_year)
             _confirm(upload.summarise(preview), preview, ended)
@@ -173,6 +189,7 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
     chosen = read_columns(options.columns) if options.columns else {}
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
+    # By header, which the service has made unique. As in a --columns file, "" skips a column.
     columns = {
         column["name"]: chosen.get(column["name"], column["field"] or "")
         for column in table["columns"]
@@ -182,35 +199,54 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
     return [field or None for field in columns.values()]
 
 
-def _withhold(
-    client: Client, upload: Upload, preview: Json, answers: dict[str, str], ended: int | None
-) -> dict[str, str]:
-    """Return the changes that are skipped when there is no terminal on which to confirm them.
+def _settle_questions(
+    upload: Upload, fields: list[str | None], answers: dict[str, str]
+) -> tuple[Json, dict[str, str]]:
+    """Ask until no question is open. Return the last preview, and all the answers."""
+    preview = upload.preview(fields, answers)
+    while preview["open_questions"]:
+        findings = upload.findings()
+        check_answers(findings, answers)
+        answers = answers | ask_open_questions(findings, is_terminal=_is_terminal())
+        preview = upload.preview(fields, answers)
+    return preview, answers
 
-    The keys are `departures` and `roles`. Each value names the option that confirms the change.
+
+def _list_unconfirmed(
+    client: Client,
+    findings: list[Json],
+    preview: Json,
+    answers: dict[str, str],
+    confirmed_departures: int | None,
+) -> dict[str, str]:
+    """Return the risky changes that no option has confirmed, and which a script must thus skip.
+
+    Each key is the question to answer with "skip". Its value tells the operator how to confirm.
     """
-    findings = upload.findings()
-    check_answers(findings, answers)
-    if _is_terminal():
-        return {}
-    withheld = {}
-    # A file that ends many memberships is refused as a whole.
-    if (count := preview["counts"]["ended"]) not in (0, ended) and not preview["ends_many"]:
-        withheld["departures"] = (
-            f"No membership is ended. To end {count}, confirm with --ended {count}."
+    unconfirmed = {}
+    departures = preview["counts"]["ended"]
+    # If the file ends many memberships, `_confirm` refuses the whole file instead.
+    if departures and departures != confirmed_departures and not preview["ends_many"]:
+        unconfirmed["departures"] = (
+            f"No membership is ended. To end {departures}, confirm with --ended {departures}."
         )
     adds_roles = any(
-        (finding["key"], finding["answer"]) == ("roles", "add") for finding in findings
+        finding["key"] == "roles" and finding["answer"] == "add" for finding in findings
     )
+    # Without single sign-on, an added officer cannot sign in until somebody invites them.
     if adds_roles and "roles" not in answers and has_single_sign_on(client):
-        withheld["roles"] = (
+        unconfirmed["roles"] = (
             "Single sign-on would open the roles at once. Confirm with --answer roles=add."
         )
-    return withheld
+    return unconfirmed
 
 
 def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
-    """Return whether the file lists all members. Prompts if it looks like the wrong year's."""
+    """Return whether the file lists all members. Prompts if it looks like the wrong year's.
+
+    Such a file usually comes from the fee system. Members whom a complete file lacks are therefore
+    listed on the screen "Fees", for an officer to follow up.
+    """
     if preview["is_wrong_year"] and not any_year:
         text = "The file seems to be for another year."
         if not _is_terminal():
@@ -226,9 +262,11 @@ def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> 
     return complete
 
 
-def _confirm(summary: Summary, preview: Json, ended: int | None) -> None:
+def _confirm(summary: Summary, preview: Json, confirmed_departures: int | None) -> None:
+    """Print the preview, and stop unless the operator accepts it."""
     click.echo(f"Preview: {summary.totals()}")
-    if preview["ends_many"] and ended != (count := summary.counts["ended"]):
+    count = summary.counts["ended"]
+    if preview["ends_many"] and count != confirmed_departures:
         text = f"The file ends {count} of {preview['members']} memberships."
         if not _is_terminal():
             raise click.ClickException(f"{text} Nothing was changed. Confirm with --ended {count}.")

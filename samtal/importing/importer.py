@@ -11,7 +11,7 @@ import click
 from infra.core.chunks import in_chunks
 from infra.core.errors import Invalid, describe_errors, invalid
 from infra.programme.tree import KINDS, ROOT
-from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
+from samtal.client import Client, Refused, Unreachable
 from samtal.importing.summary import Summary
 from samtal.importing.upload import PURPOSE
 from services.membership.importing.files.columns import Columns, fields_of_row
@@ -20,6 +20,8 @@ from services.membership.importing.spreadsheets.cells import DateOrder, restore
 from services.membership.importing.spreadsheets.fields import convert
 from services.membership.importing.spreadsheets.rejects import header_line, rejected_line
 from services.membership.importing.spreadsheets.tables import Row, Table
+
+BATCH_SIZE = 1000
 
 Progress = Callable[[int], object]
 """A callback that receives the number of the last processed row."""
@@ -94,7 +96,8 @@ class Importer:
             body["unit"] = self._code_of_unit(unit)
         if "member_number" in body:
             member_id = self._id_of_member(body.pop("member_number"))
-            if body.setdefault("member_id", member_id).lower() != member_id:
+            body.setdefault("member_id", member_id)
+            if body["member_id"].lower() != member_id:
                 raise invalid("member_number", "Another member than `member_id` has this number.")
         return body
 

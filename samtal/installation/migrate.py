@@ -1,3 +1,5 @@
+"""`samtal migrate`, and the helper with which all commands open a service's database."""
+
 import time
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -71,7 +73,8 @@ def check_data(
         is_missing = settings.embedded and not (settings.home / f"{name}.db").exists()
         if name not in services or is_missing:
             continue
-        # On a busy machine, this takes longer than PostgreSQL lets a transaction be idle.
+        # Import before the transaction begins. On a busy machine, importing takes longer than
+        # PostgreSQL lets a transaction be idle.
         checks = import_module(module)
         with open_database(settings, name) as database, database.read_only() as session:
             if migrate.is_ready(session.connection(), name):

@@ -61,7 +61,7 @@ class Runner:
     def __init__(self, services: Sequence[type[Service]], config: Config) -> None:
         for service_cls in services:
             check_requirements(service_cls)
-        tune_for_filling(config)
+        tune_for_filling(config)  # Affects only the demo, which it helps to create its data.
         name = services[0].name if len(services) == 1 else "samtal"
         logging.setup(config.log_level, config.log_format, config.replica, name)
         if config.traces:
@@ -83,8 +83,8 @@ class Runner:
         _raise_file_limit()
         outages.note_startup()
         gc.freeze()
-        gc.enable()
-        # A copy, since a service that refuses is removed while the next ones start.
+        gc.enable()  # samtal/main.py disabled it while the modules were imported.
+        # Loop over a copy, because `_remove` can drop a service while the next ones start.
         for container in [*self._containers]:
             self._start(container)
         # Objects loaded at startup live forever, so exclude them from garbage collection.

@@ -101,6 +101,16 @@ def test_reminder_is_suggested_once_for_each_due_day(
     assert suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")[0].count == 1
 
 
+def test_reminder_is_not_suggested_while_one_is_being_prepared(mail_harness: MailHarness) -> None:
+    mail_harness.person()
+    preview = preview_reminder(mail_harness.database, mail_harness.lookups, "1280")
+    assert preview.is_due
+    with mail_harness.database.transaction() as session:
+        session.add(new_reminder(FeeReminderRequest(unit="1280"), preview))
+
+    assert not suggest_reminder(mail_harness.database, mail_harness.lookups, "1280")
+
+
 def count_unwarned(mail_harness: MailHarness) -> int:
     return preview_reminder(mail_harness.database, mail_harness.lookups, "1280").lapsed_unwarned
 

@@ -89,6 +89,17 @@ def test_voided_merge_does_not_override_a_late_opt_out(session: Session) -> None
     assert turned_off(session, ASA) == {"calls"}
 
 
+def test_voided_merge_keeps_own_opt_out_that_the_duplicate_repeated(session: Session) -> None:
+    save_choices(session, ASA, {"calls": False})
+    handle(session, merged(DUPLICATE, ASA))
+    opt_out = OptOutData(member_id=DUPLICATE, channel="calls", recorded_at=clock.now())
+    handle(session, membership_event("opt_out_recorded", opt_out))
+
+    handle(session, unmerged(DUPLICATE, ASA))
+
+    assert turned_off(session, ASA) == {"calls"}
+
+
 def test_recorded_opt_out_follows_merge_and_keeps_later_choice(session: Session) -> None:
     opt_outs = [
         membership_event(

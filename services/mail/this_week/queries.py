@@ -1,15 +1,31 @@
-"""Gathers the data for a unit's weekly to-do list, with only one call to each service."""
+"""Asks the other services about a unit, and makes its weekly to-do list of their answers.
+
+`read_week` makes the whole unit's list with `rules.py`, and `list_for_reader` narrows it to one
+officer. Each line is a `Thing`, such as "call four new members".
+
+From January to April, a unit also has a checklist of yearly *steps*, called the *turn of the year*
+(`year_turn`): report last year's activities, print the annual report, hold the annual meeting, and
+so on. A step is a `Thing` with a `state`: open, later, done or skipped.
+"""
 
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import replace
-from typing import Any
+from dataclasses import dataclass, replace
 
 from infra.contracts import weeks
-from infra.contracts.weeks import Calendar, Calendars, WeekRequest
+from infra.contracts.weeks import (
+    Calendar,
+    Calendars,
+    GoalPaces,
+    PeopleFacts,
+    PeopleOfUnits,
+    TrainingWeek,
+    WeekRequest,
+)
 from infra.database import Database
 from infra.domain.organisation.role_scopes import scopes_of_roles
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from infra.validation.schema import not_none
 from services.mail.choices.reminder_limit import count_unwarned
 from services.mail.lookups import Lookups, WeekCall, debtor_pages, gather_week
 from services.mail.this_week.rules import (
@@ -37,32 +53,42 @@ WEEK_CALLS: Mapping[Source, WeekCall] = {
 }
 ABOVE_BRANCHES = ("party", "district")
 
-Responses = dict[Source, Any]
-"""Each service's response, or None if it was unavailable."""
+
+@dataclass(frozen=True, kw_only=True)
+class Responses:
+    """Each service's response, or None if it was not asked or is `missing` (unavailable)."""
+
+    membership: PeopleOfUnits | None = None
+    campaign: Calendars | None = None
+    training: TrainingWeek | None = None
+    metrics: GoalPaces | None = None
+    missing: list[Source]
 
 
 def read_week(database: Database, lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
     """Return all of a unit's things and yearly steps, from which `list_for_reader` chooses."""
-    is_above = tree.check_known(unit).kind in ABOVE_BRANCHES
-    request = WeekRequest(unit=unit, skip_branch_work=is_above)
+    is_above_branches = tree.check_known(unit).kind in ABOVE_BRANCHES
+    request = WeekRequest(unit=unit, skip_branch_work=is_above_branches)
     responses = _fetch_all(lookups, request, list(WEEK_CALLS))
     facts = _facts(tree, unit, responses)
-    if lapses := chore(facts, "end_lapses"):
+    lapses = chore(facts, "end_lapses")
+    if lapses:
+        # A district or the party only ends lapses in the branches that have no officer for that.
         is_too_early = _is_too_early_to_end(database, lookups, lapses.branches or [unit])
         facts = replace(facts, is_too_early_to_end=is_too_early)
-    missing = _missing(responses)
-    steps: list[Thing] = []
-    if not missing and not facts.not_started:
-        steps = list_steps(
-            facts, responses["membership"], responses["campaign"], responses["metrics"]
-        )
-    things = join_calls(things_to_do(facts))
     return WeekResponse(
-        things=things, year_turn=steps, not_started=facts.not_started, missing=missing
+        things=join_calls(things_to_do(facts)),
+        year_turn=_yearly_steps(facts, responses),
+        not_started=facts.not_started,
+        missing=responses.missing,
     )
 
 
 def _is_too_early_to_end(database: Database, lookups: Lookups, units: list[str]) -> bool:
+    """Whether any lapsed member has not yet had 30 days to pay after the last reminder.
+
+    Ending lapsed memberships is suggested only when that time has passed for all of them.
+    """
     for page in debtor_pages(lookups, units):
         with database.read_only() as session:
             if count_unwarned(session, page):
@@ -70,22 +96,39 @@ def _is_too_early_to_end(database: Database, lookups: Lookups, units: list[str])
     return False
 
 
+def _yearly_steps(facts: Facts, responses: Responses) -> list[Thing]:
+    if responses.missing or facts.not_started:
+        return []
+    people = not_none(responses.membership)
+    return list_steps(facts, people, not_none(responses.campaign), not_none(responses.metrics))
+
+
 def list_for_reader(
     week: WeekResponse, skipped: list[str], is_listed: Callable[[Thing], bool]
 ) -> WeekResponse:
-    """Return one reader's list, on which their next open step stands for the turn of the year."""
+    """Return one officer's list, with only the things and steps that pass `is_listed`.
+
+    The yearly checklist takes only one line among the things: the officer's first open step.
+    A thing such as `end_lapses` can also be a step. Until that step is done, the thing gets no
+    line of its own. `skipped` has the kinds of the steps that the unit's chair has skipped.
+    """
     steps = [apply_skips(step, skipped) for step in week.year_turn if is_listed(step)]
     unfinished = {step.kind for step in steps if step.state != "done"}
     things = [thing for thing in week.things if is_listed(thing) and thing.kind not in unfinished]
-    things += [step for step in steps if step.state == "open"][:1]
+    open_steps = [step for step in steps if step.state == "open"]
+    if open_steps:
+        things.append(open_steps[0])
     return replace(week, things=by_urgency(things), year_turn=steps, skipped=skipped)
 
 
 def is_mailed(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
-    """Whether Monday's mail has a thing. Last year's activities belong to the annual report."""
-    kinds = MAILED_ABOVE_BRANCHES if unit_kind in ABOVE_BRANCHES else MAILED_IN_BRANCHES
-    precedes_report = thing.kind == "report_activities" and thing.state is not None
-    return (thing.kind in kinds or precedes_report) and may_do(thing, scopes_of_roles(roles))
+    """Whether a thing belongs in Monday's mail to an officer who holds `roles`."""
+    mailed_kinds = MAILED_ABOVE_BRANCHES if unit_kind in ABOVE_BRANCHES else MAILED_IN_BRANCHES
+    # Reporting activities is routine, and not mailed. As a yearly step, however, it concerns last
+    # year's activities, which must be reported before the annual report is printed.
+    is_for_annual_report = thing.kind == "report_activities" and thing.is_yearly_step
+    is_worth_mailing = thing.kind in mailed_kinds or is_for_annual_report
+    return is_worth_mailing and may_do(thing, scopes_of_roles(roles))
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
@@ -100,48 +143,61 @@ def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
     for code in request.units(tree):
         things = things_to_do(_facts(tree, code, responses))
         items.append(UndoneOfUnit(unit=code, things=[thing for thing in things if thing.is_undone]))
-    return UndoneResponse(items=items, missing=_missing(responses))
+    return UndoneResponse(items=items, missing=responses.missing)
 
 
 def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:
-    responses = gather_week(lookups, {source: WEEK_CALLS[source] for source in sources}, request)
-    return {source: responses.get(source) for source in sources}
-
-
-def _missing(responses: Responses) -> list[Source]:
-    return [source for source, response in responses.items() if response is None]
+    answers = gather_week(lookups, {source: WEEK_CALLS[source] for source in sources}, request)
+    return Responses(
+        membership=answers.get("membership"),
+        campaign=answers.get("campaign"),
+        training=answers.get("training"),
+        metrics=answers.get("metrics"),
+        missing=[source for source in sources if answers.get(source) is None],
+    )
 
 
 def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
-    people = responses["membership"]
-    calendars = responses["campaign"]
-    goals = responses.get("metrics")
-    calendar = None
-    branches = []
-    training = responses.get("training")
-    is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
-    if calendars and not is_local:
-        nodes = map(tree.check_known, tree.subtree(unit))
-        codes = [node.code for node in nodes if node.kind == "branch" and node.open]
-        branches = _calendars(tree, codes, calendars)
-    elif calendars:
-        [calendar] = _calendars(tree, [unit], calendars)
-    return Facts(
-        today=clock.today(),
-        people=people
-        and next((unit_people for unit_people in people.items if unit_people.unit == unit), None),
-        nearest=training if is_local else None,
-        calendar=calendar,
-        branches=branches,
-        unanswered=calendars and calendars.unanswered.get(unit),
-        proposals=calendars and calendars.proposals.get(unit),
-        goals=goals.items if goals else (),
-        targets_year=goals and goals.targets_year,
-        unreported=calendars and calendars.unreported,
-        unreported_sessions=training and training.unreported,
-        passed_up=people.passed_up if people else {},
-        waiting=(people.waiting if people else {}) | (calendars.waiting if calendars else {}),
-    )
+    """Collect what the services that answered say about one unit."""
+    is_above_branches = tree.check_known(unit).kind in ABOVE_BRANCHES
+    facts = Facts(today=clock.today())
+    if responses.membership:
+        facts = replace(
+            facts,
+            people=_people_of(unit, responses.membership),
+            passed_up=responses.membership.passed_up,
+            waiting=responses.membership.waiting,
+        )
+    if responses.campaign:
+        campaign = responses.campaign
+        facts = replace(
+            facts,
+            unanswered=campaign.unanswered.get(unit),
+            proposals=campaign.proposals.get(unit),
+            unreported=campaign.unreported,
+            waiting={**facts.waiting, **campaign.waiting},
+        )
+        if is_above_branches:
+            facts = replace(facts, branches=_calendars(tree, _open_branches(tree, unit), campaign))
+        else:
+            [calendar] = _calendars(tree, [unit], campaign)
+            facts = replace(facts, calendar=calendar)
+    if responses.training:
+        nearest = None if is_above_branches else responses.training
+        facts = replace(facts, nearest=nearest, unreported_sessions=responses.training.unreported)
+    if responses.metrics:
+        goals = responses.metrics
+        facts = replace(facts, goals=goals.items, targets_year=goals.targets_year)
+    return facts
+
+
+def _people_of(unit: str, response: PeopleOfUnits) -> PeopleFacts | None:
+    return next((people for people in response.items if people.unit == unit), None)
+
+
+def _open_branches(tree: Tree, unit: str) -> list[str]:
+    nodes = [tree.check_known(code) for code in tree.subtree(unit)]
+    return [node.code for node in nodes if node.kind == "branch" and node.open]
 
 
 def _calendars(tree: Tree, units: list[str], calendars: Calendars) -> list[Calendar]:

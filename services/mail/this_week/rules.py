@@ -1,4 +1,17 @@
-"""The rules that suggest a unit's actions for the week. They read no database and no clock."""
+"""The rules that make a unit's to-do list for the week. They read no database and no clock.
+
+`things_to_do` takes the `Facts` that the other services have reported about a unit, and returns
+the lines of the list. Each line is a `Thing`. For example, four new members have waited for their
+welcome call since 2 March, and nothing is planned. On 12 March, the branch's list is:
+
+    Thing(kind="call_newcomers", count=4, day=2 March, is_undone=True)    # waited over a week
+    Thing(kind="plan_activity", day=<the day of the last activity>)
+
+- A *chore* is a thing for which people are waiting, such as a call or a decision.
+- *Undone* means overdue. The unit above can list its units' undone things.
+- A *remedy* is what to do about a goal that is behind: `knock` on doors, `talk` to voters
+  elsewhere, `plan` an activity or `teach` a course.
+"""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -76,18 +89,28 @@ class Thing:
 
     kind: Kind
     count: int = 0
-    others: int = 0
+    others: int = 0  # Set by `join_calls`, which has an example.
     day: date | None = None
     year: int | None = None
-    role: str | None = None
-    activity_id: UUID | None = None
+    role: str | None = None  # The vacant role of `fill_role`.
+    activity_id: UUID | None = None  # The annual meeting of `hold_meeting`.
     branches: list[UnitCode] = field(default_factory=list)
-    seats: Seats | None = None
-    sessions: UnreportedSessions | None = None
-    goal: GoalPace | None = None
-    remedy: Remedy | None = None
+    seats: Seats | None = None  # The nearby course session of `invite_to_course`.
+    sessions: UnreportedSessions | None = None  # Only for `record_completions`.
+    goal: GoalPace | None = None  # Only for `catch_up`.
+    remedy: Remedy | None = None  # Only for `catch_up`.
     is_undone: bool = False
     state: State | None = None
+
+    @property
+    def is_yearly_step(self) -> bool:
+        """Whether this is on the checklist for January to April, "the turn of the year"."""
+        return self.state is not None
+
+    @property
+    def action(self) -> str:
+        """What the officer is asked to do: the kind, or for `catch_up` the remedy."""
+        return self.remedy or self.kind
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -98,6 +121,8 @@ class WeekResponse:
     year, while every service answers. `skipped` also names the skipped steps of the first day.
     """
 
+    # "The turn of the year" is a checklist for January to April, which `year_turn.py` makes.
+    # "The first day" is the checklist for getting started with Samtal, which the browser makes.
     things: list[Thing]
     year_turn: list[Thing]
     skipped: list[str] = field(default_factory=list)
@@ -132,9 +157,10 @@ MIN_WEEKS_TO_CATCH_UP = 4
 
 CALLS: Collection[Kind] = ("call_newcomers", "call_prospects", "call_members")
 CHORES: Collection[Kind] = (*CALLS, "decide_applications", "reinstate_members", "remind_of_fee")
+"""The chores that are listed whenever somebody is waiting."""
 
-SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": "plan_course"}
-"""The things that would be repeated by the advice on how to catch up on a goal."""
+REMEDY_OF_KIND: Mapping[Kind, Remedy] = {"plan_activity": "plan", "plan_course": "teach"}
+"""The kinds that ask for the same work as a remedy."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
     "record_completions",
@@ -156,31 +182,41 @@ MAILED_IN_BRANCHES: Collection[Kind] = (
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
-    """The data about a unit from which its suggested actions for the week are derived.
+    """What the other services report about a unit. Unknown values are None or empty.
 
-    A calendar has the dates of a unit's last and next activity. A district or the party has its
-    branches' calendars in `branches`. Other units have their own `calendar`, and the closest course
-    with free seats in `nearest`. Unknown values are None or empty.
+    A `Group` has a `count`, and in `first_on` the earliest day of what it counts. A `Calendar` has
+    the days of a unit's last and next activity. A "local" unit is one below the districts.
     """
 
     today: date
     people: PeopleFacts | None = None
+    """The unit's chores, vacant roles and expired terms of office."""
     nearest: TrainingWeek | None = None
+    """Only for a local unit. Its `seats` are in the closest course session with room, if any."""
     calendar: Calendar | None = None
+    """Only for a local unit."""
     branches: Sequence[Calendar] = ()
+    """Only for a district or the party: the calendars of its branches."""
     unanswered: Group | None = None
+    """The consultations that the board must answer, with the first deadline."""
     proposals: Group | None = None
+    """The proposals that await an outcome, with the Monday of the oldest one's week."""
     goals: Sequence[GoalPace] = ()
     targets_year: int | None = None
+    """The year for which it is time to set targets."""
     unreported: Group | None = None
+    """The activities that have ended without a report."""
     unreported_sessions: UnreportedSessions | None = None
     waiting: Mapping[str, int] = field(default_factory=dict)
-    """The counts for the kinds that need no rule, because they are listed whenever any wait."""
+    """Counts by kind that are listed as they are, such as {"merge_duplicates": 3}."""
     passed_up: Mapping[str, list[str]] = field(default_factory=dict)
+    """By kind of chore, the branches that have no officer for it, so that this unit must do it."""
     is_too_early_to_end: bool = False
+    """Whether some lapsed member has not yet had 30 days to pay after the last reminder."""
 
     @property
     def not_started(self) -> bool:
+        """Whether the unit has no members."""
         return self.people is not None and self.people.unit in self.people.without_members
 
 
@@ -192,14 +228,16 @@ def check_expelled(facts: Facts) -> Thing | None:
 
 def report_activities(facts: Facts) -> Thing | None:
     """Suggest reporting the activities that have ended."""
-    if not (ended := facts.unreported):
+    ended = facts.unreported
+    if not ended:
         return None
     return Thing(kind="report_activities", count=ended.count, day=ended.first_on)
 
 
 def record_completions(facts: Facts) -> Thing | None:
     """Suggest recording who completed the course sessions that have ended."""
-    if not (ended := facts.unreported_sessions):
+    ended = facts.unreported_sessions
+    if not ended:
         return None
     return Thing(kind="record_completions", count=ended.count, day=ended.first_on, sessions=ended)
 
@@ -210,25 +248,41 @@ def set_targets(facts: Facts) -> Thing | None:
 
 
 def chore(facts: Facts, kind: Kind) -> Thing | None:
-    """Suggest seeing to the people who wait for an officer, for example for a call."""
-    if not facts.people or not (waiting := facts.people.chores.get(kind)):
+    """Suggest one kind of chore, if anybody is waiting. It is overdue after a week."""
+    waiting = facts.people.chores.get(kind) if facts.people else None
+    if not waiting:
         return None
-    day = waiting.first_on
-    branches = facts.passed_up.get(kind, [])
-    is_undone = day + WEEK < facts.today
-    return Thing(kind=kind, count=waiting.count, day=day, branches=branches, is_undone=is_undone)
+    return Thing(
+        kind=kind,
+        count=waiting.count,
+        day=waiting.first_on,
+        branches=facts.passed_up.get(kind, []),
+        is_undone=waiting.first_on + WEEK < facts.today,
+    )
+
+
+def end_lapses(facts: Facts) -> Thing | None:
+    """Suggest ending the lapsed memberships, once all of those members have had time to pay."""
+    return None if facts.is_too_early_to_end else chore(facts, "end_lapses")
 
 
 def offer_course(facts: Facts) -> Thing | None:
-    """Suggest offering new members the basic course, if it has seats nearby or is due soon."""
-    if not (thing := chore(facts, "offer_course")) or not (due_on := thing.day):
+    """Suggest offering member education to the new members who are owed an offer.
+
+    A local unit is asked to invite them if a nearby session has room. Otherwise nothing is
+    suggested until the first deadline is near. A local unit is then asked to plan a session.
+    """
+    owed = chore(facts, "offer_course")
+    if not owed or not owed.day:
         return None
-    thing = replace(thing, is_undone=due_on < facts.today)
+    deadline = owed.day  # Other chores have the day on which the wait began.
+    owed = replace(owed, is_undone=deadline < facts.today)
     if facts.nearest and facts.nearest.seats:
-        return replace(thing, kind="invite_to_course", seats=facts.nearest.seats)
-    if due_on > facts.today + COURSE_NOTICE:
+        return replace(owed, kind="invite_to_course", seats=facts.nearest.seats)
+    if deadline > facts.today + COURSE_NOTICE:
         return None
-    return replace(thing, kind="plan_course") if facts.nearest else thing
+    is_local_unit = facts.nearest is not None
+    return replace(owed, kind="plan_course") if is_local_unit else owed
 
 
 def fill_role(facts: Facts) -> Thing | None:
@@ -236,16 +290,18 @@ def fill_role(facts: Facts) -> Thing | None:
     people = facts.people
     if not people or not people.vacancies or not people.willing:
         return None
-    since = max(people.willing.first_on, people.vacated_on or date.min)
-    role = people.vacancies[-1]
-    is_undone = since + WEEK < facts.today
+    # The role could be filled from the day on which there was both a volunteer and a vacancy.
+    fillable_since = max(people.willing.first_on, people.vacated_on or date.min)
+    role = people.vacancies[-1]  # A line names only one role: the last in alphabetical order.
+    is_undone = fillable_since + WEEK < facts.today
     return Thing(kind="fill_role", count=people.willing.count, role=role, is_undone=is_undone)
 
 
 def confirm_board(facts: Facts) -> Thing | None:
     """Ask the chair to confirm or replace the board, if any of its terms has expired."""
-    if not facts.people or not (expired := facts.people.expired_terms):
+    if not facts.people or not facts.people.expired_terms:
         return None
+    expired = facts.people.expired_terms
     is_undone = expired.first_on + WEEK < facts.today
     return Thing(
         kind="confirm_board", count=expired.count, day=expired.first_on, is_undone=is_undone
@@ -254,14 +310,16 @@ def confirm_board(facts: Facts) -> Thing | None:
 
 def confirm_boards_below(facts: Facts) -> Thing | None:
     """Ask the unit above to see to the boards whose terms have expired."""
-    if not facts.people or not (units := facts.people.expired_boards):
+    if not facts.people or not facts.people.expired_boards:
         return None
+    units = facts.people.expired_boards
     return Thing(kind="confirm_boards_below", count=len(units), branches=units)
 
 
 def answer_consultation(facts: Facts) -> Thing | None:
     """Ask the board to answer the results of its consultations."""
-    if not (owed := facts.unanswered):
+    owed = facts.unanswered
+    if not owed:
         return None
     is_late = owed.first_on < facts.today
     return Thing(kind="answer_consultation", count=owed.count, day=owed.first_on, is_undone=is_late)
@@ -269,27 +327,30 @@ def answer_consultation(facts: Facts) -> Thing | None:
 
 def handle_proposals(facts: Facts) -> Thing | None:
     """Suggest giving the waiting proposals an outcome, within the period for a board's answer."""
-    if not (waiting := facts.proposals):
+    waiting = facts.proposals
+    if not waiting:
         return None
-    is_undone = waiting.first_on + WEEK + timedelta(PROGRAMME.board_answer_days) < facts.today
+    # Only the week in which the oldest proposal arrived is known, so count from that week's end.
+    deadline = waiting.first_on + WEEK + timedelta(PROGRAMME.board_answer_days)
+    is_undone = deadline < facts.today
     return Thing(kind="handle_proposals", count=waiting.count, is_undone=is_undone)
 
 
 def plan_activity(facts: Facts) -> Thing | None:
     """Suggest planning an activity, if nothing is planned for the next 30 days."""
-    if not facts.calendar or not _is_empty(facts.calendar, facts.today):
+    if not facts.calendar or not _has_nothing_planned(facts.calendar, facts.today):
         return None
-    is_undone = _is_quiet(facts.calendar, facts)
+    is_undone = _was_idle_last_week(facts.calendar, facts)
     return Thing(kind="plan_activity", day=facts.calendar.last_on, is_undone=is_undone)
 
 
 def support_branches(facts: Facts) -> Thing | None:
     """Suggest supporting the branches that have members, but no planned or recent activity."""
-    unplanned = [branch for branch in facts.branches if _is_empty(branch, facts.today)]
-    quiet = [branch.unit for branch in unplanned if _is_quiet(branch, facts)]
-    if not quiet:
+    unplanned = [branch for branch in facts.branches if _has_nothing_planned(branch, facts.today)]
+    idle = [branch.unit for branch in unplanned if _was_idle_last_week(branch, facts)]
+    if not idle:
         return None
-    return Thing(kind="support_branches", count=len(quiet), branches=quiet, is_undone=True)
+    return Thing(kind="support_branches", count=len(idle), branches=idle, is_undone=True)
 
 
 def catch_up(facts: Facts) -> Thing | None:
@@ -299,8 +360,8 @@ def catch_up(facts: Facts) -> Thing | None:
     if not behind or weeks_left < MIN_WEEKS_TO_CATCH_UP:
         return None
     goal = min(behind, key=lambda candidate: candidate.value / candidate.expected)
-    count = ceil((goal.target - goal.value) / weeks_left)
-    return Thing(kind="catch_up", count=count, goal=goal, remedy=_remedy(goal.counts))
+    per_week = ceil((goal.target - goal.value) / weeks_left)
+    return Thing(kind="catch_up", count=per_week, goal=goal, remedy=_remedy_for(goal))
 
 
 RULES = (
@@ -321,26 +382,39 @@ RULES = (
 
 
 def things_to_do(facts: Facts) -> list[Thing]:
-    """Return a unit's things to do. A unit without members only hears of those who wait for it."""
-    things = [] if facts.not_started else [thing for rule in RULES if (thing := rule(facts))]
-    things += [thing for kind in CHORES if (thing := chore(facts, kind))]
-    if not facts.is_too_early_to_end and (lapses := chore(facts, "end_lapses")):
-        things.append(lapses)
-    counted = filter(facts.waiting.get, get_args(Kind))
-    things += [Thing(kind=kind, count=facts.waiting[kind]) for kind in counted]
-    kinds = {found_thing.kind for found_thing in things}
-    return by_urgency(
-        found_thing for found_thing in things if SAME_ACTIONS.get(found_thing.remedy) not in kinds
-    )
+    """Return a unit's things to do, the most urgent first.
+
+    RULES do not apply to a unit without members, but it can still have chores, such as deciding
+    on its first application.
+    """
+    results = [] if facts.not_started else [rule(facts) for rule in RULES]
+    results += [chore(facts, kind) for kind in CHORES]
+    results.append(end_lapses(facts))
+    things = [thing for thing in results if thing]
+    waiting_kinds = [kind for kind in get_args(Kind) if facts.waiting.get(kind)]
+    things += [Thing(kind=kind, count=facts.waiting[kind]) for kind in waiting_kinds]
+    return by_urgency(_drop_repeated_remedy(things))
+
+
+def _drop_repeated_remedy(things: Sequence[Thing]) -> list[Thing]:
+    """Leave out "catch up by planning an activity" if "plan an activity" is listed, and so on."""
+    listed = {REMEDY_OF_KIND[thing.kind] for thing in things if thing.kind in REMEDY_OF_KIND}
+    return [thing for thing in things if thing.remedy not in listed]
 
 
 def join_calls(things: Sequence[Thing]) -> list[Thing]:
-    """Let the most urgent of the lines that open the call list stand for them all."""
-    if not (calls := [thing for thing in things if thing.kind in CALLS]):
+    """Combine all kinds of call into one line, because they all link to the same call list.
+
+    `things` is sorted by urgency. For example, calls to 4 new members, 2 prospects and 1 other
+    member become `Thing(kind="call_newcomers", count=4, others=3)`.
+    """
+    calls = [thing for thing in things if thing.kind in CALLS]
+    if not calls:
         return list(things)
-    others = sum(call.count for call in calls[1:])
+    most_urgent, *other_calls = calls
+    others = sum(call.count for call in other_calls)
     branches = sorted({code for call in calls for code in call.branches})
-    line = replace(calls[0], others=others, branches=branches)
+    line = replace(most_urgent, others=others, branches=branches)
     return [line, *(thing for thing in things if thing not in calls)]
 
 
@@ -349,20 +423,22 @@ def by_urgency(things: Iterable[Thing]) -> list[Thing]:
 
 
 def may_do(thing: Thing, scopes: Collection[str]) -> bool:
-    return all(scope in scopes for scope in SCOPES_OF_ACTIONS[thing.remedy or thing.kind].split())
+    needed_scopes = SCOPES_OF_ACTIONS[thing.action].split()
+    return all(scope in scopes for scope in needed_scopes)
 
 
-def _remedy(counts: str) -> Remedy:
-    counter, _, part = counts.partition(".")
-    is_elsewhere = counter == "conversations" and part not in ("", "door")
-    return "talk" if is_elsewhere else WEEKLY_COUNTERS[counter]
+def _remedy_for(goal: GoalPace) -> Remedy:
+    # `counts` names a counter or a part of one, such as "recruited" or "conversations.workplace".
+    counter, _, part = goal.counts.partition(".")
+    is_away_from_doors = counter == "conversations" and part not in ("", "door")
+    return "talk" if is_away_from_doors else WEEKLY_COUNTERS[counter]
 
 
-def _is_empty(calendar: Calendar, today: date) -> bool:
+def _has_nothing_planned(calendar: Calendar, today: date) -> bool:
     return calendar.next_on is None or calendar.next_on > today + PLANNING_HORIZON
 
 
-def _is_quiet(calendar: Calendar, facts: Facts) -> bool:
+def _was_idle_last_week(calendar: Calendar, facts: Facts) -> bool:
     """Whether the unit held no activity in the last week. False if it is new or has no members."""
     people = facts.people
     if people and calendar.unit in (*people.without_members, *people.just_started):

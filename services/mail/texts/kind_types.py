@@ -114,7 +114,7 @@ class PersonKind(Kind, ABC):
 
     @abstractmethod
     def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
-        """Whether nobody needs the message any more."""
+        """Whether nobody needs the message any more. Fetches what `is_outdated` tests."""
 
     def find_concerned(
         self, reader: ContentReader, message: Message, person_ids: Collection[UUID]
@@ -245,9 +245,10 @@ class QuestionKind(PersonKind):
 
 @dataclass(frozen=True, kw_only=True)
 class SpecialKind(Kind):
-    """Mail to the e-mail address of a record, such as an application. It has the record's id.
+    """Mail to the e-mail address of a record, such as an application, and not of a member.
 
-    It counts as outdated if the owner no longer has the record, or has no e-mail address for it.
+    Its delivery is addressed to the record's id. The mail counts as outdated if the owning service
+    no longer has the record, or has no e-mail address for it.
     """
 
     fetch: Fetch

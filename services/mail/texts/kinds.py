@@ -328,7 +328,8 @@ PROPOSAL_OUTCOME = SpecialKind(
     fetch=special_mail.fetch_authors,
     is_outdated=never,
     read=special_mail.read_nothing,
-    # An author of several proposals gets one mail, so the deliveries hint at who shares an author.
+    # Delete the deliveries soon. An author of several proposals gets only one mail, so their states
+    # hint at which proposals have the same author.
     retention=Retention.AS_FORMS_ONCE_SENT,
 )
 

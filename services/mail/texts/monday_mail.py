@@ -1,11 +1,28 @@
-"""The variables of the mail that officers get on Mondays, with their unit's suggested actions."""
+"""The variables of the mail that officers get on Mondays, with the top of their to-do list.
+
+Each line of the list is a `Thing`, and becomes one paragraph:
+
+    1. Call 4 new members and 3 others
+    Somebody has waited for the welcome call since 2 March 2026.
+    Open the list: https://samtal.example/calls?unit=1280
+
+The texts are in `data/monday_mail/`, which has a TOML table for each kind of thing:
+
+    [call_newcomers]
+    one = "Call a new member"    # Optional. It replaces the title if the count is 1.
+    title = "Call {count} new members"
+    reason = "Somebody has waited for the welcome call since {day}."
+    button = "Open the list"
+
+The kind `catch_up` is about a goal that is behind. Its button and page depend on its `remedy`,
+which is the work that would help, such as `knock` (on doors).
+"""
 
 import tomllib
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from functools import partial
 from importlib.resources import files
-from typing import Any
 from urllib.parse import quote
 
 from infra.contracts.languages import LANGUAGES
@@ -20,6 +37,9 @@ from services.mail.texts.phrases import Phrases
 from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
 from services.mail.this_week.rules import Thing
 from services.mail.this_week.skipped_steps import list_skipped
+
+Texts = Mapping[str, Mapping[str, str]]
+"""One language's TOML tables."""
 
 MAX_THINGS = 3
 MAX_WAIT = timedelta(days=2)
@@ -42,11 +62,14 @@ PAGES = {
     "handle_proposals": "/consultations/proposals?",
     "report_activities": "/activities?list=unreported&own=1&",
     "record_completions": "/courses/sessions?",
+    # The remedies of `catch_up`:
     "knock": "/doors?",
     "talk": "/doors/reports?",
     "teach": "/courses?",
 }
-"""The page that each suggested action links to. Other actions link to the overview."""
+"""The page for each `Thing.action`. The query is completed with `unit=`."""
+
+OVERVIEW_PAGE = "/?"
 
 
 def is_too_late(message: Message) -> bool:
@@ -77,8 +100,10 @@ def read_for_officers(reader: ContentReader, message: Message) -> Contents:
     contents: Contents = {}
     for member_id in {officer.member_id for officer in officers}:
         roles = {officer.role for officer in officers if officer.member_id == member_id}
-        if own := list_for_reader(week, skipped, partial(is_mailed, unit_kind, roles)).things:
-            things = format_things(own, reader.phrases, reader.site, unit)
+        is_for_officer = partial(is_mailed, unit_kind, roles)
+        own_list = list_for_reader(week, skipped, is_for_officer)
+        if own_list.things:
+            things = format_things(own_list.things, reader.phrases, reader.site, unit)
             contents[member_id] = Content(values | {"things": things})
     return contents
 
@@ -88,38 +113,64 @@ def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: st
     texts = TEXTS[phrases.language]
     paragraphs = []
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
-        name = thing.kind
-        title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
-        title += texts["others"]["one" if thing.others == 1 else "title"] if thing.others else ""
-        lines = [f"{number}. {title}", _reason(thing, texts)]
-        lines = [line.format_map(_values(thing, phrases)) for line in lines]
-        page = PAGES.get(thing.remedy or name, "/?").format(year=thing.year)
-        button = texts[name][thing.remedy or "button"]
-        lines.append(f"{button}: {site}{page}unit={quote(unit)}")
-        paragraphs.append("\n".join(lines))
+        values = _placeholder_values(thing, phrases)
+        title = _title(thing, texts).format_map(values)
+        reason = _reason(thing, texts).format_map(values)
+        button = texts[thing.kind][thing.remedy or "button"]
+        page = PAGES.get(thing.action, OVERVIEW_PAGE).format(year=thing.year)
+        link = f"{site}{page}unit={quote(unit)}"
+        paragraphs.append(f"{number}. {title}\n{reason}\n{button}: {link}")
     return "\n\n".join(paragraphs)
 
 
-def _reason(thing: Thing, texts: Mapping[str, Any]) -> str:
+def _title(thing: Thing, texts: Texts) -> str:
+    """Return the title, with its placeholders unfilled."""
+    title = _singular_or_plural(texts[thing.kind], thing.count)
+    if thing.others:
+        # One line covers all kinds of call, so add " and {others} others".
+        title += _singular_or_plural(texts["others"], thing.others)
+    return title
+
+
+def _singular_or_plural(table: Mapping[str, str], count: int) -> str:
+    return table["one"] if count == 1 and "one" in table else table["title"]
+
+
+def _reason(thing: Thing, texts: Texts) -> str:
     """Return the text that says why the action is suggested, with its placeholders unfilled."""
-    own: Mapping[str, str] = texts[thing.kind]
+    table = texts[thing.kind]
     if thing.kind == "plan_activity" and not thing.day:
-        return own["never"]
+        return table["never"]  # The unit has never held an activity.
     if thing.goal and thing.goal.carried_from:
-        return f"{own['reason']} {own['carried_over']}"
-    return own["late"] if thing.is_undone and "late" in own else own["reason"]
+        return f"{table['reason']} {table['carried_over']}"  # The target is an earlier year's.
+    if thing.is_undone and "late" in table:
+        return table["late"]  # The deadline has passed.
+    return table["reason"]
 
 
-def _values(thing: Thing, phrases: Phrases) -> dict[str, object]:
-    def day(value: date | None) -> str:
-        return phrases.format_day(value).split(" ", 1)[1] if value else ""
-
-    values = vars(thing) | {"day": day(thing.day)}
+def _placeholder_values(thing: Thing, phrases: Phrases) -> dict[str, object]:
+    values = vars(thing) | {"day": _format_date(thing.day, phrases)}
     values["role"] = phrases.roles.get(thing.role or "", "")
     if thing.seats:
-        values |= {"place": thing.seats.place or phrases.online, "on": day(thing.seats.starts_on)}
-    if goal := thing.goal:
-        # Metrics knows a new goal first if it is restarted first.
-        names = PROGRAMME.goals[goal.key].name if goal.key in PROGRAMME.goals else {}
-        values |= vars(goal) | {"goal": names.get(phrases.language, goal.key)}
+        values["place"] = thing.seats.place or phrases.online
+        values["on"] = _format_date(thing.seats.starts_on, phrases)
+    if thing.goal:
+        values |= vars(thing.goal)
+        values["goal"] = _goal_name(thing.goal.key, phrases)
     return values
+
+
+def _format_date(day: date | None, phrases: Phrases) -> str:
+    """Format a day without its weekday, such as "2 March 2026"."""
+    if day is None:
+        return ""
+    _weekday, day_month_year = phrases.format_day(day).split(" ", 1)
+    return day_month_year
+
+
+def _goal_name(key: str, phrases: Phrases) -> str:
+    # A service reads the programme when it starts. If a goal has been added, and metrics has been
+    # restarted but this service has not, metrics reports a goal that is unknown here.
+    if key not in PROGRAMME.goals:
+        return key
+    return PROGRAMME.goals[key].name.get(phrases.language, key)

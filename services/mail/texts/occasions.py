@@ -1,7 +1,14 @@
 """The variables of mail about occasions, which are activities and course sessions.
 
-The `read_` functions get the message's occasions that are not outdated, by date. There are several
-only if the message is about several dates of a series.
+Each kind of mail in `kinds.py` names one `read_` function here. It is called just before sending,
+and returns the template's variables for each recipient. A recipient who is left out gets no mail,
+for example somebody who has withdrawn since their confirmation was queued.
+
+The function gets the message's occasions that are not outdated, earliest first. There are several
+only if the message is about several dates of a series. The main variables are `unit`, `title`,
+`when`, and `details`, which is a block of text with the time, place and agenda.
+
+An occasion's `link` leads to its online meeting, and is only for people who have a seat.
 """
 
 from collections.abc import Sequence
@@ -46,17 +53,21 @@ def skip_cancelled_date(occasion: OccasionDetails) -> OccasionDetails:
     coming = [later_date for later_date in occasion.later_dates if later_date.ends_at > clock.now()]
     if not occasion.is_cancelled or not coming:
         return occasion
+    # A later date has only the fields that differ between dates, such as the times and the place.
     first = replace(occasion, **vars(coming[0]), starts_on=clock.day_of(coming[0].starts_at))
     return replace(first, is_cancelled=False, is_over=False, later_dates=coming[1:])
+
+
+def with_later_dates(occasion: OccasionDetails) -> list[OccasionDetails]:
+    """Return an occasion, followed by each later date of its series as an occasion of its own."""
+    later = [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]
+    return [occasion, *later]
 
 
 def read_occasion(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
-    """Give everybody `unit`, `title`, `when`, `details` and `overview_link`, their own page.
-
-    `details` leaves out the link to an online meeting, which is only for participants.
-    """
+    """Describe the occasion without its online link. `overview_link` is the member's own page."""
     values = _invitation_values(reader, not_none(message.source), occasions[0])
     values = _with_dates(reader.phrases, values, occasions[0], occasions)
     return _for_all(recipients, Content(values | {"overview_link": f"{reader.site}/me"}))
@@ -73,21 +84,22 @@ def read_activity_invitation(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
     occasion = occasions[0]
-    later = [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]
     leader = reader.lookups.byline(occasion.leader_id) if occasion.leader_id else None
-    values = _invitation_values(reader, "campaign", occasion, leader)
     if message.is_to_prospects:
-        # The link for signing up replaces the one to the public page.
-        values = _invitation_values(reader, "campaign", replace(occasion, open=False), leader)
-        path = public_path_of(reader.tree, occasion.unit, occasion.id)
-        values["signup_link"] = reader.site + path
-    values = _with_dates(reader.phrases, values, occasion, [occasion, *later])
+        # A prospect cannot sign in, and signs up on the public page. Link to that page only once.
+        without_link = replace(occasion, link=None)
+        values = _occasion_values(reader, "campaign", without_link, leader, links_to_page=False)
+        values["signup_link"] = _public_page(reader, occasion)
+    else:
+        values = _invitation_values(reader, "campaign", occasion, leader)
+    values = _with_dates(reader.phrases, values, occasion, with_later_dates(occasion))
     values |= officer_values(reader, message)
     invitation = Content(values, flags={"is_formal": occasion.is_formal})
     return {recipient.person_id: _with_token(invitation, recipient) for recipient in recipients}
 
 
 def _with_token(invitation: Content, recipient: Recipient) -> Content:
+    """Make the sign-up link personal, if the recipient has a token that identifies them."""
     if recipient.invitation_token is None:
         return invitation
     link = f"{invitation.values['signup_link']}#i={recipient.invitation_token}"
@@ -99,17 +111,21 @@ def read_course_invitation(
 ) -> Contents:
     course = occasions[0]
     source = not_none(message.source)
-    if course.starts_on or course.link is None:
-        values = _invitation_values(reader, source, course)
-    else:
-        # A course that is always open needs no seat, so its invitation keeps the link.
+    is_self_paced_online = course.starts_on is None and course.link is not None
+    if is_self_paced_online:
+        # Such a course needs no seat, so the invitation has its link instead of one to sign up.
         values = _occasion_values(reader, source, course) | {"signup_link": ""}
+    else:
+        values = _invitation_values(reader, source, course)
     values |= officer_values(reader, message)
     return _for_all(recipients, Content(values, offered_id=course.id))
 
 
 def read_welcomes(reader: ContentReader, message: Message, members: Recipients) -> Contents:
-    """Suggest a nearby activity and the digital introduction, where there are any."""
+    """Suggest a nearby activity and the digital introduction, where there are any.
+
+    `offered_id` makes the sent mail count as an offer of that course to the member.
+    """
     find = cache(reader.lookups.welcome_occasion)
     contents = {}
     for member in members:
@@ -129,7 +145,10 @@ def read_welcomes(reader: ContentReader, message: Message, members: Recipients) 
 
 @dataclass(frozen=True)
 class Signups:
-    """One person's sign-ups for a message's occasions, and the link that withdraws them."""
+    """One person's sign-ups for a message's `occasions`, and the link that withdraws them.
+
+    The person has a seat at the occasions in `seats`, and is on the waiting list of `waits`.
+    """
 
     occasions: Occasions
     seats: list[OccasionDetails]
@@ -140,6 +159,12 @@ class Signups:
     def dates(self) -> list[OccasionDetails]:
         ids = {occasion.id for occasion in (*self.seats, *self.waits)}
         return [occasion for occasion in self.occasions if occasion.id in ids]
+
+    def only_seats(self) -> "Signups":
+        return replace(self, waits=[])
+
+    def only_waits(self) -> "Signups":
+        return replace(self, seats=[])
 
 
 def read_confirmation(
@@ -156,7 +181,7 @@ def read_waiting_list(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
     return {
-        person_id: _describe_signups(reader, message, replace(signups, seats=[]))
+        person_id: _describe_signups(reader, message, signups.only_waits())
         for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
         if signups.waits
     }
@@ -166,7 +191,7 @@ def read_seat(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
     return {
-        person_id: _describe_signups(reader, message, replace(signups, waits=[]))
+        person_id: _describe_signups(reader, message, signups.only_seats())
         for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
         if signups.seats
     }
@@ -175,6 +200,7 @@ def read_seat(
 def read_reminder(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
+    """Describe the person's seats, without attaching the calendar entries again."""
     seats = read_seat(reader, message, occasions, recipients)
     return {person_id: replace(content, calendars=()) for person_id, content in seats.items()}
 
@@ -193,7 +219,7 @@ def read_cancellation(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
     return {
-        person_id: _describe_signups(reader, message, _cancel(signups))
+        person_id: _describe_signups(reader, message, _as_cancelled(signups))
         for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
         if signups.dates
     }
@@ -202,17 +228,24 @@ def read_cancellation(
 def read_release(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
-    """Cancel the dates at which the person has not got a seat again."""
+    """Describe the seats that each person has lost, and remove those dates from their calendar.
+
+    A date is left out if the person has got a seat there again since the message was queued.
+    """
     contents = {}
     for person_id, signups in _find_signups(reader, message, occasions, recipients).items():
-        if lost := [occasion for occasion in occasions if occasion not in signups.seats]:
-            released = _cancel(replace(signups, seats=lost, waits=[]))
-            contents[person_id] = _describe_signups(reader, message, released)
+        lost = [occasion for occasion in occasions if occasion not in signups.seats]
+        if lost:
+            former_signups = replace(signups, seats=lost, waits=[])
+            contents[person_id] = _describe_signups(reader, message, _as_cancelled(former_signups))
     return contents
 
 
-def _cancel(signups: Signups) -> Signups:
-    # The person may have lost the right to the link and the agenda.
+def _as_cancelled(signups: Signups) -> Signups:
+    """Mark the seats' occasions as cancelled, so that their calendar entries cancel the old ones.
+
+    The online link and the agenda are removed, since the person may have lost the right to them.
+    """
     seats = [
         replace(occasion, is_cancelled=True, link=None, description=None)
         for occasion in signups.seats
@@ -225,6 +258,7 @@ def _find_signups(
 ) -> dict[UUID, Signups]:
     source = not_none(message.source)
     lists = [(occasion, reader.lookups.participants(source, occasion.id)) for occasion in occasions]
+    # A guest has a path for withdrawing from each date. Keep that of their earliest date.
     guest_paths: dict[str, str] = {}
     for _, people in reversed(lists):
         guest_paths |= people.guest_paths
@@ -276,14 +310,28 @@ def _with_dates(
     dates: Occasions,
     waits: Occasions = (),
 ) -> dict[str, str]:
-    """Add the list `dates` to the template values. It is empty unless there are several dates."""
+    """Adapt the variables of the occasion `described` to a mail about several `dates`.
+
+    The list of dates goes into the variable `dates`, which is empty for a single date. It also goes
+    into `details`, after the first paragraph:
+
+        before                          after
+        When: Monday 2 March 2026       When: 2 dates
+        Where: Folkets hus              Where: Folkets hus
+
+        (the agenda)                    - Monday 2 March 2026
+                                        - Monday 9 March 2026 (waiting list)
+
+                                        (the agenda)
+    """
     if len(dates) == 1:
         return values | {"dates": ""}
     when = f"{len(dates)} {phrases.dates}"
-    listed = phrases.format_dates(dates, described, waits)
-    facts, _, rest = values["details"].replace(values["when"], when, 1).partition("\n\n")
-    details = f"{facts}\n\n{listed}\n\n{rest}".strip()
-    return values | {"when": when, "dates": listed, "details": details}
+    date_list = phrases.format_dates(dates, described, waits)
+    details = values["details"].replace(values["when"], when, 1)
+    time_and_place, _, rest = details.partition("\n\n")
+    details = f"{time_and_place}\n\n{date_list}\n\n{rest}".strip()
+    return values | {"when": when, "dates": date_list, "details": details}
 
 
 def _invitation_values(
@@ -295,17 +343,26 @@ def _invitation_values(
 
 
 def _occasion_values(
-    reader: ContentReader, source: str, occasion: OccasionDetails, leader: str | None = None
+    reader: ContentReader,
+    source: str,
+    occasion: OccasionDetails,
+    leader: str | None = None,
+    *,
+    links_to_page: bool = True,
 ) -> dict[str, str]:
-    page = None
-    if source == "campaign" and occasion.open:
-        page = reader.site + public_path_of(reader.tree, occasion.unit, occasion.id)
+    """Return the main variables. `source` is "campaign" for an activity, or else "training"."""
+    has_public_page = source == "campaign" and occasion.open
+    page = _public_page(reader, occasion) if has_public_page and links_to_page else None
     return {
         "unit": reader.unit_name(occasion.unit),
         "title": occasion.title,
         "when": reader.phrases.format_when(occasion),
         "details": reader.phrases.format_details(_with_site(reader, occasion), page, leader),
     }
+
+
+def _public_page(reader: ContentReader, activity: OccasionDetails) -> str:
+    return reader.site + public_path_of(reader.tree, activity.unit, activity.id)
 
 
 def _with_site(reader: ContentReader, occasion: OccasionDetails) -> OccasionDetails:

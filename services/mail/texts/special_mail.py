@@ -1,6 +1,12 @@
-"""Fetches special mail, whose e-mail address belongs to a record such as a form, and its variables.
+"""Fetches and fills in special mail: mail to an e-mail address that is stored in some record.
 
-The `fetch` functions return the mail by the id that its delivery has.
+Most mail goes to a member's or prospect's address in the register. An applicant, however, is not
+in the register yet. The delivery of their code is therefore addressed to the application's id.
+Just before it is sent, two functions that its kind names in `kinds.py` are called:
+
+1. A `fetch` function takes the deliveries' addressee ids, and returns a `SpecialMail` for each id.
+   Here, that has the application's e-mail address and its code.
+2. A `read` function turns the `SpecialMail` into the variables of the kind's template.
 """
 
 from collections.abc import Callable, Sequence
@@ -31,14 +37,22 @@ def fetch_from(record_type: RecordType) -> Fetch:
 def fetch_address_code(
     lookups: Lookups, message: Message, member_ids: Sequence[UUID]
 ) -> dict[UUID, SpecialMail]:
-    """The delivery has the member's id, so that the member's export lists it."""
+    """Fetch the code that confirms a member's new e-mail address.
+
+    The record is the member's request for the change, whose id is `message.about_id`. The delivery
+    is addressed to the member instead, so that the member's data export lists the mail. Membership
+    returns the mail under that member's id, so `member_ids` is not needed.
+    """
     return lookups.special_mails("address_request", [not_none(message.about_id)])
 
 
 def fetch_authors(
     lookups: Lookups, message: Message, proposal_ids: Sequence[UUID]
 ) -> dict[UUID, SpecialMail]:
-    """The deliveries have the proposals' ids, so that this service never stores an author."""
+    """Fetch the e-mail address of each proposal's author.
+
+    The deliveries are addressed to the proposals, so that this service never stores who wrote one.
+    """
     authors = lookups.authors(proposal_ids)
     return {proposal_id: SpecialMail(recipient=author) for proposal_id, author in authors.items()}
 
@@ -48,6 +62,11 @@ def read_nothing(reader: ContentReader, message: Message, mail: SpecialMail) -> 
 
 
 def read_application(reader: ContentReader, message: Message, mail: SpecialMail) -> Content:
+    """Fill in the reply to an application, which has a code until the applicant has entered it.
+
+    `is_waiting` means that a registrar has yet to decide. `is_shared` means that the register has
+    the same e-mail address under another name.
+    """
     values = {
         "secret": mail.code or "",
         "code_link": _form_link(reader.site + ADDRESSES["join"], mail),
@@ -57,10 +76,16 @@ def read_application(reader: ContentReader, message: Message, mail: SpecialMail)
 
 
 def read_signature_code(reader: ContentReader, message: Message, mail: SpecialMail) -> Content:
-    """A signer who needs no code any more still gets the link to their signature."""
+    """Fill in the mail to somebody who signs a petition. Its template calls the code `contents`.
+
+    If the signature is already confirmed, there is no code, but the mail still has the link with
+    which the signer can withdraw.
+    """
     values = _petition_values(reader, mail)
-    page = values["link"].partition("#")[0]
-    return Content(values | {"contents": mail.code or "", "code_link": _form_link(page, mail)})
+    # The link is the petition's page, followed by "#" and the signer's secret.
+    petition_page = values["link"].partition("#")[0]
+    code_link = _form_link(petition_page, mail)
+    return Content(values | {"contents": mail.code or "", "code_link": code_link})
 
 
 def read_petition_outcome(reader: ContentReader, message: Message, mail: SpecialMail) -> Content:
@@ -79,7 +104,8 @@ def _form_link(page: str, mail: SpecialMail) -> str:
     """Return the link that fills in a public form's code, or an empty string without a code."""
     if mail.code is None:
         return ""
-    return f"{page}#code={clean_code(mail.code)}&form={mail.recipient.person_id}"
+    form_id = mail.recipient.person_id  # The id of the application or signature.
+    return f"{page}#code={clean_code(mail.code)}&form={form_id}"
 
 
 def read_address_code(reader: ContentReader, message: Message, mail: SpecialMail) -> Content:
@@ -89,11 +115,13 @@ def read_address_code(reader: ContentReader, message: Message, mail: SpecialMail
 
 
 def read_address_change(reader: ContentReader, message: Message, mail: SpecialMail) -> Content:
+    """Fill in the warning to a member's former e-mail address, with the unit's own to reply to."""
     notice = read_notice(reader, message, mail.recipient)
     return notice.with_values(unit_address=mail.recipient.reply_to or "")
 
 
 def read_membership_change(reader: ContentReader, message: Message, mail: SpecialMail) -> Content:
+    """Fill in the notice that a membership has ended, lapsed, been restored or been moved."""
     values = {
         "unit": reader.unit_name(mail.recipient.unit),
         "when": reader.phrases.format_instant(not_none(mail.changed_at)),
@@ -101,5 +129,6 @@ def read_membership_change(reader: ContentReader, message: Message, mail: Specia
         "contacts": not_none(mail.contacts),
         "join_link": reader.site + ADDRESSES["join"],
     }
+    # The template has a flag for each kind of change, and one of them is true.
     flags = {change: change == mail.change for change in get_args(MembershipChange)}
     return Content(values, flags=flags)

@@ -205,6 +205,7 @@ def preview_template(kind: str, language: Language, request: TemplateRequest) ->
     _refuse({name: fault for name, fault in faults.items() if fault})
     preview = render(Wording(request.subject, request.text), EXAMPLES[language])
     _refuse({name: EMPTY for name, rendered in preview._asdict().items() if not rendered})
+    # The template prints a required variable if that variable's invented value is in the preview.
     for name, remedy in REQUIRED.items():
         if name in variables and EXAMPLES[language][name] not in preview.text:
             _refuse({"text": Fault("missing", remedy, name=name)})
@@ -214,7 +215,7 @@ def preview_template(kind: str, language: Language, request: TemplateRequest) ->
 def replace_template(
     session: Session, kind: str, language: Language, request: TemplateRequest
 ) -> None:
-    preview_template(kind, language, request)
+    preview_template(kind, language, request)  # Refuses a broken template.
     row = {"kind": kind, "language": language, **vars(request)}
     upsert_all(session, Template, [row], overwrite=["subject", "text"])
 

@@ -133,7 +133,8 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             change = event.data
             if change.had_address:
-                # Use the change's id: mail to a member's id follows merges and stops at erasure.
+                # Address the mail to the record of the change, which has the old e-mail address.
+                # Mail to the member's id would follow a merge, and be dropped at an erasure.
                 kind = KIND_OF_CAUSE.get(change.cause, kinds.ADDRESS_CHANGED)
                 queue_notice(session, event, kind, [change.change_id])
 

@@ -15,6 +15,14 @@ class JoinedData:
     prospect_id: UUID | None = None
     imported: bool | None = None
 
+    @property
+    def is_republished(self) -> bool:
+        return self.revision is not None
+
+    @property
+    def is_rejoining(self) -> bool:
+        return self.previous_left_on is not None
+
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityData:

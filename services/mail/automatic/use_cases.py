@@ -1,3 +1,13 @@
+"""Queues the mail that follows from an event, or from the time of day.
+
+Each function stores a `Message`, in one of two ways. If the recipients are known, `_queue` also
+stores their deliveries. Otherwise only the message is stored, and `sending/preparation.py` later
+looks up its audience, or the participants of the activity or course session in `about_id`.
+
+A message whose id is already stored is ignored. The id is therefore the event's id, or is derived
+from the message's cause with `automatic_id`, so that one cause never gives two messages.
+"""
+
 from calendar import FRIDAY
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -63,36 +73,49 @@ def new_events(
     """
     cutoff = event_cutoff(session)
     oldest = clock.now() - max_age
-    unsent = [event for event in events if datetime.fromisoformat(event.time) >= cutoff]
-    recent = [event for event in unsent if datetime.fromisoformat(event.time) >= oldest]
-    if count := len(unsent) - len(recent):
-        log.warning("late_mail_dropped", count=count)
+    after_cutoff = [event for event in events if datetime.fromisoformat(event.time) >= cutoff]
+    recent = [event for event in after_cutoff if datetime.fromisoformat(event.time) >= oldest]
+    late_count = len(after_cutoff) - len(recent)
+    if late_count:
+        log.warning("late_mail_dropped", count=late_count)
     return recent
 
 
 def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
-    """Queue a welcome message for each member who has recently joined.
+    """Queue a welcome for each member who has recently joined or rejoined.
 
-    Events that only correct an earlier one are skipped. So are imported members, whom an earlier
-    system may have welcomed.
+    Imported members get none, because an earlier system may have welcomed them.
     """
-    welcomes = {}
+    recipients: dict[Message, list[UUID]] = {}
     for event in new_events(session, events, WELCOME_PERIOD):
         join = event.data
-        may_be_new = join.revision is None or join.previous_left_on is not None
-        day = join.joined_on
-        is_recent = isinstance(day, date) and day >= clock.today() - WELCOME_PERIOD
-        if not (may_be_new and is_recent):
+        if not _may_need_welcome(join):
             continue
+        # Each of a member's memberships has its own `previous_left_on`, and so its own welcome.
         message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
         message = _message_for(event, id=message_id, kind=kinds.WELCOME.name)
         if not join.imported:
-            welcomes[message] = [join.member_id]
-        elif join.previous_left_on is not None:
-            # A return that is published again looks new, and lacks `imported`. A message without
-            # recipients takes the id, so that no welcome is sent then either.
-            welcomes[message] = []
-    _queue(session, welcomes)
+            recipients[message] = [join.member_id]
+        elif join.is_rejoining:
+            # An import says that Anna has rejoined. If that event is later published again, it
+            # lacks `imported`, and she would be welcomed. Prevent that by storing the message now,
+            # without recipients.
+            recipients[message] = []
+    _queue(session, recipients)
+
+
+def _may_need_welcome(join: JoinedData) -> bool:
+    """Whether the membership is recent, and this event may be the first news of it.
+
+    Membership publishes a member's joins again when it corrects their history, for example after a
+    merge is voided. A repeated first join is no news. A rejoining always passes, and the message's
+    id then prevents a second welcome.
+    """
+    if join.is_republished and not join.is_rejoining:
+        return False
+    if not isinstance(join.joined_on, date):
+        return False  # The day is unknown, or only its month or year is known.
+    return join.joined_on >= clock.today() - WELCOME_PERIOD
 
 
 def notify_participant(
@@ -104,15 +127,23 @@ def notify_participant(
     if person_id is None or message is None:
         return
     if isinstance(data, ActivityReleaseData | SessionReleaseData):
-        # Derive the id, because a restored service publishes the release again with a new event id.
+        # The person has lost a seat. A service that is restored from a backup can publish that
+        # again with a new event id, but with the same value of its counter `seat_changes`.
         message.id = automatic_id(person_id, f"released {message.about_id} {data.seat_changes}")
+        # Don't follow merges. Voiding a merge can release a seat, and the event then names the one
+        # of the two members who lost it, whom this service may still believe to be merged.
+        addressee_id = person_id
     else:
-        # Only a release names a merged member on purpose, which is when the merge is voided.
-        lock_choices(session)
-        person_id = follow_merges(session, MergedPerson, [person_id])[person_id].last_id
+        [addressee_id] = _surviving_ids(session, [person_id])
     # Anybody can sign up a guest with any e-mail address, so that is mail from a public form.
     is_guest = isinstance(data, ActivitySeatData) and data.member_id is None
-    _queue(session, {message: [person_id]}, priority=OTHER_FORM if is_guest else kind.priority)
+    _queue(session, {message: [addressee_id]}, priority=OTHER_FORM if is_guest else kind.priority)
+
+
+def _surviving_ids(session: Session, person_ids: Collection[UUID]) -> list[UUID]:
+    """Replace the id of each merged duplicate by that of the member who remains."""
+    lock_choices(session)
+    return [end.last_id for end in follow_merges(session, MergedPerson, person_ids).values()]
 
 
 def notify_participants(session: Session, event: Event[OccasionData], kind: Kind) -> None:
@@ -122,7 +153,11 @@ def notify_participants(session: Session, event: Event[OccasionData], kind: Kind
 
 
 def _occasion_message(event: Event[OccasionData], kind: Kind) -> Message | None:
-    """Build the message about an activity or course session. None for a series' later dates."""
+    """Build the message about an activity or course session, or return None if none is needed.
+
+    Cancelling three dates of a series publishes three events, each with all three ids in
+    `activity_ids`. Only the first date's event gives a message, which covers all three dates.
+    """
     data = event.data
     if isinstance(data, SessionData):
         about_id = data.session_id
@@ -130,7 +165,8 @@ def _occasion_message(event: Event[OccasionData], kind: Kind) -> Message | None:
     else:
         about_id = data.activity_id
         about_ids = [str(activity_id) for activity_id in data.activity_ids or ()]
-    if about_ids and about_ids[0] != str(about_id):
+    is_later_date = bool(about_ids) and about_ids[0] != str(about_id)
+    if is_later_date:
         return None
     return _message_for(
         event, kind=kind.name, source=event.source, about_id=about_id, about_ids=about_ids or None
@@ -160,15 +196,16 @@ def queue_requested_mail(session: Session, event: Event[MailRequest]) -> None:
             event.type,
         )
     to_ids = request.to_ids
-    # A merge may have been voided since, and must not divert a warning to another person.
+    # A security notice goes only to the id that was named. If this service has not yet heard that a
+    # merge was voided, following the merge would send the warning to another person.
     if isinstance(kind, PersonKind) and not kind.is_security:
-        lock_choices(session)
-        to_ids = [end.last_id for end in follow_merges(session, MergedPerson, to_ids).values()]
+        to_ids = _surviving_ids(session, to_ids)
     about = {"source": event.source, "about_id": request.about_id}
     queue_notice(session, event, kind, to_ids, unit=request.unit, day=request.day, **about)
 
 
 def invite_panel(session: Session, event: Event[DrawData]) -> None:
+    """Queue the member panel's survey to the random sample of members that has been drawn."""
     draw = event.data
     message = new_message(
         AudienceRequest(units=[ROOT], draw_id=draw.draw_id),
@@ -207,7 +244,10 @@ def reminder_day(session: Session) -> date | None:
     """Return tomorrow's date if it is time to send tomorrow's reminders, and otherwise None."""
     morning = morning_of(clock.today())
     restored = restored_at(session)
-    if clock.now() < morning or (restored is not None and restored >= morning):
+    if clock.now() < morning:
+        return None
+    if restored is not None and restored >= morning:
+        # Today's reminders may have been sent already, and be missing from the restored backup.
         return None
     return clock.today() + timedelta(days=1)
 
@@ -233,12 +273,15 @@ def is_monday_mail_due(session: Session) -> bool:
     """
     today = clock.today()
     monday_morning = morning_of(clock.monday_of(today))
+    if today.weekday() > FRIDAY or clock.now() < morning_of(today):
+        return False
+    if event_cutoff(session) >= monday_morning:
+        # The database was created or restored since then, so it cannot tell if the mail was sent.
+        return False
     queued_condition = exists().where(
         Message.kind == kinds.WEEK.name, Message.created_at >= monday_morning
     )
-    is_time = today.weekday() <= FRIDAY and morning_of(today) <= clock.now()
-    is_time = is_time and event_cutoff(session) < monday_morning
-    return is_time and not session.scalar(select(queued_condition))
+    return not session.scalar(select(queued_condition))
 
 
 def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
@@ -254,7 +297,8 @@ def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
 
 
 def _message_for(event: Event[object], **columns: Any) -> Message:
-    return new_message(correlation_id=event.correlation_id, **{"id": event.id} | columns)
+    columns.setdefault("id", event.id)
+    return new_message(correlation_id=event.correlation_id, **columns)
 
 
 def _queue(
@@ -266,13 +310,14 @@ def _queue(
     lock_choices(session)
     messages: dict[UUID, Message] = {}
     for message in recipients:
-        message.is_prepared = True
+        message.is_prepared = True  # No recipients remain to be looked up.
         messages.setdefault(message.id, message)
-    new = [messages[key] for key in insert_ignore(session, Message, [*messages.values()])]
+    inserted_ids = insert_ignore(session, Message, [*messages.values()])
+    new = [messages[message_id] for message_id in inserted_ids]
     erased = find_erased(session, {person for message in new for person in recipients[message]})
     rows = [
         new_delivery(message, person) | delivery_columns
         for message in new
-        for person in {*recipients[message]} - erased
+        for person in set(recipients[message]) - erased
     ]
     insert_ignore(session, Delivery, rows)

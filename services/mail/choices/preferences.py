@@ -1,9 +1,16 @@
-"""Stores which groups of mail each person wants, and whether they accept calls."""
+"""Stores which groups of mail each person wants, and whether they accept calls.
+
+People choose for themselves (`save_choices`), or an officer or another system records an opt-out
+for them (`apply_opt_outs`). Changes to `mailings` and `calls` are published for membership.
+
+A merge can be voided, so an opt-out that it copies is marked `is_from_merge`. For example, Anna has
+turned off `questions`, and her duplicate `calls`. After the merge, Anna has both turned off.
+Voiding the merge turns her `calls` on again, but leaves `questions` off.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from itertools import product
 from typing import Annotated
 from uuid import UUID
 
@@ -24,6 +31,9 @@ MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings", "week")
 """The groups of messages that a person can turn off."""
 
 CHOICES = (*MAIL_CHOICES, "calls")
+
+NEVER_SAVED = 0
+"""The version of a Choice that only stands for the default, and has no row in the table."""
 
 
 class Choice(Base):
@@ -112,8 +122,10 @@ def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID
 
 def resubscribed(session: Session, name: str | None, ids: Collection[UUID]) -> dict[UUID, datetime]:
     """Return when people turned `name` on again, for those who have."""
+    if not name:
+        return {}
     query = select(Choice).where(Choice.name == name, Choice.wanted, Choice.person_id.in_(ids))
-    return {row.person_id: row.changed_at for row in session.scalars(query)} if name else {}
+    return {row.person_id: row.changed_at for row in session.scalars(query)}
 
 
 def lock_choices(session: Session) -> None:
@@ -128,10 +140,13 @@ def read_choices(session: Session, person_id: UUID) -> dict[str, bool]:
 
 
 def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool]) -> None:
-    """Store the choices that differ from the current ones. The caller holds `lock_choices`."""
+    """Store the choices that differ from the current ones. The caller holds `lock_choices`.
+
+    Raises TooManyRequests if the person has turned choices on too often today. Turning them off is
+    never limited.
+    """
     for name, wanted in choices.items():
-        row = session.get(Choice, (person_id, name))
-        row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
+        row = session.get(Choice, (person_id, name)) or _default_choice(person_id, name)
         if wanted and not row.wanted:
             count_own_action(session, "opt_in", person_id)
         _change(session, row, wanted)
@@ -141,11 +156,8 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
 
 def inherit_opt_out(session: Session, person_id: UUID, name: str) -> None:
     """Turn off what a merged duplicate had declined. The caller holds `lock_choices`."""
-    row = session.get(Choice, (person_id, name))
-    row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
-    if row.wanted:
-        _change(session, row, wanted=False)
-        row.is_from_merge = True
+    row = session.get(Choice, (person_id, name)) or _default_choice(person_id, name)
+    _turn_off_as_inherited(session, row)
     session.flush()
 
 
@@ -160,32 +172,62 @@ def remove_inherited_opt_outs(session: Session, person_id: UUID) -> None:
 
 
 def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
-    """Turn off what people are reported to have declined. A later choice is kept."""
+    """Turn off what people are reported to have declined, unless they have chosen since.
+
+    If the member has been merged, the survivor inherits the opt-out. The merged member keeps it
+    too, because the merge can be voided.
+    """
     lock_choices(session)
     ends = follow_merges(session, MergedPerson, {opt_out.member_id for opt_out in opt_outs})
-    ids = {*ends, *(end.last_id for end in ends.values())}
-    query = select(Choice).where(Choice.person_id.in_(ids))
+    survivor_ids = {member_id: end.last_id for member_id, end in ends.items()}
+    query = select(Choice).where(Choice.person_id.in_({*survivor_ids, *survivor_ids.values()}))
     rows = {(row.person_id, row.name): row for row in session.scalars(query)}
     for opt_out in opt_outs:
-        names = MAIL_CHOICES if opt_out.channel == "mail" else {opt_out.channel} & {*CHOICES}
-        # A merged member keeps the opt-out too, because the merge can be voided.
-        for person_id, name in product((opt_out.member_id, ends[opt_out.member_id].last_id), names):
-            row = rows.get((person_id, name))
-            if row is None or row.is_from_merge or row.changed_at <= opt_out.recorded_at:
-                row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
-                rows[person_id, name] = row
-                is_own = person_id == opt_out.member_id
-                row.is_from_merge = not is_own and (row.wanted or row.is_from_merge)
-                _change(session, row, wanted=False)
+        for person_id in (opt_out.member_id, survivor_ids[opt_out.member_id]):
+            for name in _choices_of_channel(opt_out.channel):
+                row = rows.setdefault((person_id, name), _default_choice(person_id, name))
+                _apply_opt_out(session, row, opt_out)
     session.flush()
 
 
+def _choices_of_channel(channel: str) -> Sequence[str]:
+    if channel == "mail":
+        return MAIL_CHOICES
+    return [channel] if channel in CHOICES else []
+
+
+def _apply_opt_out(session: Session, row: Choice, opt_out: OptOutData) -> None:
+    is_own_choice = row.version != NEVER_SAVED and not row.is_from_merge
+    if is_own_choice and row.changed_at > opt_out.recorded_at:
+        return
+    if row.person_id == opt_out.member_id:
+        row.is_from_merge = False
+        _change(session, row, wanted=False)
+    else:
+        _turn_off_as_inherited(session, row)
+
+
+def _turn_off_as_inherited(session: Session, row: Choice) -> None:
+    """Turn a choice off for a duplicate's sake. If it is off already, it keeps its origin."""
+    if row.wanted:
+        row.is_from_merge = True
+        _change(session, row, wanted=False)
+
+
+def _default_choice(person_id: UUID, name: str) -> Choice:
+    return Choice(person_id=person_id, name=name, wanted=True, version=NEVER_SAVED)
+
+
 def _change(session: Session, row: Choice, wanted: bool) -> None:
+    """Store and publish the new value, if it differs from the row's."""
     if row.wanted == wanted:
         return
-    now = clock.now()
-    # Membership orders the changes by their times, and replicas' clocks can differ.
-    row.changed_at = max(now, row.changed_at + timedelta(milliseconds=1)) if row.version else now
+    changed_at = clock.now()
+    if row.version != NEVER_SAVED:
+        # Membership orders the changes by their times, so this one must be later than the last,
+        # even if that was made by a replica whose clock is ahead.
+        changed_at = max(changed_at, row.changed_at + timedelta(milliseconds=1))
+    row.changed_at = changed_at
     row.wanted = wanted
     row.version = next_version(session, row.version)
     session.add(row)

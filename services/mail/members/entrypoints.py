@@ -19,8 +19,8 @@ from services.mail.members.changes import (
     LinkedData,
     ProspectData,
     apply_merges,
+    erase_again_if_erased,
     erase_people,
-    forget_erased,
     merge_joined_prospects,
     revoke_unsubscribe_tokens,
 )
@@ -58,7 +58,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
             event.data.member_id for event in events if isinstance(event.data, ErasedData)
         }:
             store_erasures(session, erased)
-        forget_erased(session, {event.data.member_id for event in events})
+        erase_again_if_erased(session, {event.data.member_id for event in events})
 
     @event_handler("membership", "prospect_linked")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:

@@ -102,6 +102,7 @@ class MailingEntrypoints(MailBase):
         with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
+            # The id and the digest suffice to return the stored message, or to refuse another body.
             return self._create(tree, Message(id=body.id, digest=digest(body)))
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)

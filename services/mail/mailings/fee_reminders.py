@@ -1,4 +1,12 @@
-"""Previews and builds a reminder of the fee. Its sender chooses neither text nor recipients."""
+"""Previews and builds a reminder of the fee. Its sender chooses neither text nor recipients.
+
+Membership lists the *debtors*, whose fee is overdue, one `DebtorPage` at a time. A debtor is due
+two reminders: one when the grace period ends, and a last one 60 days before the membership lapses.
+`page.due_on` has the latest of those two days that has come. For example, Anna was reminded on
+5 March, and her last reminder is due on 1 November. From that day, she awaits a reminder again.
+
+An officer can send more reminders than are due, but a member gets at most one in 30 days.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -52,9 +60,30 @@ class FeeReminderPreview:
     reminded: int = 0
     stale: int = 0
     is_due: bool = False
+    # These three are for an officer who is about to end lapsed memberships. Suppose that Anna was
+    # never e-mailed, Bo got his last reminder 10 days ago, and Eva 40 days ago. Then Anna is
+    # "unreminded", Anna and Bo are "unwarned", and `lapsed_reminded_on` is the day of Bo's mail.
     lapsed_unreminded: int = 0
     lapsed_unwarned: int = 0
     lapsed_reminded_on: date | None = None
+
+
+@dataclass
+class _Debtors:
+    """Counts debtors by what a reminder would do now. The fields are as in FeeReminderPreview."""
+
+    recipients: int = 0
+    letters: int = 0
+    unsubscribed: int = 0
+    reminded: int = 0
+    stale: int = 0
+    is_due: bool = False
+    lapsed_unreminded: int = 0
+    lapsed_reminded_on: date | None = None
+
+
+SEVERAL_PAGES = 0
+"""The count of a suggestion if the debtors fill several pages, and were not all counted."""
 
 
 def preview_reminder(
@@ -65,47 +94,73 @@ def preview_reminder(
         template = template_for(session, FEE_REMINDER.name, DEFAULT_LANGUAGE)
         subject, text = render(template, vars(pages[0].fee) | {"unit": unit_name})
         text = with_payment_link(text, pages[0].fee.payment_link, DEFAULT_LANGUAGE)
-        preview = FeeReminderPreview(subject=subject, text=text)
+        debtors = _Debtors()
+        unwarned = 0
         for page in pages:
-            _count_page(session, preview, page)
-            preview.lapsed_unwarned += count_unwarned(session, page)
-    return preview
+            _count_debtors(session, debtors, page)
+            _count_lapsed(session, debtors, page)
+            unwarned += count_unwarned(session, page)
+    return FeeReminderPreview(subject=subject, text=text, lapsed_unwarned=unwarned, **vars(debtors))
 
 
 def suggest_reminder(
     database: Database, lookups: Lookups, unit: str, branches: Sequence[str] = ()
 ) -> list[Thing]:
-    """Suggest a reminder if one is due on the first page of debtors. With more, give no count."""
+    """Return the line about fees for a unit's weekly to-do list, if there is one.
+
+    Only the first page of debtors is read. For a district or the party, `branches` are those that
+    have no officer of their own to send reminders.
+    """
     page = next(debtor_pages(lookups, [*branches] or [unit]))
-    preview = FeeReminderPreview(subject="", text="")
-    just_ordered = select(Message.id).where(TO_DEBTORS_CONDITION, ~Message.is_prepared)
+    debtors = _Debtors()
     with database.read_only() as session:
-        if not session.scalar(just_ordered.where(Message.unit.in_([unit, *branches]))):
-            _count_page(session, preview, page)
-    count = 0 if page.next else preview.recipients + preview.letters
-    if preview.is_due:
+        # A reminder that has just been ordered has no deliveries yet, so would still seem due.
+        if not _is_being_prepared(session, [unit, *branches]):
+            _count_debtors(session, debtors, page)
+            _count_lapsed(session, debtors, page)
+    if debtors.is_due:
+        count = SEVERAL_PAGES if page.next else debtors.recipients + debtors.letters
         return [Thing(kind="remind_of_fee", count=count, branches=[*branches])]
-    return [Thing(kind="record_fees", branches=[*branches])] if page.stale else []
+    if page.stale:
+        # These debtors may well have paid, so they cannot be reminded until fees are recorded.
+        return [Thing(kind="record_fees", branches=[*branches])]
+    return []
 
 
-def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
-    last = last_reminded(session, page.ids)
+def _is_being_prepared(session: Session, units: Sequence[str]) -> bool:
+    unprepared = select(Message.id).where(TO_DEBTORS_CONDITION, ~Message.is_prepared)
+    return session.scalar(unprepared.where(Message.unit.in_(units))) is not None
+
+
+def _count_debtors(session: Session, debtors: _Debtors, page: DebtorPage) -> None:
+    last_times = last_reminded(session, page.ids)
     reachable = set(page.reachable)
     opted_out = unsubscribed(session, FEE_REMINDER.choice, reachable)
-    preview.stale += page.stale
+    debtors.stale += page.stale
     for member_id in page.ids:
-        if (at := last.get(member_id)) and at + INTERVAL > clock.now():
-            preview.reminded += 1
-        elif member_id in opted_out:
-            preview.unsubscribed += 1
+        reminded_at = last_times.get(member_id)
+        if reminded_at and reminded_at + INTERVAL > clock.now():
+            debtors.reminded += 1
+            continue
+        if member_id in opted_out:
+            debtors.unsubscribed += 1
+            continue
+        if member_id in reachable:
+            debtors.recipients += 1
         else:
-            preview.recipients += member_id in reachable
-            preview.letters += member_id not in reachable
-            preview.is_due |= at is None or clock.day_of(at) < page.due_on[str(member_id)]
-    mailed = last_reminded(session, page.to_end, Delivery.state == "sent")
-    preview.lapsed_unreminded += len(page.to_end) - len(mailed)
-    for day in map(clock.day_of, mailed.values()):
-        preview.lapsed_reminded_on = max(day, preview.lapsed_reminded_on or day)
+            debtors.letters += 1
+        if reminded_at is None or clock.day_of(reminded_at) < page.due_on[str(member_id)]:
+            debtors.is_due = True
+
+
+def _count_lapsed(session: Session, debtors: _Debtors, page: DebtorPage) -> None:
+    lapsed_ids = page.to_end  # The lapsed members whose memberships an officer can end.
+    mailed_at = last_reminded(session, lapsed_ids, Delivery.state == "sent")
+    debtors.lapsed_unreminded += len(lapsed_ids) - len(mailed_at)
+    days = [clock.day_of(time) for time in mailed_at.values()]
+    if debtors.lapsed_reminded_on:
+        days.append(debtors.lapsed_reminded_on)
+    debtors.lapsed_reminded_on = max(days, default=None)
 
 
 def new_reminder(request: FeeReminderRequest, preview: FeeReminderPreview) -> Message:

@@ -54,7 +54,7 @@ PDF_SCRIPT = re.compile(rb"/S\s*/(JavaScript|Launch)\b")
 TEXT_SCRIPTS = (
     re.compile(r"\A\W*#!"),
     re.compile(r"<(?i:!doctype|html|svg|script)\b"),
-    re.compile(r"=\w++\|'"),
+    re.compile(r"=\w++\|'"),  # A spreadsheet formula that runs a program: =cmd|'/c calc'!A1
 )
 """Patterns that reveal a script in a text file. They are faster apart than as one pattern."""
 MACRO_PART = re.compile(r"(?im)vbaProject|macrosheet|activeX|oleObject|^(Basic|Scripts)/.*[^/\n]$")

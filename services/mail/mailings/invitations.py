@@ -25,7 +25,7 @@ class Details(NamedTuple):
     units: list[str]
     deadline: datetime | None
     only_confirmed: bool
-    confirmed_by: datetime | None = None
+    confirmed_by: datetime | None = None  # The time by which a member must have been confirmed.
     is_formal: bool = False
 
 
@@ -84,7 +84,11 @@ def _check_occasion(
     is_for_all = occasion.open or topic.admits_unconfirmed
     start = occasion.starts_at or (morning_of(occasion.starts_on) if occasion.starts_on else None)
     return Details(
-        occasion.title, [request.unit], start, not is_for_all, is_formal=occasion.is_formal
+        occasion.title,
+        [request.unit],
+        deadline=start,
+        only_confirmed=not is_for_all,
+        is_formal=occasion.is_formal,
     )
 
 

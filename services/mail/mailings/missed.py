@@ -1,5 +1,12 @@
-"""Lists the members who did not get a message, and reaches them by resending it or by letter."""
+"""Lists the members who did not get a message, and reaches them by resending it or by letter.
 
+For example, a mailing to Anna bounces. An officer finds her with `list_missed`, corrects her e-mail
+address, and calls `resend`. If she has no working address, membership prints a letter for her with
+what `read_paper_copy` returns. All three leave out people who have since left the message's
+audience, for example by moving to another branch.
+"""
+
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Annotated
 from uuid import UUID
@@ -8,6 +15,7 @@ from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import DEFAULT_LANGUAGE
+from infra.contracts.occasions import OccasionDetails
 from infra.contracts.recipients import MAX_IDS, PaperCopy
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict
@@ -28,7 +36,7 @@ from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.screening import EXPIRED, outcome_for_all
 from services.mail.texts.kind_types import PersonKind
 from services.mail.texts.kinds import KINDS, choice_of
-from services.mail.texts.occasions import skip_cancelled_date
+from services.mail.texts.occasions import skip_cancelled_date, with_later_dates
 from services.mail.texts.phrases import PHRASES
 
 MISSED = ("bounced", "suppressed", "failed")
@@ -69,11 +77,11 @@ def list_missed(
     by_id = {
         delivery.addressee_id: delivery for delivery in deliveries.items if delivery.addressee_id
     }
-    remaining = lookups.remaining(message.audience, by_id)
+    still_in_audience = lookups.remaining(message.audience, by_id)
     members = [
         MissedMember(id=member_id, state=delivery.state, reason=delivery.reason)
         for member_id, delivery in by_id.items()
-        if member_id in remaining
+        if member_id in still_in_audience
     ]
     return Page(members, deliveries.next)
 
@@ -86,42 +94,66 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             "occasion_over",
             "What the message invites to is over or cancelled. Write a new message.",
         )
-    missed_condition = (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
     with database.read_only() as session:
-        ids = _person_ids(session, missed_condition)
-        bounced = set(_person_ids(session, missed_condition & (Delivery.state == "bounced")))
-    remaining = lookups.remaining(message.audience, ids)
-    reachable = [member_id for member_id, is_reachable in remaining.items() if is_reachable]
+        missed_ids = _person_ids(session, _missed_condition(message))
+        bounced_condition = _missed_condition(message) & (Delivery.state == "bounced")
+        bounced_ids = set(_person_ids(session, bounced_condition))
+    still_in_audience = lookups.remaining(message.audience, missed_ids)
+    reachable_ids = [
+        member_id for member_id, has_working_email in still_in_audience.items() if has_working_email
+    ]
     with database.transaction() as session:
         message = session.get_one(Message, message.id, with_for_update=True)
+        # When a chair takes a message down, its subject is replaced by a marker.
         check_not_removed(message.subject)
-        ids = []
-        for chunk in in_chunks(reachable, MAX_IDS):
-            willing = {*chunk} - unsubscribed(session, choice_of(message), chunk)
-            if kind.has_reminder_limit:
-                willing -= lock_reminded(session, chunk)
-            # A new delivery has a new return address, so a late bounce notice cannot affect it.
-            replaced = delete(Delivery).where(missed_condition, Delivery.addressee_id.in_(willing))
-            ids += filter(None, session.scalars(replaced.returning(Delivery.addressee_id)))
-        if ids:
+        resent_ids: set[UUID] = set()
+        for chunk in in_chunks(reachable_ids, MAX_IDS):
+            allowed_ids = _find_allowed(session, message, chunk)
+            resent_ids |= _delete_missed_deliveries(session, message, allowed_ids)
+        if resent_ids:
             _reopen(session, message)
-            add_deliveries(session, message, {*ids} - bounced)
-            # Count these as retries, or several dead addresses would look like a relay fault.
-            add_deliveries(session, message, {*ids} & bounced, attempts=1)
-    return len(ids)
+            add_deliveries(session, message, resent_ids - bounced_ids)
+            # These may well bounce again. Count them as retries, because several refused first
+            # attempts in a row would look like a fault in the SMTP relay, and pause all mail.
+            add_deliveries(session, message, resent_ids & bounced_ids, attempts=1)
+    return len(resent_ids)
+
+
+def _missed_condition(message: Message) -> ColumnElement[bool]:
+    return (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
+
+
+def _find_allowed(session: Session, message: Message, ids: Collection[UUID]) -> set[UUID]:
+    """Leave out those who have opted out, and for a fee reminder those who had one recently."""
+    allowed_ids = set(ids) - unsubscribed(session, choice_of(message), ids)
+    if KINDS[message.kind].has_reminder_limit:
+        recently_reminded_ids = lock_reminded(session, ids)
+        allowed_ids -= recently_reminded_ids
+    return allowed_ids
+
+
+def _delete_missed_deliveries(session: Session, message: Message, ids: set[UUID]) -> set[UUID]:
+    """Delete these people's missed deliveries, and return the people who still had one.
+
+    A delivery's id is in its e-mail's return address. If the old delivery were reused, a late
+    bounce of the first e-mail would be taken for a bounce of the second.
+    """
+    statement = delete(Delivery).where(_missed_condition(message), Delivery.addressee_id.in_(ids))
+    deleted = session.scalars(statement.returning(Delivery.addressee_id))
+    return {person_id for person_id in deleted if person_id}
 
 
 def _reopen(session: Session, message: Message) -> None:
-    """Schedule a message for sending again, even if it was stopped.
-
-    Deliveries that were waiting when the database was restored from a backup are not resumed,
-    because they may have been sent after the backup was taken.
-    """
-    if (outcome := outcome_for_all(message, restored_at(session))) and outcome != EXPIRED:
+    """Make a message due now, on the caller's authority, even if it was stopped or paused."""
+    # The changes below would also release the deliveries that still wait. That is fine if they have
+    # only expired. But if the message was stopped, or is from before a restore of the database (and
+    # so may have been sent to them already), give them that final outcome first.
+    outcome = outcome_for_all(message, restored_at(session))
+    if outcome is not None and outcome != EXPIRED:
         settle_waiting(session, Delivery.message_id == message.id, outcome.state, outcome.reason)
     if message.stopped_at:
-        # The stop may have come before everybody had a delivery.
         message.stopped_at = None
+        # Go through the audience again, since the stop may have come before all had a delivery.
         message.is_prepared = False
     message.due_at = clock.now()
     message.ordered_by = context.current().caller
@@ -134,19 +166,23 @@ def _has_letters(message: Message) -> bool:
 
 
 def count_letters(message: Message, counts: Counts) -> int:
+    """Count the recipients who can be sent a letter, because they have no working address."""
     if not _has_letters(message):
         return 0
     return sum(count for (_, reason), count in counts.items() if reason in ADDRESS_FAULTS)
 
 
 def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
-    """Return the text and recipients for sending a message by post, or None if it cannot be."""
+    """Return who needs a message as a letter, and the details of any occasion that it invites to.
+
+    Returns None if the message cannot be sent by post, or if its occasion is over or cancelled.
+    """
     with database.read_only() as session:
         message = session.get(Message, message_id)
         if not message or not message.unit or not _has_letters(message):
             return None
         fault_condition = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
-        ids = _person_ids(session, fault_condition)
+        unreached_ids = _person_ids(session, fault_condition)
     details = ""
     is_formal = False
     if message.source and message.about_id:
@@ -154,20 +190,27 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
         occasion = skip_cancelled_date(occasion)
         if occasion.is_over or occasion.is_cancelled:
             return None
-        phrases = PHRASES[DEFAULT_LANGUAGE]
         is_formal = occasion.is_formal
-        leader = lookups.byline(occasion.leader_id) if occasion.leader_id else None
-        details = phrases.format_details(replace(occasion, link=None), None, leader)
-        if later := [replace(occasion, **vars(later_date)) for later_date in occasion.later_dates]:
-            details += f"\n\n{phrases.format_dates([occasion, *later], occasion, ())}"
-    ids = [*lookups.remaining(message.audience, ids)]
+        details = _format_for_letter(lookups, occasion)
+    still_in_audience = lookups.remaining(message.audience, unreached_ids)
     return PaperCopy(
         unit=message.unit,
         board_only=message.board_only,
         is_formal=is_formal,
         details=details,
-        member_ids=ids,
+        member_ids=list(still_in_audience),
     )
+
+
+def _format_for_letter(lookups: Lookups, occasion: OccasionDetails) -> str:
+    """Format the time, place, agenda and any later dates, but not the online meeting's link."""
+    phrases = PHRASES[DEFAULT_LANGUAGE]
+    leader = lookups.byline(occasion.leader_id) if occasion.leader_id else None
+    details = phrases.format_details(replace(occasion, link=None), page=None, leader=leader)
+    if occasion.later_dates:
+        dates = phrases.format_dates(with_later_dates(occasion), described=occasion, waits=())
+        details += f"\n\n{dates}"
+    return details
 
 
 def _person_ids(session: Session, where: ColumnElement[bool]) -> list[UUID]:

@@ -140,8 +140,8 @@ class InvitationRequest(Addressees):
         super().__post_init__()
         if not KINDS[self.kind].asks_question:
             return
-        for name, everybody in vars(Addressees(unit=self.unit)).items():
-            if getattr(self, name) != everybody:
+        for name, default in vars(Addressees(unit=self.unit)).items():
+            if getattr(self, name) != default:
                 raise ValidationError("A consultation asks everybody. Leave this out.", name)
 
 

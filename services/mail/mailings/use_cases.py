@@ -133,7 +133,7 @@ def send_test_mail(
         raise Conflict("email_address_unreachable", UNREACHABLE) from None
     try:
         with open_transport(settings, TEST_TIMEOUT_SECONDS) as transport:
-            outcome = transport.send(envelope, lambda: True)
+            outcome = transport.send(envelope, begin=lambda: True)
     except ServerDown:
         outcome = None
     if isinstance(outcome, Refusal) and outcome.blames_address:

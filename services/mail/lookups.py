@@ -145,6 +145,7 @@ class Lookups:
             return self.rpc.ask(call, request)
         except Unavailable:
             now = time.monotonic()
+            # Leave the service alone for as long as this call took to fail.
             self.backoff_until[call.service] = now + (now - started)
             raise
 

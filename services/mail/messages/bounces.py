@@ -99,8 +99,11 @@ def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
 def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime]]:
     """Return (message id, time) for the recipient's unbroken series of bounces, newest first.
 
-    The series is the one that includes `delivery`. Blocked messages are ignored, because one wrong
-    DNS record would otherwise flag the e-mail addresses of all of a provider's users.
+    The series is the one that includes `delivery`. For example, mails 1 to 5 were sent, bounced,
+    bounced, sent and bounced. If `delivery` is mail 2, the series is mails 3 and 2.
+
+    Blocked messages are ignored, because one wrong DNS record would otherwise flag the e-mail
+    addresses of all of a provider's users.
     """
     session.flush()
     # A delivery that the relay refused was never sent.

@@ -134,6 +134,8 @@ class CourseOfferBounced(CourseOffered, subject="member/{member_id}"):
     """A mailed invitation to a course bounced, so the earlier `course_offered` does not count."""
 
 
+# These metrics leave out sign-in codes (the priority CODE). Only members are sent a code, so a
+# change in the numbers would reveal whether a typed e-mail address is a member's.
 SETTLED = Counter("samtal_mail_deliveries_total", "Deliveries that reached a state", ["state"])
 WAITING = Gauge("samtal_mail_waiting", "Deliveries that wait for their first attempt")
 WAIT = Gauge("samtal_mail_wait_seconds", "Age of the oldest message that waits")

@@ -92,7 +92,8 @@ def record_complaint(session: Session, delivery_id: UUID) -> None:
     delivery = session.get(Delivery, delivery_id)
     if delivery is None or delivery.addressee_id is None or delivery.sent_at is None:
         return
-    # Without these, the message went to an address that is not, or no longer, the person's own.
+    # Act only if the delivery still names the person's e-mail address, and its unsubscribe link has
+    # not been revoked. Otherwise the complaint may come from somebody else's mailbox.
     if delivery.address_id is None or delivery.token_digest is None:
         return
     person_ids = [delivery.addressee_id, *housemates_of(session, delivery.id)]

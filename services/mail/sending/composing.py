@@ -77,11 +77,15 @@ def encode_files(files: Iterable[File]) -> bytes:
         cooperative_yield()
         part = MIMEPart(POLICY)
         part.set_content(content, *media_type.split("/"), filename=name)
-        if media_type.startswith("text/") and content.decode(errors="replace").encode() == content:
+        if media_type.startswith("text/") and _is_utf8(content):
             part.set_param("charset", "utf-8")
         cooperative_yield()
         parts += [f"--{BOUNDARY}\r\n".encode(), part.as_bytes(), b"\r\n"]
     return b"".join(parts)
+
+
+def _is_utf8(content: bytes) -> bool:
+    return content.decode(errors="replace").encode() == content
 
 
 @dataclass(frozen=True)
@@ -104,24 +108,16 @@ class Composer:
         kind = KINDS[self.kind]
         sender = self.settings.mail.sender
         address = _with_ascii_domain(address)
+        # The officer's own words have a plain and an HTML form, which replace a placeholder later.
         words = format_text(content.values.get("text", ""))
-        variables = content.variables | {"text": words.plain and OFFICER_TEXT_PLACEHOLDER}
+        variables = content.variables | {"text": OFFICER_TEXT_PLACEHOLDER if words.plain else ""}
         subject, text = render(self.template, variables)
         if kind.has_payment_link:
             text = with_payment_link(text, content.values.get("payment_link", ""), self.language)
         if OFFICER_TEXT_PLACEHOLDER in subject:
             subject = subject.replace(OFFICER_TEXT_PLACEHOLDER, " ".join(words.plain.split()))
-        email = EmailMessage(POLICY if address.isascii() else UTF8_POLICY)
-        email.set_raw("From", _encode_sender(str(sender), is_utf8=not address.isascii()))
-        email.set_raw("To", address)
         contact = _with_ascii_domain(content.values.get("contact_address", ""))
-        if contact:
-            email.set_raw("Reply-To", contact)
-        email.set_raw("Subject", _encode_subject(subject))
-        email.set_raw("Date", format_datetime(clock.now()))
-        email.set_raw("Message-ID", f"<{uuid4().hex}@{sender.domain}>")
-        email.set_raw("Auto-Submitted", "auto-generated")
-        email.set_raw("MIME-Version", "1.0")
+        email = self._new_email(address, contact, subject)
         site = self.settings.site
         if kind.choice and not self.is_summons:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
@@ -165,6 +161,21 @@ class Composer:
         if bounces is None:
             return self.settings.mail.sender.addr_spec
         return f"{bounces.username}+{delivery_id.hex}@{bounces.domain}"
+
+    def _new_email(self, address: str, contact: str, subject: str) -> EmailMessage:
+        """Return an e-mail with the headers that all kinds of mail have."""
+        sender = self.settings.mail.sender
+        email = EmailMessage(POLICY if address.isascii() else UTF8_POLICY)
+        email.set_raw("From", _encode_sender(str(sender), is_utf8=not address.isascii()))
+        email.set_raw("To", address)
+        if contact:
+            email.set_raw("Reply-To", contact)
+        email.set_raw("Subject", _encode_subject(subject))
+        email.set_raw("Date", format_datetime(clock.now()))
+        email.set_raw("Message-ID", f"<{uuid4().hex}@{sender.domain}>")
+        email.set_raw("Auto-Submitted", "auto-generated")
+        email.set_raw("MIME-Version", "1.0")
+        return email
 
 
 @cache

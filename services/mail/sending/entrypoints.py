@@ -97,7 +97,7 @@ class SendingEntrypoints(MailBase):
         mail = self.settings.mail
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            is_paused = not mail.rate or find_pause(session, mail.quota, priority) is not None
+            is_paused = mail.rate == 0 or find_pause(session, mail.quota, priority) is not None
         return MailStatus(is_stopped=is_paused or _probe.is_refused(self.settings))
 
     @http("GET", "/mailbox", None)

@@ -27,7 +27,7 @@ class Mailbox:
         self._server = server
         self._validity: list[Any] = []
         self._last_uid = 0
-        self._skipped = 0
+        self._left_in_folder = 0  # How many messages have been read, but not deleted.
 
     def read(self, handle: Handle, batches: int) -> bool:
         """Pass up to `batches` batches of new messages to `handle`. Returns whether more may wait.
@@ -72,7 +72,7 @@ class Mailbox:
         if handled:
             _delete(imap, handled)
         self._last_uid = uids[-1]
-        self._skipped += len(uids) - len(handled)
+        self._left_in_folder += len(uids) - len(handled)
         return True
 
     def _select(self, imap: imaplib.IMAP4) -> int:
@@ -83,14 +83,15 @@ class Mailbox:
         if validity != self._validity:
             self._validity = validity
             self._last_uid = 0
-            self._skipped = 0
+            self._left_in_folder = 0
         return count
 
     def _next_uids(self, imap: imaplib.IMAP4, count: int) -> list[int]:
         if count == 0:
             return []
-        # imaplib refuses an answer of over 1 MB, so only the start of the folder is searched.
-        criteria = [f"1:{min(count, self._skipped + BATCH_SIZE)}"]
+        # imaplib refuses an answer of over 1 MB, so search only the start of the folder: the
+        # messages that were left there, and one batch more. These numbers are positions, not UIDs.
+        criteria = [f"1:{min(count, self._left_in_folder + BATCH_SIZE)}"]
         criteria += ["NOT", "UID", f"1:{self._last_uid}"] if self._last_uid else []
         with _step("the search"):
             lines = _checked(imap.search(None, *criteria))

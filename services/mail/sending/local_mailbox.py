@@ -64,7 +64,7 @@ def list_messages(folder: Path, query: MailboxQuery) -> MailboxPage:
     maildir = _open(folder)
     keys = sorted(maildir.keys(), key=_delivery_time, reverse=True)
     if search := query.search.strip().casefold():
-        chunks = in_chunks(keys, CHUNK_SIZE)
+        chunks = in_chunks(keys, CHUNK_SIZE)  # Lets other requests run during a long search.
         keys = [key for chunk in chunks for key in chunk if search in _heading(folder, key)]
     if query.cursor is not None and query.cursor not in keys:
         raise invalid("cursor", "Use the `next` of a page of this list, or leave it out.")

@@ -86,13 +86,15 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
             return
         if message.audience is None:
             _supersede(session, message)
+        # A delivery with an obstacle is stored as suppressed. Add those first, because a recipient
+        # keeps the first delivery that is added.
         if KINDS[message.kind].has_reminder_limit:
-            # A recipient keeps the first delivery that is added.
-            add_deliveries(session, message, lock_reminded(session, page.ids), "reminded")
+            recently_reminded = lock_reminded(session, page.ids)
+            add_deliveries(session, message, recently_reminded, obstacle="reminded")
         opted_out = unsubscribed(session, choice_of(message), page.reachable)
-        add_deliveries(session, message, opted_out, "unsubscribed")
-        add_deliveries(session, message, page.no_address, "no_address")
-        add_deliveries(session, message, page.bounced_before, "bounced_before")
+        add_deliveries(session, message, opted_out, obstacle="unsubscribed")
+        add_deliveries(session, message, page.no_address, obstacle="no_address")
+        add_deliveries(session, message, page.bounced_before, obstacle="bounced_before")
         add_deliveries(session, message, {*page.reachable} - opted_out)
         message.is_prepared = page.next is None
         if message.audience is not None and page.next is not None:
@@ -100,7 +102,11 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
 
 
 def _supersede(session: Session, message: Message) -> None:
-    """Cancel unsent messages that `message` replaces, such as an older notice of a change."""
+    """Cancel the unsent deliveries of other messages of this kind about the same dates.
+
+    For example, an activity that is moved twice needs only one notice. It does not matter which of
+    the two is sent, because a notice's content is read at the time of sending.
+    """
     covered = set(message.occasion_ids)
     same_topic_condition = Message.about_id.in_(covered) & (Message.kind == message.kind)
     others = session.scalars(select(Message).where(same_topic_condition, Message.id != message.id))

@@ -8,8 +8,9 @@ quota of 600 messages an hour:
 - Codes for joining wait at 480. All public forms together get at most 200 of the messages.
 - Security notices, invitations to a role and confirmations wait at 540.
 
-Sign-in codes are not counted, and the last tenth is left for them. Only members are sent a code, so
-anybody could otherwise request one, and learn from the room that is left who is a member.
+Sign-in codes are not counted, and the last tenth is left for them. Anybody can request a code for
+any e-mail address, but only a member is sent one. If codes were counted, a change in the room that
+is left would therefore reveal that the address is a member's.
 """
 
 from datetime import datetime

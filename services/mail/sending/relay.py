@@ -1,8 +1,18 @@
 """Decides whether refused mail is the SMTP relay's fault, and pauses sending while it is.
 
-A "run" is the deliveries that were refused since the relay last accepted a message. For example,
-one refused recipient is blamed on the e-mail address, but five in a row pause sending. One delivery
-at a time then tests the relay, and the first that is accepted ends the run and the pause.
+A *run* is the deliveries that were refused since the relay last accepted a message. For example,
+the relay starts to answer "550 Relaying denied" during a mailing:
+
+1. The first four recipients are treated as bad addresses. Each is retried twice, and then fails.
+2. The fifth makes the relay the suspect, so sending pauses. Those of the four that have failed are
+   queued again, and nothing more in the run fails during the pause.
+3. One delivery at a time, a *probe*, tests the relay. Each refused probe makes the pause longer.
+4. The first mail that is accepted ends the run and the pause. If the run was long, its deliveries
+   are *restarted*: they are due at once, and their `attempts` start from 0.
+
+Three numbers decide this. The run's distinct recipients decide when to pause. `relay.refusals`,
+which also counts refused retries, decides for how long. `delivery.attempts` counts one delivery's
+earlier refusals, and decides when it fails.
 
 Mail that a stranger can cause is never part of a run. With dead e-mail addresses in a public form,
 a stranger could otherwise pause all mail. And since only members are sent a sign-in code, a change
@@ -36,6 +46,10 @@ MAX_RESTARTS = 2
 A delivery that is still refused after that is presumed to be at fault itself.
 """
 
+RETRIES_OF_DEAD_ADDRESS = 1
+RETRIES_OF_OTHER_REFUSAL = 2
+"""How often a permanent refusal is retried: once if it says "no such address", otherwise twice."""
+
 MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
 
@@ -53,7 +67,7 @@ class SmtpRelay(Base):
     __tablename__ = "smtp_relay"
 
     id: Mapped[int] = mapped_column(primary_key=True)
-    run: Mapped[list[str]] = mapped_column(JSON)
+    run: Mapped[list[str]] = mapped_column(JSON)  # The ids of the refused deliveries.
     refusals: Mapped[int]
     reply: Mapped[str] = mapped_column(String(MAX_REPLY_LENGTH))
     started_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -61,16 +75,17 @@ class SmtpRelay(Base):
     paused_until: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     def in_run_condition(self) -> ColumnElement[bool]:
+        """Match the run's deliveries that are still to be sent, or that can be queued again."""
         open_condition = Delivery.state.in_(("waiting", deliveries.SENDING))
         return Delivery.id.in_([UUID(delivery_id) for delivery_id in self.run]) & (
-            open_condition | _in_doubt_condition()
+            open_condition | _requeueable_condition()
         )
 
 
-def _in_doubt_condition() -> ColumnElement[bool]:
-    """Match the refused deliveries that can be requeued if the SMTP relay proves to be at fault.
+def _requeueable_condition() -> ColumnElement[bool]:
+    """Match the deliveries that failed by a refusal, and can be requeued if the relay is at fault.
 
-    Sign-in codes and invitations cannot be requeued, because they are deleted when they fail.
+    Sign-in codes and invitations, which have `expires_at`, cannot: failing deletes their secret.
     """
     refused_condition = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
     return refused_condition & Delivery.expires_at.is_(None)
@@ -100,22 +115,29 @@ def sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
     While sending is paused, these are only codes, links, and untried mail that became due after the
     last attempt to send.
     """
-    # The lower bound ends a pause when the clock is set back.
-    if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
+    if relay and _is_pause_running(relay):
         newly_due_condition = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
         return Delivery.priority.in_(TRIED_DURING_PAUSE) | newly_due_condition
     return true()
 
 
+def _is_pause_running(relay: SmtpRelay) -> bool:
+    # If the clock is set back an hour, `tried_at` lies in the future. Treat the pause as over then,
+    # or it would last for that hour too.
+    return relay.paused_until is not None and relay.tried_at <= clock.now() < relay.paused_until
+
+
 def claim_probe(session: Session, relay: SmtpRelay, priorities: Collection[int]) -> list[Delivery]:
     """Reserve one delivery with which to test whether the SMTP relay accepts mail again."""
-    # An untried delivery gets past a row of dead addresses, but a greylisting server accepts only a
-    # retry. After a long streak of refusals, the two therefore take turns.
+    # Normally probe with the least tried delivery, since the refused ones may have dead addresses.
+    # But a greylisting server refuses every first attempt, and accepts only a retry. In a long run,
+    # every other probe is therefore the most tried delivery.
     is_turn_of_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2 == 1
     by_attempts = Delivery.attempts.desc() if is_turn_of_retry else Delivery.attempts.asc()
     order = (by_attempts, Delivery.due_at.desc())
     claimed = deliveries.claim(session, priorities, 1, sendable_condition(relay), order=order)
     if any(delivery.priority not in NEVER_IN_RUN for delivery in claimed):
+        # Keep the other senders from probing at the same time.
         relay.tried_at = clock.now()
         relay.paused_until = relay.tried_at + PROBE_INTERVAL
     return claimed
@@ -128,13 +150,16 @@ def record_refusal(
     if delivery.priority == CODE:
         deliveries.settle(session, delivery, "waiting", "deferred")
         return False
+    # The delivery is no longer being sent. The queries about the run see it in this state.
     delivery.state = "waiting"
     if _may_be_relays_fault(relay, delivery, refusal):
-        relay = _extend_run(session, relay, delivery, refusal)
+        relay = _add_to_run(session, relay, delivery, refusal)
+        if _is_relay_at_fault(session, relay, refusal):
+            _pause(session, relay)
     is_paused = relay is not None and relay.paused_until is not None
-    max_retries = 1 if refusal.blames_address else 2
+    max_retries = RETRIES_OF_DEAD_ADDRESS if refusal.blames_address else RETRIES_OF_OTHER_REFUSAL
     if refusal.is_permanent and delivery.attempts >= max_retries and not is_paused:
-        _blame_address(session, delivery, refusal)
+        _give_up(session, delivery, refusal)
     else:
         deliveries.settle(session, delivery, "waiting", "deferred")
     return is_paused
@@ -143,10 +168,14 @@ def record_refusal(
 def _may_be_relays_fault(relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal) -> bool:
     if delivery.priority in NEVER_IN_RUN:
         return False
-    if delivery.attempts == 0 or refusal.names_limit:
+    is_first_attempt = delivery.attempts == 0
+    if is_first_attempt or refusal.names_limit:  # Such as "daily quota exceeded".
         return True
-    # A retry outside the run says nothing about the relay, because other mail got through since.
-    return relay is not None and (relay.paused_until is not None or str(delivery.id) in relay.run)
+    # This was a retry. If the delivery is not in the current run, the relay has accepted other mail
+    # since it first refused this one. That points to the address, unless sending is paused anyway.
+    if relay is None:
+        return False
+    return relay.paused_until is not None or str(delivery.id) in relay.run
 
 
 def record_acceptance(session: Session, message_id: UUID) -> None:
@@ -159,41 +188,65 @@ def record_acceptance(session: Session, message_id: UUID) -> None:
     session.delete(relay)
 
 
-def _restart_run(session: Session, relay: SmtpRelay, accepted_id: UUID) -> None:
+def _restart_run(session: Session, relay: SmtpRelay, accepted_message_id: UUID) -> None:
     """Make the run's waiting deliveries due now, with fresh attempts up to MAX_RESTARTS times."""
-    # The accepted message cannot be at fault, so its other deliveries do not use up a restart.
-    restarts = Delivery.restarts + case((Delivery.message_id == accepted_id, 0), else_=1)
-    attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
+    # Restarts are limited because a message's content may be what the relay refuses. The message
+    # that has just been accepted is evidently fine, so its deliveries restart without counting.
+    cost = case((Delivery.message_id == accepted_message_id, 0), else_=1)
+    restarts = Delivery.restarts + cost
+    used_up_condition = restarts > MAX_RESTARTS
+    attempts = case((used_up_condition, Delivery.attempts), else_=0)
     refused = update(Delivery).where(relay.in_run_condition(), Delivery.state == "waiting")
     session.execute(refused.values(attempts=attempts, restarts=restarts, due_at=clock.now()))
 
 
-def _extend_run(
+def _add_to_run(
     session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> SmtpRelay:
+    """Count a refusal, and clear any pause so that the caller can decide on it anew.
+
+    Deliveries that have since ended in other ways, for example by expiring, are dropped from the
+    run. If none remains, a new run begins.
+    """
     now = clock.now()
-    run: set[UUID] = set()
+    remaining_ids: set[UUID] = set()
     if relay:
-        run = set(session.scalars(select(Delivery.id).where(relay.in_run_condition())))
-    relay = relay or SmtpRelay(id=1)
-    if not run:
+        remaining_ids = set(session.scalars(select(Delivery.id).where(relay.in_run_condition())))
+    else:
+        relay = SmtpRelay(id=1)
+    if not remaining_ids:
         relay.refusals = 0
         relay.started_at = now
-    relay.run = [str(delivery_id) for delivery_id in run | {delivery.id}]
+    relay.run = [str(delivery_id) for delivery_id in remaining_ids | {delivery.id}]
     relay.refusals += 1
     relay.reply = refusal.reply
     relay.tried_at = now
     relay.paused_until = None
     session.add(relay)
-    pausing_streak = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
-    if refusal.is_of_sender or _count_recipients(session, relay) >= pausing_streak:
-        # The first ten pauses are shorter than a second, since they may be for dead addresses.
-        seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
-        relay.paused_until = now + timedelta(seconds=seconds)
-        # Requeue the run's earlier deliveries, which failed before the relay was found at fault.
-        ended = update(Delivery).where(relay.in_run_condition(), _in_doubt_condition())
-        session.execute(ended.values(state="waiting", reason="deferred", due_at=now))
     return relay
+
+
+def _is_relay_at_fault(session: Session, relay: SmtpRelay, refusal: Refusal) -> bool:
+    if refusal.is_of_sender:  # The relay refused our own address, so no recipient is to blame.
+        return True
+    pausing_streak = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
+    return _count_recipients(session, relay) >= pausing_streak
+
+
+def _pause(session: Session, relay: SmtpRelay) -> None:
+    """Pause sending, and requeue the deliveries that failed before the relay was found at fault."""
+    relay.paused_until = relay.tried_at + _pause_length(relay.refusals)
+    failed = update(Delivery).where(relay.in_run_condition(), _requeueable_condition())
+    session.execute(failed.values(state="waiting", reason="deferred", due_at=relay.tried_at))
+
+
+def _pause_length(refusals: int) -> timedelta:
+    """Return 0.13 seconds after 5 refusals, 1 second after 10, and two minutes from 22 on.
+
+    The first pauses are short, because the cause may still be a row of dead addresses.
+    """
+    exponent = min(refusals - 10, 100)  # The limit prevents an overflow.
+    return timedelta(seconds=min(1.5**exponent, MAX_PAUSE_SECONDS))
 
 
 def _count_recipients(session: Session, relay: SmtpRelay) -> int:
@@ -201,10 +254,12 @@ def _count_recipients(session: Session, relay: SmtpRelay) -> int:
     return session.scalar(query) or 0
 
 
-def _blame_address(session: Session, delivery: Delivery, refusal: Refusal) -> None:
+def _give_up(session: Session, delivery: Delivery, refusal: Refusal) -> None:
     """Record a bounce, or only a failure if the refusal concerns the sender or the content."""
     reason = "no_such_address" if refusal.blames_address else reason_of(refusal.status)
-    if reason == "blocked" or (refusal.is_of_content and not refusal.blames_address):
+    is_about_sender = reason == "blocked"
+    is_about_content = refusal.is_of_content and not refusal.blames_address
+    if is_about_sender or is_about_content:
         deliveries.settle(session, delivery, "failed", "refused")
     else:
         record_bounce(session, delivery, reason)

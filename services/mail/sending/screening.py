@@ -94,7 +94,8 @@ def _screen_records(
     for record_id in record_ids:
         mail = mails.get(record_id)
         if mail is None or kind.is_outdated(mail):
-            # A more exact reason, such as a missing e-mail address, could point to an author.
+            # Always give this reason. For a proposal's outcome, a more exact one, such as a missing
+            # e-mail address, could reveal who wrote the proposal.
             screening.suppress(record_id, "outdated")
             continue
         content = kind.read(reader.in_language(mail.recipient.language), message, mail)
@@ -189,7 +190,7 @@ def screen_secret(
 def _screen_code(
     reader: ContentReader, kind: CodeKind, person_id: UUID, stored: StoredSecret
 ) -> Screening:
-    if stored["email"] is None:
+    if stored["email"] is None:  # The code was requested for an address that is no member's.
         return Screening(dropped={Outcome("suppressed", "not_member"): [person_id]})
     recipient = Recipient(
         person_id=person_id,

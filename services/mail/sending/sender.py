@@ -83,7 +83,8 @@ class Sender:
         try:
             composers = load_composers(self.settings, self.database, message_of(group))
         except Exception:
-            # Without its lease, the broken message would be first in every batch, and stop each.
+            # Keep the deliveries leased for now. If they were released, they would be first in the
+            # next batch too, and their error would block all other mail.
             postpone(group)
             raise
         deadline = time.monotonic() + BATCH_SECONDS

@@ -145,6 +145,7 @@ class Smtp:
         with _as_server_down(ConnectionExhausted if self._is_used else ServerDown):
             code, reply = self._client.mail(envelope.sender, [] if is_ascii else ["SMTPUTF8"])
             if code == LOGIN_REQUIRED or (code != 250 and self._is_used):
+                # Blame the connection, and not this e-mail. `_as_server_down` converts the error.
                 raise smtplib.SMTPSenderRefused(code, reply, "")
         self._is_used = True
         if code != 250:

@@ -125,7 +125,8 @@ def _find_owner(session: Session, token: str) -> TokenOwner:
     message = session.get_one(Message, delivery.message_id)
     ends = follow_merges(session, MergedPerson, [delivery.addressee_id])
     person_id = ends[delivery.addressee_id].last_id
-    is_prospect = message.is_to_prospects and person_id == delivery.addressee_id
+    has_new_id = person_id != delivery.addressee_id  # As a prospect gets by joining.
+    is_prospect = message.is_to_prospects and not has_new_id
     return TokenOwner(person_id, delivery, choice_of(message), is_prospect)
 
 

@@ -121,7 +121,9 @@ def join_proposals(
 def classify_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalTopicRequest
 ) -> int:
-    proposals = _lock_reachable(session, tree, caller, request.ids)
+    proposals = _lock(session, request.ids)
+    for proposal in proposals:
+        caller.require_access(tree, proposal.to_unit)
     check_topic(session, request.topic)
     for proposal in proposals:
         proposal.topic = request.topic

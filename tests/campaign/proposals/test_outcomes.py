@@ -321,3 +321,14 @@ def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -
     replayed = submissions.receive_from_doors(session, tree, heard)
     assert not replayed.is_new
     assert [listed_proposal.topic for listed_proposal in listed_proposals(session)] == ["skola"]
+
+
+def test_duplicate_stays_joined_when_it_gets_a_topic(session: Session) -> None:
+    original = propose(session)
+    duplicate = propose_at_door(session)
+    join(session, duplicate, to=original)
+    request = schemas.ProposalTopicRequest(ids=[duplicate], topic="skola")
+
+    outcomes.classify_proposals(session, load_tree(session), officer("1280"), request)
+
+    assert [proposal.id for proposal in listed_proposals(session)] == [original]

@@ -1,3 +1,9 @@
+"""The routes for campaigns, the party's topics and its guides.
+
+A route's `campaign` must normally belong to the caller's unit or to one below it. `check_related`
+also allows a unit above, so that a branch can read the party's campaign and set its own goal in it.
+"""
+
 from typing import Annotated
 
 from sqlalchemy.orm import Session
@@ -129,11 +135,14 @@ class CampaignEntrypoints(Service):
         body: CampaignGoalRequest,
     ) -> CampaignGoalResponse:
         """Set or remove a unit's goal in a campaign."""
+        # The caller's access to `unit` has been checked. The campaign's own row is not changed, so
+        # it is loaded without a lock.
         return set_campaign_goal(session, tree, campaign, unit, body.target)
 
     @http("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
         """List ongoing campaigns with texts or arguments that the caller can share online."""
+        # The member's unit and those above it. An unconfirmed member gets none, and so no campaign.
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 
@@ -159,7 +168,7 @@ class CampaignEntrypoints(Service):
     def change_topic(self, session: Session, word: str, body: TopicChange) -> Topic:
         """Retire or reinstate a conversation topic for the whole party, keeping its statistics."""
         self.authorise_unit(session, ROOT)
-        return topics.retire_topic(session, word, retired=body.retired)
+        return topics.set_retired(session, word, retired=body.retired)
 
     @http("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:

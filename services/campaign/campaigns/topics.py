@@ -1,4 +1,8 @@
-"""The party's list of conversation topics."""
+"""The party's list of conversation topics: those in the programme, and those added later.
+
+The table has a row for each added topic. A programme's topic gets a row, without `added_at`, only
+when it is retired. If the programme later drops that topic, the row is a leftover, and is ignored.
+"""
 
 from collections.abc import Collection, Iterable, Sequence, Set
 from dataclasses import dataclass
@@ -22,10 +26,10 @@ from services.campaign.events import CampaignEvent
 from services.campaign.fields import MAX_TOPIC_LENGTH, TopicWord
 
 MAX_WORDS = 100
-SMALL = "[a-zß-öø-ÿ]"
-SMALL_WORDS = rf"^{SMALL}+(?:[ _-]{SMALL}+)*\Z"
+LOWER_CASE_LETTER = "[a-zß-öø-ÿ]"
+LOWER_CASE_WORDS = rf"^{LOWER_CASE_LETTER}+(?:[ _-]{LOWER_CASE_LETTER}+)*\Z"
 PROGRAMME_WORDS = frozenset({*PROGRAMME.topics, *PROGRAMME.topic_aliases})
-# Added topics are never deleted, so cached topics never become invalid.
+# The known topics, by database engine. Topics are never deleted, so an entry never becomes wrong.
 _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
@@ -49,7 +53,9 @@ class Topic(Base):
 @dataclass(frozen=True, kw_only=True)
 class TopicsRequest:
     words: Annotated[
-        list[Annotated[str, TopicWord(SMALL_WORDS, "Write a word or a few, in small letters.")]],
+        list[
+            Annotated[str, TopicWord(LOWER_CASE_WORDS, "Write a word or a few, in small letters.")]
+        ],
         Length(1, MAX_WORDS),
     ]
 
@@ -98,7 +104,8 @@ def offered_topics(session: Session) -> list[str]:
 def _all_topics(session: Session) -> list[Topic]:
     topics = {word: Topic(word=word, retired=False) for word in PROGRAMME_WORDS}
     for topic in session.scalars(select(Topic).execution_options(populate_existing=True)):
-        if topic.added_at or topic.word in topics:
+        is_leftover = topic.added_at is None and topic.word not in PROGRAMME_WORDS
+        if not is_leftover:
             topics[topic.word] = topic
     return [topics[word] for word in sorted(topics)]
 
@@ -107,7 +114,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     """Add the topics that do not exist yet. Return the rows of all the given topics."""
     now = clock.now()
     others = set(words) - PROGRAMME_WORDS
-    # Delete leftover rows of topics that were retired and later removed from the programme.
+    # A leftover row with the same word would block the insert.
     session.execute(delete(Topic).where(Topic.word.in_(others), Topic.added_at.is_(None)))
     rows = [{"word": word, "added_at": now} for word in others]
     new_words = insert_ignore(session, Topic, rows, returning="word")
@@ -115,7 +122,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     return [topic for topic in _all_topics(session) if topic.word in words]
 
 
-def retire_topic(session: Session, word: str, *, retired: bool) -> Topic:
+def set_retired(session: Session, word: str, *, retired: bool) -> Topic:
     if not known_topics(session, [word]):
         raise NotFound("There is no such topic. `GET /topics` lists them.")
     upsert_all(session, Topic, [{"word": word, "retired": retired}], overwrite=["retired"])

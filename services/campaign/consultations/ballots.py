@@ -2,6 +2,9 @@
 
 Respondents and sums are not linked and have no timestamps, so that nobody can tell how a member
 answered. Both are deleted when the consultation closes or is withdrawn.
+
+A consultation with options has one count for each option, such as [3, 2]. A consultation with
+statements has a `Sums` object instead, from which opinion groups can be found.
 """
 
 from base64 import b64decode, b64encode
@@ -32,6 +35,12 @@ class Respondent(Base):
 
 
 class BallotSums(TypedDict):
+    """The decrypted content of a ballot box.
+
+    For options, it is the counts, padded to a fixed length: ["000000003", "000000002"]. For
+    statements, it is a single string, which is the `Sums` object in base64.
+    """
+
     sums: list[str]
 
 
@@ -47,15 +56,16 @@ class BallotBox(Base):
     answers: Mapped[int]
     sums: Mapped[bytes] = mapped_column(LargeBinary)
 
-    def read(self, cipher: Cipher) -> list[int]:
+    def read_option_counts(self, cipher: Cipher) -> list[int]:
         return [int(digits) for digits in self.decrypt(cipher)]
 
-    def write(self, cipher: Cipher, sums: list[int]) -> None:
-        self.encrypt(cipher, [f"{total:09}" for total in sums])
-        self.answers = sum(sums)
+    def write_option_counts(self, cipher: Cipher, counts: list[int]) -> None:
+        self.encrypt(cipher, [f"{count:09}" for count in counts])
+        self.answers = sum(counts)
 
-    def read_statements(self, cipher: Cipher, size: int) -> Sums:
-        return Sums(size, b64decode(self.decrypt(cipher)[0]))
+    def read_statements(self, cipher: Cipher, statement_count: int) -> Sums:
+        [encoded] = self.decrypt(cipher)
+        return Sums(statement_count, b64decode(encoded))
 
     def write_statements(self, cipher: Cipher, sums: Sums) -> None:
         self.encrypt(cipher, [b64encode(sums.to_bytes()).decode()])
@@ -89,15 +99,15 @@ def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> 
     """Record that the member has answered the consultation. Raises Conflict if they already had."""
     row = {"consultation_id": consultation_id, "member_id": member_id}
     # The insert finds an earlier answer under the same id, but not one from before a merge.
-    has_duplicates = len(with_merged_ids(session, [member_id])) > 1
-    is_repeat = has_duplicates and has_answered(session, consultation_id, member_id)
+    has_merged_records = len(with_merged_ids(session, [member_id])) > 1
+    is_repeat = has_merged_records and has_answered(session, consultation_id, member_id)
     if is_repeat or not insert_ignore(session, Respondent, [row], returning="member_id"):
         raise Conflict(
             "already_answered", "The member has already answered. The first answer counts."
         )
 
 
-def read_ballot(
+def validate_ballot(
     session: Session, consultation_id: UUID, answers: Sequence[StatementAnswer]
 ) -> list[int | None]:
     """Return a ballot's value for each statement, with None for those that it does not answer.
@@ -110,7 +120,8 @@ def read_ballot(
         raise invalid("ballot", "A statement is repeated. Answer each statement once.")
     if values.keys() - set(statement_ids):
         raise invalid("ballot", "A statement is unknown. Answer only those of this consultation.")
-    if len(values) < (needed := min(MIN_ANSWERS, len(statement_ids))):
+    needed = min(MIN_ANSWERS, len(statement_ids))
+    if len(values) < needed:
         raise invalid("ballot", f"Answer at least {needed} statements.")
     return [values.get(statement_id) for statement_id in statement_ids]
 
@@ -123,9 +134,14 @@ def statement_sums(session: Session, cipher: Cipher, consultation: Consultation)
 
 
 def lock_box(session: Session, consultation: Consultation) -> BallotBox:
-    """Lock and return the ballot box. A new box has no sums, so the caller must write them."""
+    """Lock and return the ballot box, which is created for the first answer.
+
+    A box whose `answers` is 0 has nothing to decrypt. The caller then starts from empty sums, and
+    must write them to the box before the commit.
+    """
     key = {"id": consultation.id}
-    if box := session.scalar(LOCKED_BOX, key):
+    box = session.scalar(LOCKED_BOX, key)
+    if box is not None:
         return box
     empty = BallotBox(consultation_id=consultation.id, answers=0, sums=b"")
     insert_ignore(session, BallotBox, [empty], returning="consultation_id")

@@ -30,7 +30,8 @@ def add_statement(
     statements = consultation.statements
 
     def check() -> None:
-        consultation.touch_draft()
+        consultation.require_draft()
+        consultation.mark_edited()
         if len(statements) >= MAX_STATEMENTS:
             raise invalid("text", f"The draft has {MAX_STATEMENTS} statements. Remove one first.")
         _check_new_text(consultation, text)
@@ -55,18 +56,19 @@ def add_statement(
 
 
 def reword_statement(consultation: Consultation, statement_id: UUID, text: str) -> None:
-    statement = _find_statement(consultation, statement_id)
+    statement = _statement_to_edit(consultation, statement_id)
     if text != statement.text:
         _check_new_text(consultation, text)
         statement.text = text
 
 
 def remove_statement(consultation: Consultation, statement_id: UUID) -> None:
-    consultation.statements.remove(_find_statement(consultation, statement_id))
+    consultation.statements.remove(_statement_to_edit(consultation, statement_id))
 
 
-def _find_statement(consultation: Consultation, statement_id: UUID) -> Statement:
-    consultation.touch_draft()
+def _statement_to_edit(consultation: Consultation, statement_id: UUID) -> Statement:
+    consultation.require_draft()
+    consultation.mark_edited()
     for statement in consultation.statements:
         if statement.id == statement_id:
             return statement

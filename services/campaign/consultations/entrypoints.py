@@ -1,3 +1,10 @@
+"""The routes with which officers run a consultation, and members answer it.
+
+A member answers either on their own pages (`/me/…`), or through a mailed link, whose token is valid
+for that one consultation. Those routes are `untraced`, so that no log or trace shows who answered
+when.
+"""
+
 from typing import Annotated
 from uuid import UUID
 
@@ -15,21 +22,21 @@ from infra.service import Service, http, internal_rpc, timer
 from infra.transport.http import RawResponse, exports
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.consultations import board_answers, drafts, schemas, use_cases
+from services.campaign.consultations.lists import list_consultations, list_own_questions
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import (
     describe_consultation,
-    list_consultations,
-    list_own_questions,
     results_table,
     show_question,
     show_results,
 )
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.known_members import signed_in_member
-from services.campaign.proposals.outcomes import release_proposals, take_down_statements
+from services.campaign.proposals.upkeep import release_proposals, take_down_statements
 
 
 def check_consultation_visible(caller: Caller, tree: Tree, consultation: Consultation) -> None:
+    """Let the units that ask or are asked read a consultation, and those above and below them."""
     if not consultation.concerns(tree, caller.unit):
         raise recheck_after_pending_events(
             Forbidden("The consultation does not include the token's unit or any below it.")
@@ -76,7 +83,8 @@ class ConsultationEntrypoints(Service):
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
     ) -> schemas.ConsultationResponse:
         """Change a draft's question."""
-        consultation.touch_draft()
+        consultation.require_draft()
+        consultation.mark_edited()
         consultation.question = body.question
         return describe_consultation(tree, consultation)
 
@@ -115,6 +123,7 @@ class ConsultationEntrypoints(Service):
         body: schemas.StatementChange,
     ) -> schemas.ConsultationResponse:
         """Change the wording of a statement in a draft."""
+        # `statement_id` needs no access check, since it is looked up only in this consultation.
         drafts.reword_statement(consultation, statement_id, body.text)
         return describe_consultation(tree, consultation)
 
@@ -229,11 +238,8 @@ class ConsultationEntrypoints(Service):
         """
         statements = use_cases.take_down_texts(consultation, body.part)
         take_down_statements(session, consultation.unit, statements)
-        if body.part == "all" and consultation.status == "open":
-            close_early(session, tree, self.data_cipher(), consultation)
-        elif body.part == "all" and consultation.status != "closed":
-            use_cases.withdraw_consultation(session, consultation, REMOVED)
-            release_proposals(session, consultation)
+        if body.part == "all":
+            self._end_after_takedown(session, tree, consultation)
         return describe_consultation(tree, consultation)
 
     @http("GET", "/board-answers/latest", "campaign:report")
@@ -332,16 +338,31 @@ class ConsultationEntrypoints(Service):
 
     @timer(interval=5, eager=True)
     def open_and_close(self) -> bool:
+        # Each call opens or closes one consultation whose time has come.
         with self.database.transaction() as session:
             was_due = open_or_close_one(session, self.units.tree(session), self.data_cipher())
+            # A transaction that found no work must not keep an idle service's jobs polling often.
             session.info[UNCHANGED] = not was_due
         return was_due
+
+    def _end_after_takedown(self, session: Session, tree: Tree, consultation: Consultation) -> None:
+        """Close an open consultation, which keeps its result, or withdraw one that never opened.
+
+        If the closing time has passed, no answers are accepted, and the job counts the ballots.
+        """
+        if consultation.status == "open":
+            close_early(session, tree, self.data_cipher(), consultation)
+        elif consultation.status in ("draft", "planned", "withdrawn"):
+            use_cases.withdraw_consultation(session, consultation, REMOVED)
+            release_proposals(session, consultation)
 
     def _answer(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
     ) -> Created[schemas.ConsultationAnswerResponse]:
-        # Whoever changes a member's e-mail address could answer in their name, so such an answer is
-        # refused. Wait for the news of that change, because an answer cannot be taken back.
+        # An answer is refused if somebody else has changed the member's e-mail address, since that
+        # person could be the one who answers. Campaign learns of the change from an event, and an
+        # answer cannot be taken back. So first wait until membership's earlier events have been
+        # handled. This raises Unavailable if they are late.
         self.event_wait.require_current("membership")
         with self.database.transaction() as session:
             tree = self.units.tree(session)
@@ -351,6 +372,11 @@ class ConsultationEntrypoints(Service):
         return Created(schemas.ConsultationAnswerResponse(), is_new=True)
 
     def _member_with_link(self) -> UUID:
+        """Return the id of the member to whom the caller's link was mailed.
+
+        A link's token has the consultation's id as its `resource`. Before any route runs,
+        `Caller.check_resource` refuses such a token unless that id is in the URL.
+        """
         if self.caller.resource is None:
             raise Forbidden("Members answer for themselves. Use the token of the member's link.")
         return UUID(self.caller.subject)

@@ -13,8 +13,8 @@ from services.campaign.consultations.ballots import (
     BallotBox,
     add_respondent,
     lock_box,
-    read_ballot,
     statement_sums,
+    validate_ballot,
 )
 from services.campaign.consultations.common_ground import summarise
 from services.campaign.consultations.models import Consultation
@@ -23,14 +23,14 @@ from services.campaign.consultations.schemas import ConsultationAnswerRequest
 
 
 @dataclass(frozen=True)
-class _Poll:
+class _Counter:
     session: Session
     cipher: Cipher
     consultation: Consultation
 
 
-class OptionPoll(_Poll):
-    """A consultation in which each member chooses one option."""
+class OptionCounter(_Counter):
+    """Counts a consultation in which each member chooses one option."""
 
     def add_answer(self, member_id: UUID, answer: ConsultationAnswerRequest) -> None:
         size = len(self.consultation.options)
@@ -40,25 +40,25 @@ class OptionPoll(_Poll):
             raise invalid("option", "There is no such option.")
         add_respondent(self.session, self.consultation.id, member_id)
         box = lock_box(self.session, self.consultation)
-        sums = box.read(self.cipher) if box.answers else [0] * size
+        sums = box.read_option_counts(self.cipher) if box.answers else [0] * size
         sums[answer.option] += 1
-        box.write(self.cipher, sums)
+        box.write_option_counts(self.cipher, sums)
 
     def store_result(self) -> None:
         size = len(self.consultation.options)
         box = self.session.get(BallotBox, self.consultation.id)
-        counts = box.read(self.cipher) if box else [0] * size
+        counts = box.read_option_counts(self.cipher) if box else [0] * size
         shown = counts if sum(counts) >= MIN_PEOPLE else [None] * size
         self.consultation.results = [sum(counts), *shown]
 
 
-class StatementPoll(_Poll):
-    """A consultation in which each member agrees with, disagrees with or passes on statements."""
+class StatementCounter(_Counter):
+    """Counts a consultation in which each member agrees, disagrees or passes on statements."""
 
     def add_answer(self, member_id: UUID, answer: ConsultationAnswerRequest) -> None:
         if answer.option is not None:
             raise invalid("option", "The consultation has no options. Send only `ballot`.")
-        ballot = read_ballot(self.session, self.consultation.id, answer.ballot or [])
+        ballot = validate_ballot(self.session, self.consultation.id, answer.ballot or [])
         add_respondent(self.session, self.consultation.id, member_id)
         box = lock_box(self.session, self.consultation)
         sums = box.read_statements(self.cipher, len(ballot)) if box.answers else Sums(len(ballot))
@@ -72,7 +72,9 @@ class StatementPoll(_Poll):
         self.consultation.results = [sums.total().people]
 
 
-POLLS: dict[str, type[OptionPoll | StatementPoll]] = {
-    "options": OptionPoll,
-    "statements": StatementPoll,
-}
+def ballot_counter(
+    session: Session, cipher: Cipher, consultation: Consultation
+) -> OptionCounter | StatementCounter:
+    if consultation.kind == "options":
+        return OptionCounter(session, cipher, consultation)
+    return StatementCounter(session, cipher, consultation)

@@ -1,3 +1,20 @@
+"""The tables of a consultation, and the rules for its status and for whom it asks.
+
+`status` follows the clock. Every few seconds, a job catches up with it, and publishes the events:
+
+    status     when                                 what is stored
+    draft      `is_draft`                           `opens_at` and `closes_at` are placeholders
+    planned    before `opens_at`                    the real `opens_at` and `closes_at`
+    open       from `opens_at`                      the job sets `opened_at`, `units_at_opening`
+    closed     from `closes_at`                     the job counts, and sets `closed_at`, `results`
+    withdrawn  instead of being counted             `withdrawal_reason`
+
+For a moment, a consultation can therefore be closed, but not yet counted.
+
+The columns `answer_due_on`, `answer_text` and `answered_on` concern the board's answer to the
+result. The members' own answers are in `ballots.py`.
+"""
+
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -19,9 +36,10 @@ MIN_ANSWERS = 7
 """How many statements a ballot must answer, unless the consultation has fewer."""
 
 Results = list[int | None]
-"""The total number of answers, followed by the count for each option.
+"""The number of ballots, followed by the count for each option, such as [5, 3, 2].
 
-The option counts are None if fewer than five members answered.
+The counts are None if fewer than five members answered. A consultation with statements has only
+the first number. Read it with `Consultation.ballot_count` and `Consultation.option_counts`.
 """
 
 
@@ -65,11 +83,14 @@ class Consultation(Replayable):
     question: Mapped[str] = mapped_column(String(500))
     options: Mapped[list[str]] = mapped_column(JSON)
     units: Mapped[list[str]] = mapped_column(JSON)
+    # The codes of `units` and of all units below them at the opening, so that moving a unit later
+    # does not change who may answer. None before the opening, and if the whole party is asked.
     units_at_opening: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     opens_at: Mapped[datetime] = mapped_column(UtcDateTime)
     closes_at: Mapped[datetime] = mapped_column(UtcDateTime)
     extended_from: Mapped[datetime | None] = mapped_column(UtcDateTime)
     edited_on: Mapped[date | None]
+    # A hash of the request that created the consultation, by which a retry is recognised.
     digest: Mapped[bytes | None]
     opened_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
@@ -91,7 +112,18 @@ class Consultation(Replayable):
         return "options" if self.options else "statements"
 
     @property
+    def ballot_count(self) -> int | None:
+        """How many members answered, or None until the ballots have been counted."""
+        return self.results[0] if self.results else None
+
+    @property
+    def option_counts(self) -> list[int | None]:
+        """How many members chose each option. Each is None until it has been published."""
+        return self.results[1:] if self.results else [None] * len(self.options)
+
+    @property
     def min_answers(self) -> int:
+        """How many statements a ballot must answer."""
         return min(MIN_ANSWERS, len(self.statements))
 
     @property
@@ -113,20 +145,26 @@ class Consultation(Replayable):
 
     @property
     def opening(self) -> datetime:
-        """The actual opening time: `opens_at`, or the time of creation if that was later."""
+        """The instant that decides who may answer.
+
+        It is normally `opens_at`. If an officer schedules the consultation at 14:00 with an
+        `opens_at` of 09:00, it opens at once, and `opened_at` is 14:00.
+        """
         return self.opened_at or self.opens_at
 
     def admits(self, confirmed_at: datetime | None) -> bool:
         """Return whether a member was confirmed by the opening, which is required to answer."""
         return confirmed_at is not None and confirmed_at <= self.opening
 
-    def touch_draft(self) -> None:
-        """Note a change, which postpones the draft's deletion. Raises Conflict if not a draft."""
+    def require_draft(self) -> None:
         if self.status != "draft":
             raise Conflict(
                 "consultation_not_draft",
                 f"The consultation is {self.status}. Only a draft can be changed.",
             )
+
+    def mark_edited(self) -> None:
+        """Postpone the draft's deletion, which comes DRAFT_LIFETIME after the last edit."""
         self.edited_on = clock.today()
 
     def extend(self, closes_at: datetime) -> None:

@@ -1,39 +1,26 @@
-"""Lists consultations and shows their results, to officers and to the members who are asked."""
+"""Turns a consultation and its result into responses and tables, for officers and members."""
 
 from collections.abc import Sequence
-from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Text, cast, exists, func, or_, select
-from sqlalchemy.orm import Session, selectinload
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
-from infra.database.paging import Page, page
-from infra.database.queries import bool_filter, related_unit_condition, subtree_condition
-from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
-from services.campaign.consultations.board_answers import UNANSWERED_CONDITION, answering_unit
-from services.campaign.consultations.models import AskedUnit, Consultation
+from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.schemas import (
     ConsultationResponse,
-    ConsultationsQuery,
-    OwnQuestionResponse,
     QuestionResponse,
     ResultsResponse,
     StatementResponse,
     StatementResult,
 )
 from services.campaign.known_members import (
-    CurrentMember,
-    MemberUnit,
     has_imposed_address,
-    unit_recorded_at,
 )
-
-VISIBLE_AFTER_ANSWER = timedelta(days=30)
-"""How long members see a result after the board's answer, or after that answer was due."""
 
 
 def describe_consultation(tree: Tree, consultation: Consultation) -> ConsultationResponse:
@@ -49,60 +36,20 @@ def _describe_statements(tree: Tree, consultation: Consultation) -> list[Stateme
     return described
 
 
-def list_consultations(
-    session: Session, tree: Tree, query: ConsultationsQuery
-) -> Page[Consultation]:
-    """Return the consultations addressed to a unit, its ancestors or its descendants.
-
-    They are sorted by opening time, latest first. Drafts of the units above are left out, and so
-    are drafts that were discarded.
-    """
-    related_condition = related_unit_condition(AskedUnit.unit, tree, query.unit)
-    asks_condition = exists().where(AskedUnit.consultation_id == Consultation.id)
-    local_condition = ~asks_condition.where(AskedUnit.unit.in_(tree.path(query.unit)))
-    statement = select(Consultation).where(
-        asks_condition.where(related_condition), bool_filter(local_condition, query.local)
-    )
-    from_subtree_condition = subtree_condition(Consultation.unit, tree, query.unit)
-    statement = statement.where(
-        ~Consultation.is_draft | (from_subtree_condition & Consultation.withdrawal_reason.is_(None))
-    ).options(selectinload(Consultation.statements))
-    if query.unanswered is not None:
-        units = [
-            unit for unit in tree.subtree(query.unit) if answering_unit(tree, unit) == query.unit
-        ]
-        answer_owed_condition = UNANSWERED_CONDITION & Consultation.unit.in_(units)
-        statement = statement.where(bool_filter(answer_owed_condition, query.unanswered))
-    now = clock.now()
-    if query.status == "withdrawn":
-        statement = statement.where(Consultation.withdrawal_reason.is_not(None))
-    elif query.status is not None:
-        statement = statement.where(
-            Consultation.withdrawal_reason.is_(None),
-            bool_filter(Consultation.is_draft.is_(True), query.status == "draft"),
-        )
-    if query.status == "planned":
-        statement = statement.where(Consultation.opens_at > now)
-    elif query.status == "open":
-        statement = statement.where(Consultation.opens_at <= now, Consultation.closes_at > now)
-    elif query.status == "closed":
-        statement = statement.where(Consultation.closes_at <= now)
-    return page(session, statement, (Consultation.opens_at, Consultation.id), query)
-
-
 def show_results(session: Session, tree: Tree, consultation: Consultation) -> ResultsResponse:
     """Return a consultation's result. Until the close, it has only the number of answers."""
-    so_far = select(BallotBox.answers).filter_by(consultation_id=consultation.id)
-    final = consultation.results
-    answers, *counts = final or [session.scalar(so_far), *[None] * len(consultation.options)]
+    answers = consultation.ballot_count
+    if answers is None:
+        so_far = select(BallotBox.answers).filter_by(consultation_id=consultation.id)
+        answers = session.scalar(so_far) or 0
     stored = consultation.statement_result
     result = schema_of(StatementResult, ignore_unknown=True).load(stored) if stored else None
     return from_attributes(
         ResultsResponse,
         consultation,
         name=tree.check_known(consultation.unit).name,
-        answers=answers or 0,
-        counts=counts,
+        answers=answers,
+        counts=consultation.option_counts,
         is_final=consultation.results is not None,
         consultation_id=consultation.id,
         statements=_describe_statements(tree, consultation),
@@ -136,42 +83,15 @@ def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
     return rows
 
 
-def list_own_questions(
-    session: Session, tree: Tree, member: CurrentMember
-) -> list[OwnQuestionResponse]:
-    """Return a member's open consultations and still visible results, latest closing first."""
-    now = clock.now()
-    units = session.scalars(select(MemberUnit.unit).filter_by(member_id=member.id)).all()
-    recorded = cast(Consultation.units_at_opening, Text)
-    asked_condition = exists().where(
-        AskedUnit.consultation_id == Consultation.id,
-        AskedUnit.unit.in_({code for unit in units for code in tree.path(unit)}),
-    )
-    today = clock.today()
-    answer_day = func.coalesce(Consultation.answered_on, Consultation.answer_due_on, today)
-    query = select(Consultation).where(
-        or_(asked_condition, *(recorded.contains(f'"{unit}"') for unit in units)),
-        ~Consultation.is_draft,
-        Consultation.withdrawal_reason.is_(None),
-        Consultation.opens_at <= now,
-        answer_day > today - VISIBLE_AFTER_ANSWER,
-    )
-    return [
-        OwnQuestionResponse(
-            id=consultation.id, **vars(show_question(session, tree, consultation, member.id))
-        )
-        for consultation in session.scalars(
-            query.order_by(Consultation.closes_at.desc(), Consultation.id)
-        )
-        if consultation.admits(member.confirmed_at)
-        and consultation.asks(tree, unit_recorded_at(session, member.id, consultation.opening))
-    ]
-
-
 def show_question(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID
 ) -> QuestionResponse:
-    """Return the question, whether the member has answered, and any published results."""
+    """Return the question, whether the member has answered, and any published results.
+
+    Before the close, a consultation with statements also shows how many have answered so far.
+    `has_imposed_address` says that the member cannot answer, because somebody else has changed
+    their e-mail address, or how they sign in, since the opening.
+    """
     answers = None
     counts = None
     statement_result = None

@@ -16,7 +16,7 @@ from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.ballots import delete_ballots
 from services.campaign.consultations.events import ConsultationClosed, OptionCount
-from services.campaign.consultations.kinds import POLLS
+from services.campaign.consultations.kinds import ballot_counter
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schemas import ResultsResponse
@@ -76,7 +76,7 @@ def _close_one(session: Session, tree: Tree, cipher: Cipher, now: datetime) -> b
 def _close(
     session: Session, tree: Tree, cipher: Cipher, consultation: Consultation, now: datetime
 ) -> None:
-    POLLS[consultation.kind](session, cipher, consultation).store_result()
+    ballot_counter(session, cipher, consultation).store_result()
     consultation.closed_at = now
     consultation.answer_due_on = clock.day_of(now) + timedelta(days=PROGRAMME.board_answer_days)
     delete_ballots(session, consultation.id)

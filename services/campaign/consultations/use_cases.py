@@ -1,3 +1,9 @@
+"""Plans, opens, withdraws and takes down consultations, and receives the members' answers.
+
+Every consultation is first stored as a draft. If the request has times, the draft is scheduled at
+once. Otherwise officers edit its statements, and schedule it later with `open_draft`.
+"""
+
 from datetime import UTC, datetime
 from uuid import UUID
 
@@ -26,7 +32,7 @@ from services.campaign.consultations.events import (
     ConsultationOpened,
     ConsultationWithdrawn,
 )
-from services.campaign.consultations.kinds import POLLS
+from services.campaign.consultations.kinds import ballot_counter
 from services.campaign.consultations.models import MAX_DURATION, AskedUnit, Consultation, Statement
 from services.campaign.consultations.schemas import (
     MIN_STATEMENTS,
@@ -56,7 +62,7 @@ def plan_consultation(
         question=request.question,
         options=request.options or [],
         units=request.units or [request.unit],
-        opens_at=now,
+        opens_at=now,  # A draft's times are placeholders, until `_schedule` replaces them.
         closes_at=now,
         is_draft=True,
         digest=digest(request),
@@ -67,6 +73,7 @@ def plan_consultation(
         check=lambda: _check_request(tree, request),
         is_replay=lambda stored: stored.digest == draft.digest,
     )
+    # A new `created.value` is not attached to the session, so changes to it would not be saved.
     consultation = session.get_one(Consultation, request.id)
     if created.is_new:
         for text in request.statements or ():
@@ -87,11 +94,20 @@ def _check_request(tree: Tree, request: ConsultationRequest) -> None:
                 raise invalid(name, "Is missing. Only a draft with statements has no times.")
 
 
-def _has_times(stored: Consultation, opens_at: datetime, closes_at: datetime) -> bool:
-    """Return whether the consultation was scheduled with these times, even if its end has moved."""
-    closed_early = stored.closed_at == stored.closes_at and stored.closes_at < closes_at
-    has_same_end = closed_early or closes_at == (stored.extended_from or stored.closes_at)
-    return not stored.is_draft and stored.opens_at == opens_at and has_same_end
+def _was_scheduled_with(stored: Consultation, opens_at: datetime, closes_at: datetime) -> bool:
+    """Return whether an earlier request scheduled the consultation with these times.
+
+    The close may have moved since. Suppose that it was scheduled for 20 May. After an extension,
+    `extended_from` is 20 May. After an early close on 15 May, both `closes_at` and `closed_at` are
+    15 May, and the scheduled time is lost, so any later time is accepted.
+    """
+    if stored.is_draft or stored.opens_at != opens_at:
+        return False
+    was_closed_early = stored.closed_at == stored.closes_at
+    if was_closed_early and closes_at > stored.closes_at:
+        return True
+    scheduled_close = stored.extended_from or stored.closes_at
+    return closes_at == scheduled_close
 
 
 def open_draft(
@@ -102,16 +118,18 @@ def open_draft(
     The caller must hold the consultation's row lock.
     """
     units = request.units or consultation.units
-    is_repeat = _has_times(consultation, request.opens_at, request.closes_at)
-    if is_repeat and units == consultation.units and consultation.status != "withdrawn":
+    has_same_times = _was_scheduled_with(consultation, request.opens_at, request.closes_at)
+    if has_same_times and units == consultation.units and consultation.status != "withdrawn":
         return
-    consultation.touch_draft()
+    consultation.require_draft()
+    consultation.mark_edited()
     tree.check_active_on(consultation.unit, clock.today())
     _ask_units(session, tree, consultation, units)
     _schedule(session, consultation, request.opens_at, request.closes_at)
 
 
 def _ask_units(session: Session, tree: Tree, consultation: Consultation, units: list[str]) -> None:
+    """Set the units whose members are asked. They must lie within the unit that asks."""
     for index, unit in enumerate(units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
         if not tree.within(unit, consultation.unit):
@@ -177,15 +195,22 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
 
 
 def take_down_texts(consultation: Consultation, part: str) -> list[Statement]:
-    """Overwrite the consultation's own texts in `part`, and return the statements in `part`."""
+    """Replace the texts that `part` names with "Removed", except for statements.
+
+    `part` is "all", "question", "board_answer" or a statement's id. The statements that it names
+    are returned unchanged. The caller passes them to `take_down_statements`, which needs their
+    texts in order to find the proposals that they were made from.
+    """
     statements = [
         statement for statement in consultation.statements if part in ("all", str(statement.id))
     ]
     if part == "all":
         consultation.question = REMOVED
         consultation.options = [REMOVED] * len(consultation.options)
-        consultation.answer_text = consultation.answer_text and REMOVED
-        consultation.withdrawal_reason = consultation.withdrawal_reason and REMOVED
+        if consultation.answer_text:
+            consultation.answer_text = REMOVED
+        if consultation.withdrawal_reason:
+            consultation.withdrawal_reason = REMOVED
     elif part == "question":
         consultation.question = REMOVED
     elif part == "board_answer" and consultation.answer_text:
@@ -217,14 +242,15 @@ def answer_consultation(
         raise NotFound("There is no such consultation.")
     member = resolve_respondent(session, member_id)
     _check_respondent(session, tree, consultation, member_id, member)
-    POLLS[consultation.kind](session, cipher, consultation).add_answer(member.id, answer)
+    # This also records that the member has answered, and refuses a second answer.
+    ballot_counter(session, cipher, consultation).add_answer(member.id, answer)
     session.flush()
 
 
 def _check_respondent(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID, member: CurrentMember
 ) -> None:
-    """Raise unless the member may answer now."""
+    """Raise unless the member may answer now. `member_id` is the id in the caller's token."""
     if consultation.status != "open":
         raise Conflict(
             "consultation_not_open",
@@ -243,6 +269,7 @@ def _check_respondent(
                 "The consultation does not ask the unit you had when it opened.", code="not_asked"
             )
         )
+    # Whoever changes a member's e-mail address could use it to answer in the member's name.
     # Check both ids, because a token that was issued before a merge still names the duplicate.
     if has_imposed_address(session, {member_id, member.id}, consultation.opening):
         raise Forbidden(
@@ -253,10 +280,15 @@ def _check_respondent(
 
 
 def resolve_respondent(session: Session, member_id: UUID) -> CurrentMember:
-    """Return the member after merges. Raises Forbidden if they have left, or Invalid if unknown."""
+    """Return the current member that the id leads to, following any merge of duplicate records.
+
+    Raises Forbidden if they have left or were erased, and Invalid if the id is unknown.
+    """
     member = find_current_member(session, member_id)
     if member is None:
         raise recheck_after_pending_events(Forbidden(FORMER_MEMBER, code="membership_ended"))
-    if member.id == member_id and member.unit is None:
+    # An id that no event has mentioned is returned as it is, without a unit.
+    is_unknown = member.id == member_id and member.unit is None
+    if is_unknown:
         raise unknown_member("member_id")
     return member

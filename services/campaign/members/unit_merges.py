@@ -20,7 +20,7 @@ from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.workplaces import Workplace
 from services.campaign.hosting.offers import HostOffer
 from services.campaign.proposals.models import Proposal
-from services.campaign.proposals.outcomes import hand_over_proposals
+from services.campaign.proposals.upkeep import hand_over_proposals
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:

@@ -44,6 +44,7 @@ def set_author(session: Session, cipher: Cipher, proposal: Proposal, member_id: 
     The caller must hold the lock for proposals.
     """
     for slot in _slots(member_id, proposal.week):
+        # `derive_all` gives the slot's index under every data key, including older keys.
         taken_condition = exists().where(Proposal.author_index.in_(cipher.derive_all(slot)))
         if not session.scalar(select(taken_condition)):
             _write(cipher, proposal, AuthorData(member_id=str(member_id), slot=slot))
@@ -85,13 +86,17 @@ def find_authors(session: Session, cipher: Cipher, ids: Collection[UUID]) -> dic
     for proposal_id, encrypted in session.execute(query).all():
         if (author_id := read_author(cipher, encrypted)) != NOBODY:
             current_id = resolve_member_ids(session, [author_id])[author_id]
+            # `own_ids` leaves out a merge that can still be undone, since it may be a mistake.
             if current_id is not None and author_id in own_ids(session, current_id):
                 authors[str(proposal_id)] = current_id
     return authors
 
 
 def erase_authors(session: Session, cipher: Cipher, member_ids: Collection[UUID]) -> None:
-    """Remove erased members' ids. The texts stay, since a vanishing text would name its author."""
+    """Remove erased members' ids from their proposals.
+
+    The texts stay. If a text vanished when a member was erased, officers could tell who wrote it.
+    """
     erased_ids = with_merged_ids(session, member_ids)
     # Thousands can be erased at once, and trying all their slots would be slower than decrypting.
     for proposal_id, encrypted in _lock_authors(session):

@@ -14,14 +14,14 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import check_organiser
 from services.campaign.hosting.led_activities.use_cases import get_accepted
 from services.campaign.known_members import lock_merges, signed_in_member
-from services.campaign.proposals import outcomes, queries, schemas, submissions
+from services.campaign.proposals import outcomes, queries, schemas, submissions, upkeep
 from services.campaign.proposals.authors import find_authors
 from services.campaign.proposals.models import Proposal
 from services.campaign.proposals.schemas import ProposalCount, ProposalReceipt, ProposalRequest
 
 
 class ProposalEntrypoints(Service):
-    """Routes that an author calls are `anonymous`, so that no log or trace shows who called."""
+    """Routes that an author calls are `untraced`, so that no log or trace shows who called."""
 
     @http("POST", "/me/proposals", "me", response=ProposalReceipt, untraced=True)
     def submit_own_proposal(
@@ -203,10 +203,13 @@ class ProposalEntrypoints(Service):
     @timer(interval=3600)
     def pass_up_from_closed_units(self) -> bool:
         with self.database.transaction() as session:
-            outcomes.pass_up_from_closed_units(session, self.units.tree(session))
+            upkeep.pass_up_from_closed_units(session, self.units.tree(session))
         return False
 
     @timer(interval=3600, eager=True)
     def delete_expired_proposals(self) -> bool:
         with self.database.transaction() as session:
-            return outcomes.delete_abandoned_draft(session) or submissions.delete_expired(session)
+            # Abandoned draft consultations go first, one in each call.
+            if upkeep.delete_abandoned_draft(session):
+                return True
+            return submissions.delete_expired(session)

@@ -1,29 +1,30 @@
-"""What officers do with proposals: answer, decline, pass up, include in a consultation, or join.
+"""What officers do with the proposals in an inbox, and how the authors learn the outcome.
 
-Each action except deletion applies to the named proposals and to the duplicates that are joined to
-them, and returns how many proposals that is. Repeating such an action changes nothing.
+A proposal waits in the inbox of its `to_unit`. An officer answers or declines it, passes it to a
+unit above, or includes it as a statement in a draft consultation. Proposals that say the same can
+be joined: each *duplicate* then has the `original_id` of the *original*, and shares its outcome.
+
+Each action except deletion applies to the named proposals and to their duplicates, and returns how
+many proposals that is. A duplicate that gets an outcome without its original becomes a separate
+proposal again. Repeating an action changes nothing.
 """
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, invalid, recheck_after_pending_events
-from infra.database.job_records import skip_failed_records, take_batch, take_first
-from infra.domain.takedowns import REMOVED
+from infra.database.job_records import take_batch
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
-from services.campaign.consultations.board_answers import answering_unit
 from services.campaign.consultations.drafts import add_statement
 from services.campaign.consultations.models import (
-    DRAFT_LIFETIME,
-    AskedUnit,
     Consultation,
     Statement,
 )
@@ -37,13 +38,19 @@ from services.campaign.proposals.submissions import check_topic
 def answer_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalAnswerRequest
 ) -> int:
-    proposals = _lock_reachable(session, tree, caller, request.ids)
-    outcome = (request.text, request.is_declined)
-    new = [proposal for proposal in proposals if (proposal.answer, proposal.is_declined) != outcome]
-    _check_waiting(new)
-    for proposal in new:
-        proposal.answer, proposal.is_declined = outcome
-    _announce_outcome(session, new)
+    proposals = _lock_and_authorise(session, tree, caller, request.ids)
+    _detach_lone_duplicates(proposals)
+    # A repeated request finds that the proposals already have this answer.
+    to_answer = [
+        proposal
+        for proposal in proposals
+        if proposal.answer != request.text or proposal.is_declined != request.is_declined
+    ]
+    _check_waiting(to_answer)
+    for proposal in to_answer:
+        proposal.answer = request.text
+        proposal.is_declined = request.is_declined
+    _announce_outcome(session, to_answer)
     return len(proposals)
 
 
@@ -53,14 +60,18 @@ def pass_proposals(
     proposals = _lock(session, request.ids)
     to_pass = [proposal for proposal in proposals if proposal.to_unit != request.to_unit]
     for proposal in proposals:
-        # After the first request, the caller's token no longer covers `to_unit`.
-        caller.require_access(tree, proposal.to_unit if proposal in to_pass else proposal.unit)
+        if proposal in to_pass:
+            caller.require_access(tree, proposal.to_unit)
+        else:
+            # A branch that repeats its request has no access to the district's inbox, where the
+            # proposal now is. Access to the unit that the proposal came from is then enough.
+            caller.require_access(tree, proposal.unit)
         if not tree.within(proposal.to_unit, request.to_unit):
             raise recheck_after_pending_events(
                 invalid("to_unit", "Choose a unit above the one that has it now.")
             )
     _check_waiting(to_pass)
-    _separate_from_others(to_pass)
+    _detach_lone_duplicates(to_pass)
     for proposal in to_pass:
         proposal.to_unit = request.to_unit
     _alert_authors(session, to_pass)
@@ -70,46 +81,60 @@ def pass_proposals(
 def include_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalInclusionRequest
 ) -> int:
-    """Add statements to a draft. The authors are not mailed until the consultation opens."""
+    """Make each proposal a statement in a draft or, with `request.text`, all of them one statement.
+
+    The authors are not mailed until the consultation opens (see `announce_opened`).
+    """
     draft = session.get(Consultation, request.consultation_id, with_for_update=True)
-    proposals = _lock_reachable(session, tree, caller, request.ids)
+    proposals = _lock_and_authorise(session, tree, caller, request.ids)
+    _detach_lone_duplicates(proposals)
     if draft is None or any(proposal.to_unit != draft.unit for proposal in proposals):
         raise invalid("consultation_id", "Choose a draft of the unit that has the proposals.")
-    included = {statement.id for statement in draft.statements}
-    new = [proposal for proposal in proposals if proposal.statement_id not in included]
-    _check_waiting(new)
-    originals = [proposal for proposal in new if proposal.original_id is None]
-    for original in originals[:1] if request.text else originals:
-        draft.touch_draft()
-        text = request.text or original.text
-        same = next(
-            (
-                draft_statement
-                for draft_statement in draft.statements
-                if draft_statement.text == text
-            ),
-            None,
-        )
-        statement = same or add_statement(
-            session,
-            draft,
-            text,
-            origin=original.source,
-            origin_unit=None if original.source == "member" else original.unit,
-            origin_on=original.meeting_on,
-        )
-        for proposal in new:
-            if request.text or original.id in (proposal.id, proposal.original_id):
+    statement_ids = {statement.id for statement in draft.statements}
+    to_include = [proposal for proposal in proposals if proposal.statement_id not in statement_ids]
+    _check_waiting(to_include)
+    originals = [proposal for proposal in to_include if proposal.original_id is None]
+    if request.text and originals:
+        statement = _find_or_add_statement(session, draft, request.text, made_from=originals[0])
+        for proposal in to_include:
+            proposal.statement_id = statement.id
+    else:
+        for original in originals:
+            statement = _find_or_add_statement(session, draft, original.text, made_from=original)
+            duplicates = [other for other in to_include if other.original_id == original.id]
+            for proposal in (original, *duplicates):
                 proposal.statement_id = statement.id
     return len(proposals)
+
+
+def _find_or_add_statement(
+    session: Session, draft: Consultation, text: str, *, made_from: Proposal
+) -> Statement:
+    draft.require_draft()
+    draft.mark_edited()
+    for statement in draft.statements:
+        if statement.text == text:
+            return statement
+    # Everybody who is asked sees a statement's origin, and a unit could hint at who wrote it.
+    origin_unit = None if made_from.source == "member" else made_from.unit
+    return add_statement(
+        session,
+        draft,
+        text,
+        origin=made_from.source,
+        origin_unit=origin_unit,
+        origin_on=made_from.meeting_on,
+    )
 
 
 def join_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalJoinRequest
 ) -> int:
+    """Make the proposals duplicates of `request.original_id`, or separate them if that is None."""
     original_id = request.original_id
     ids = [*request.ids, original_id] if original_id else request.ids
-    proposals = _lock_reachable(session, tree, caller, ids)
+    proposals = _lock_and_authorise(session, tree, caller, ids)
+    _detach_lone_duplicates(proposals)
     _check_waiting(proposals)
     if len({proposal.to_unit for proposal in proposals}) > 1:
         raise invalid("ids", "The proposals wait for different units. Choose from one inbox.")
@@ -121,9 +146,7 @@ def join_proposals(
 def classify_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalTopicRequest
 ) -> int:
-    proposals = _lock(session, request.ids)
-    for proposal in proposals:
-        caller.require_access(tree, proposal.to_unit)
+    proposals = _lock_and_authorise(session, tree, caller, request.ids)
     check_topic(session, request.topic)
     for proposal in proposals:
         proposal.topic = request.topic
@@ -132,68 +155,10 @@ def classify_proposals(
 
 def delete_proposals(session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]) -> int:
     """Delete only the named proposals. Their duplicates, statements and counts stay."""
-    _lock_reachable(session, tree, caller, ids)
+    proposals = _lock_and_authorise(session, tree, caller, ids)
+    _detach_lone_duplicates(proposals)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
     return len(set(ids))
-
-
-def take_down_statements(session: Session, unit: str, statements: Sequence[Statement]) -> None:
-    """Overwrite a unit's statements, and the proposals that they were made from."""
-    lock_proposals(session)
-    for statement in statements:
-        # A withdrawn consultation's proposals are back in the inbox, and only their text matches.
-        copy_condition = (Proposal.to_unit == unit) & (Proposal.text == statement.text)
-        sources = update(Proposal).where(copy_condition | (Proposal.statement_id == statement.id))
-        session.execute(sources.values(text=REMOVED))
-        statement.text = REMOVED
-
-
-def release_proposals(session: Session, consultation: Consultation) -> None:
-    """Return a withdrawn consultation's proposals to the inbox, since no answer will come."""
-    lock_proposals(session)
-    ids = [statement.id for statement in consultation.statements]
-    included = update(Proposal).where(Proposal.statement_id.in_(ids))
-    session.execute(included.values(statement_id=None, handled_on=None))
-    if consultation.opened_at is None:
-        # No member has seen these copies, and they must not outlive the proposals.
-        consultation.statements = [
-            statement for statement in consultation.statements if statement.origin == "board"
-        ]
-
-
-def delete_abandoned_draft(session: Session) -> bool:
-    """Delete a draft that nobody edits, and release its proposals. Return whether there was one."""
-    cutoff = clock.now() - DRAFT_LIFETIME
-    edited_on = Consultation.edited_on
-    old = select(Consultation).where(Consultation.is_draft, Consultation.opens_at <= cutoff)
-    old = old.where(edited_on.is_(None) | (edited_on < clock.day_of(cutoff)))
-    if draft := take_first(
-        session, old.with_for_update(skip_locked=True), id_column=Consultation.id
-    ):
-        release_proposals(session, draft)
-        session.execute(delete(AskedUnit).filter_by(consultation_id=draft.id))
-        session.delete(draft)
-    return draft is not None
-
-
-def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> None:
-    """Give another unit the proposals for which a closed unit still owed an outcome."""
-    lock_proposals(session)
-    # A closed unit cannot open its drafts.
-    drafts = select(Consultation).where(Consultation.unit == closed_unit, Consultation.is_draft)
-    for draft in session.scalars(drafts).all():
-        release_proposals(session, draft)
-    waiting = update(Proposal).where(Proposal.to_unit == closed_unit, Proposal.waiting_condition())
-    session.execute(waiting.values(to_unit=to_unit))
-
-
-def pass_up_from_closed_units(session: Session, tree: Tree) -> None:
-    """Give the proposals of units that closed without a merge to the nearest open unit above."""
-    unhandled = select(Proposal.to_unit).where(Proposal.handled_on.is_(None)).distinct()
-    for unit in skip_failed_records(session.scalars(unhandled).all(), Proposal.to_unit):
-        if (above := answering_unit(tree, unit)) != unit:
-            hand_over_proposals(session, unit, above)
-            session.flush()
 
 
 def find_newly_opened(session: Session) -> Sequence[Proposal]:
@@ -204,6 +169,7 @@ def find_newly_opened(session: Session) -> Sequence[Proposal]:
 
 
 def announce_opened(session: Session) -> None:
+    """Announce the outcome of included proposals once their consultation opens. A job calls it."""
     lock_proposals(session)
     _announce_outcome(session, find_newly_opened(session))
 
@@ -218,18 +184,17 @@ def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
     return [found[proposal_id] for proposal_id in dict.fromkeys([*ids, *found])]
 
 
-def _lock_reachable(
+def _lock_and_authorise(
     session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]
 ) -> list[Proposal]:
-    """Like `_lock`, but check access, and detach duplicates whose original is not among them."""
+    """Like `_lock`, but raise Forbidden unless the caller has access to each proposal's inbox."""
     proposals = _lock(session, ids)
     for proposal in proposals:
         caller.require_access(tree, proposal.to_unit)
-    _separate_from_others(proposals)
     return proposals
 
 
-def _separate_from_others(proposals: Sequence[Proposal]) -> None:
+def _detach_lone_duplicates(proposals: Sequence[Proposal]) -> None:
     """Turn each duplicate that is handled without its original into a separate proposal."""
     ids = {proposal.id for proposal in proposals}
     for proposal in proposals:
@@ -245,6 +210,11 @@ def _check_waiting(proposals: Sequence[Proposal]) -> None:
 
 
 def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
+    """Take proposals out of the inbox, tell metrics, and have their authors mailed.
+
+    A withdrawn consultation's proposals return to the inbox, and get a second outcome later.
+    `is_counted` stays true meanwhile, so that metrics counts each proposal only once.
+    """
     today = clock.today()
     for proposal in proposals:
         if not proposal.is_counted:
@@ -258,7 +228,11 @@ def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
 
 
 def _alert_authors(session: Session, proposals: Sequence[Proposal]) -> None:
-    # Proposals whose authors were erased are included, or the event would show which they are.
+    """Ask the mail service to tell the members who wrote the proposals.
+
+    The authors are secret, so `to_ids` has the proposals' ids, and mail asks for the authors in an
+    internal call. Proposals of erased members are included, or the event would show which they are.
+    """
     written_ids = [proposal.id for proposal in proposals if proposal.source == "member"]
     for ids in in_chunks(written_ids, MAX_IDS):
         outbox.append(session, MailRequested(kind="proposal_outcome", to_ids=[*ids]))

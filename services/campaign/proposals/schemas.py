@@ -13,7 +13,10 @@ MAX_ANSWER_LENGTH = 2000
 
 
 def derive_proposal_id(retry_id: UUID) -> UUID:
-    """Hash a client's id. This hides any time in it, and lets only that client repeat a request."""
+    """Hash a client's id, which may be a UUIDv7 that shows when the proposal was written.
+
+    Others see only the hash, so only that client can repeat the request.
+    """
     return uuid5(retry_id, "proposal")
 
 

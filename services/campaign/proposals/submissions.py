@@ -1,8 +1,12 @@
-"""Receives proposals from members, meetings and the doors, and deletes them."""
+"""Receives proposals from members, meetings and the doors, and deletes them.
+
+A proposal's id is derived from the client's `retry_id`, so a repeated request finds the stored
+proposal. A member has ten *slots* a week, and each of their proposals takes one (see `authors.py`).
+Meetings and the doors have no author, and are limited for each unit instead.
+"""
 
 from collections.abc import Callable
 from datetime import date
-from operator import attrgetter
 from uuid import UUID
 
 from sqlalchemy import delete, exists, func, select, update
@@ -11,7 +15,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Created
 from infra.database.attempts import DAY, MAX_DAILY_OWN_ACTIONS, check_attempts, record_attempt
-from infra.database.idempotent_create import ID_IN_USE, compared_fields, create_one
+from infra.database.idempotent_create import ID_IN_USE, create_one
 from infra.database.job_records import take_batch
 from infra.domain.takedowns import REMOVED
 from infra.events import outbox
@@ -42,10 +46,6 @@ MAX_PER_WEEK = 500
 
 DELETE_BATCH_SIZE = 500
 
-_request_values = attrgetter(
-    "source", "meeting_on", *compared_fields(DoorProposalRequest, without=["retry_id", "topic"])
-)
-
 
 def receive_from_member(
     session: Session, tree: Tree, cipher: Cipher, member: CurrentMember, request: ProposalRequest
@@ -57,12 +57,14 @@ def receive_from_member(
     unit = member.require_confirmed_unit()
     proposal = _build(request, "member", tree.branch_of(unit) or unit)
 
-    def take_slot(session: Session, proposal: Proposal) -> None:
+    def take_slot() -> None:
+        # Deleting frees a slot, so this stops a member from sending and deleting without end.
         check_attempts(session, _deletions_digest(cipher, member.id), MAX_DAILY_OWN_ACTIONS)
         if not set_author(session, cipher, proposal, member.id):
             raise _too_many(SLOTS_PER_WEEK)
 
-    created = _store(session, tree, proposal, take_slot)
+    created = _store(session, tree, proposal, before_insert=take_slot)
+    # The same `retry_id` from another member is not a retry, and must not return their proposal.
     if read_author(cipher, created.value.author) != member.id:
         raise Conflict("id_in_use", ID_IN_USE)
     return created
@@ -78,14 +80,15 @@ def receive_from_meeting(
         )
     # Officers outside the board read proposals, and must not learn when the board meets.
     meeting_on = None if activity.board_only else activity.held_on
-    return _store(session, tree, _build(request, "meeting", activity.unit, meeting_on))
+    proposal = _build(request, "meeting", activity.unit, meeting_on)
+    return _store_without_author(session, tree, proposal)
 
 
 def receive_from_doors(
     session: Session, tree: Tree, request: DoorProposalRequest
 ) -> Created[Proposal]:
     """Store what a volunteer heard at the doors."""
-    return _store(session, tree, _build(request, "doors", request.unit))
+    return _store_without_author(session, tree, _build(request, "doors", request.unit))
 
 
 def _build(
@@ -111,8 +114,10 @@ def check_topic(session: Session, topic: str) -> None:
 
 
 def _check_unit_limit(session: Session, proposal: Proposal) -> None:
-    alike = {name: getattr(proposal, name) for name in ("unit", "week", "source")}
-    if (session.scalar(select(func.count(Proposal.id)).filter_by(**alike)) or 0) >= MAX_PER_WEEK:
+    this_week = select(func.count(Proposal.id)).filter_by(
+        unit=proposal.unit, week=proposal.week, source=proposal.source
+    )
+    if (session.scalar(this_week) or 0) >= MAX_PER_WEEK:
         raise _too_many(MAX_PER_WEEK)
 
 
@@ -120,34 +125,46 @@ def _too_many(limit: int) -> Conflict:
     return Conflict("too_many_proposals", f"The limit is {limit} a week. Send it next week.")
 
 
-def _store(
-    session: Session,
-    tree: Tree,
-    proposal: Proposal,
-    admit: Callable[[Session, Proposal], None] = _check_unit_limit,
-) -> Created[Proposal]:
-    """Store a proposal once. `admit` is called for a new one, and raises if it is over a limit."""
+def _store_without_author(session: Session, tree: Tree, proposal: Proposal) -> Created[Proposal]:
+    return _store(
+        session, tree, proposal, before_insert=lambda: _check_unit_limit(session, proposal)
+    )
 
-    def check() -> None:
+
+def _store(
+    session: Session, tree: Tree, proposal: Proposal, *, before_insert: Callable[[], None]
+) -> Created[Proposal]:
+    """Store a proposal, or return the stored one if the request is a retry.
+
+    `before_insert` applies the sender's weekly limit. It runs under the lock, and not for a retry.
+    """
+
+    def prepare_new() -> None:
         tree.check_active_on(proposal.unit, clock.today())
         if proposal.topic:
             check_topic(session, proposal.topic)
-        admit(session, proposal)
+        before_insert()
 
     lock_proposals(session)
     created = create_one(
-        session,
-        proposal,
-        check=check,
-        is_replay=lambda stored: (
-            _request_values(stored) == _request_values(proposal)
-            and proposal.topic in ("", stored.topic)
-        ),
+        session, proposal, check=prepare_new, is_replay=lambda stored: _is_retry(proposal, stored)
     )
     if created.is_new:
         stored = created.value
         outbox.append(session, ProposalReceived(unit=stored.unit, source=stored.source))
     return created
+
+
+def _is_retry(sent: Proposal, stored: Proposal) -> bool:
+    # A proposal from the doors can be sent without a topic, which an officer may have chosen since.
+    topic_fits = not sent.topic or sent.topic == stored.topic
+    return (
+        topic_fits
+        and sent.source == stored.source
+        and sent.meeting_on == stored.meeting_on
+        and sent.unit == stored.unit
+        and sent.text == stored.text
+    )
 
 
 def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: UUID) -> None:
@@ -185,7 +202,10 @@ def delete_expired(session: Session) -> bool:
 
 
 def _expire_statements(session: Session) -> None:
-    """Overwrite the statements that were made from proposals, in consultations that are as old."""
+    """Overwrite the statements that were copied from proposals which no longer exist.
+
+    This waits until the consultation has been closed for the proposals' retention period.
+    """
     old = select(Consultation.id).where(Consultation.closes_at < clock.now() - RETENTION.proposals)
     copies = update(Statement).where(
         Statement.consultation_id.in_(old),

@@ -10,8 +10,9 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation import units
 from infra.formats.csv import lines
 from infra.localisation import clock
+from services.campaign.consultations.lists import list_consultations
 from services.campaign.consultations.models import Consultation
-from services.campaign.consultations.results import list_consultations, results_table, show_results
+from services.campaign.consultations.results import results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery, ResultsResponse
 from services.campaign.members.changes import erase_members

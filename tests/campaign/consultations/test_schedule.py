@@ -10,7 +10,7 @@ from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation import units
 from infra.localisation import clock
 from infra.security.encryption import Cipher
-from services.campaign.consultations.results import list_consultations
+from services.campaign.consultations.lists import list_consultations
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
 from services.campaign.consultations.use_cases import withdraw_consultation

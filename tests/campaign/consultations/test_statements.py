@@ -20,10 +20,9 @@ from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations import board_answers, drafts
 from services.campaign.consultations.ballots import BallotBox, rotate_sums, statement_sums
+from services.campaign.consultations.lists import list_consultations, list_own_questions
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import (
-    list_consultations,
-    list_own_questions,
     results_table,
     show_results,
 )

@@ -16,7 +16,8 @@ from infra.events.event import Event
 from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import BallotBox, Respondent, rotate_sums
-from services.campaign.consultations.results import list_own_questions, show_results
+from services.campaign.consultations.lists import list_own_questions
+from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import ConsultationRequest
 from services.campaign.consultations.use_cases import plan_consultation, withdraw_consultation
@@ -48,7 +49,7 @@ pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_
 
 
 def sums(session: Session) -> list[list[int]]:
-    return [box.read(CIPHER) for box in session.scalars(select(BallotBox))]
+    return [box.read_option_counts(CIPHER) for box in session.scalars(select(BallotBox))]
 
 
 def respondents(session: Session) -> set[UUID]:

@@ -16,7 +16,7 @@ from services.campaign.consultations import drafts, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.schemas import ConsultationRequest, OpenConsultationRequest
 from services.campaign.members.unit_merges import hand_over
-from services.campaign.proposals import outcomes, queries, schemas, submissions
+from services.campaign.proposals import outcomes, queries, schemas, submissions, upkeep
 from services.campaign.proposals.authors import erase_authors
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.outbox import published_data
@@ -239,7 +239,7 @@ def test_untouched_draft_is_deleted_and_returns_its_proposals(
 
     def count_deleted(days: int) -> int:
         monkeypatch.setattr(clock, "now", lambda: start + timedelta(days=days))
-        return sum(outcomes.delete_abandoned_draft(session) for _ in range(3))
+        return sum(upkeep.delete_abandoned_draft(session) for _ in range(3))
 
     assert count_deleted(179) == 0
     include(session, draft, propose(session))
@@ -253,7 +253,7 @@ def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) 
     include(session, draft, proposal_id)
     open_and_announce(session, draft)
 
-    outcomes.release_proposals(session, draft)
+    upkeep.release_proposals(session, draft)
     assert [(proposal.status, proposal.handled_on) for proposal in own_proposals(session)] == [
         ("waiting", None)
     ]
@@ -277,7 +277,7 @@ def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: 
     include(session, new_draft(session, "1281"), drafted)
 
     without_1281 = Tree(replace(node, open=node.code != "1281") for node in tree)
-    outcomes.pass_up_from_closed_units(session, without_1281)
+    upkeep.pass_up_from_closed_units(session, without_1281)
 
     assert {proposal.id for proposal in listed_proposals(session, "skane")} == {waiting, drafted}
     assert [proposal.id for proposal in listed_proposals(session)] == [ours]
@@ -301,7 +301,7 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
             ("waiting", "skane")
         ]
         erase_authors(session, CIPHER, [ANNA])
-        outcomes.pass_up_from_closed_units(session, load_tree(session))
+        upkeep.pass_up_from_closed_units(session, load_tree(session))
         assert own_proposals(session) == []
         assert len(listed_proposals(session, "skane")) == 1
 

@@ -29,9 +29,9 @@ from services.campaign.proposals.authors import (
     rotate_authors,
 )
 from services.campaign.proposals.models import Proposal
-from services.campaign.proposals.outcomes import take_down_statements
 from services.campaign.proposals.queries import list_proposals
 from services.campaign.proposals.schemas import ProposalRequest, ProposalsQuery
+from services.campaign.proposals.upkeep import take_down_statements
 from services.campaign.service import CampaignService
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.consultations import make_statements

@@ -1,4 +1,12 @@
-"""Lets a member accept or decline to lead an activity, and record who attended it."""
+"""Lets a member accept or decline to lead an activity, and record who attended it.
+
+An activity's `leader_id` is set as soon as a member is asked, and `leader_answer` says whether they
+have accepted. If the activity `is_hosted`, the leader offered to arrange it, and can cancel it.
+
+The leader records the attendance on a *sheet*, which lists the leader and those who signed up. Its
+`guests` are the non-members who came and are not listed, whereas `Activity.guests` counts all
+non-members. If two listed prospects and three strangers come, the sheet has 3 and the activity 5.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -22,7 +30,7 @@ from infra.validation.schema import from_attributes, not_none
 from services.campaign.activities.attendance import get_attendees, record_attendance
 from services.campaign.activities.events import MAX_GUESTS
 from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activity, Signup
-from services.campaign.activities.queries import lock_later_dates
+from services.campaign.activities.queries import lock_later_dates, lock_series
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
 from services.campaign.activities.signups.use_cases import count_signups
 from services.campaign.activities.use_cases import cancel_activity
@@ -52,6 +60,7 @@ class SheetReport:
     """
 
     present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
+    # The limit leaves room for the prospects in `present`, who are added to the activity's guests.
     guests: Annotated[int, StrictInt(0, MAX_GUESTS - MAX_MEMBERS)]
     version: Annotated[int, StrictInt(0)] = 0
 
@@ -81,6 +90,7 @@ class LedActivity:
     leader_answer: Annotated[str, ChoiceField(*LEADER_ANSWERS)]
     leader_is_public: bool
     is_hosted: bool
+    # The title, instructions and links of the template from which the host arranges the activity.
     plan: VersionRequest | None
     public_path: str | None
     signed_up: int
@@ -93,11 +103,12 @@ def _select_led(member_id: UUID) -> Select[Activity]:
     return select(Activity).where(Activity.leader_id == member_id, recent_condition)
 
 
-def _get_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
+def _lock_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
     """Return an activity that the member leads, locking its series. Call `lock_merges` first."""
     query = _select_led(member_id).filter_by(id=activity_id)
-    if activity := session.scalar(query):
-        lock_later_dates(session, activity)
+    activity = session.scalar(query)
+    if activity is not None:
+        lock_series(session, activity)  # This also reloads `activity`.
         # An officer may have replaced the leader while this request waited for the lock.
         if activity.leader_id == member_id:
             return activity
@@ -107,14 +118,15 @@ def _get_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
 def get_accepted(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
     """Return an activity that the member has agreed to lead, without locking it."""
     activity = session.scalar(_select_led(member_id).filter_by(id=activity_id))
-    if activity is None or not activity.has_leader:
+    if activity is None or activity.leader_answer != "accepted":
         raise NotFound("You lead no such activity. Choose one from your list.")
     return activity
 
 
 def _has_sheet(activity: Activity) -> bool:
+    """Return whether the leader may see the sheet. `_select_led` applies the end of the period."""
     is_near = activity.starts_at - SHEET_PERIOD <= clock.now()
-    return is_near and activity.has_leader and activity.status != "cancelled"
+    return is_near and activity.leader_answer == "accepted" and activity.status != "cancelled"
 
 
 def list_led(session: Session, tree: Tree, member_id: UUID, query: Paging) -> Page[LedActivity]:
@@ -130,7 +142,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
         LedActivity,
         activity,
         unit_name=tree.check_known(activity.unit).name,
-        link=activity.link if activity.has_leader else None,
+        link=activity.link if activity.leader_answer == "accepted" else None,
         signed_up=sum(count_signups(session, [activity.id])[activity.id]),
         plan=latest_texts(session, template_id) if template_id else None,
         has_sheet=_has_sheet(activity),
@@ -142,62 +154,89 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
 def answer_request(
     session: Session, member_id: UUID, activity_id: UUID, request: LeaderAnswerRequest
 ) -> Activity:
-    """Store the answer. `series` includes the leader's later dates that had the same answer."""
-    first = _get_led(session, member_id, activity_id)
-    if first.is_hosted and first.leader_answer == "declined" and not request.accepts:
-        return first  # A repeated answer must not cancel what an officer has restored.
-    first.check_planned()
-    if first.is_hosted and not request.accepts and first.ends_at > clock.now():
-        cancel_activity(session, first, "no_leader")
-    later = lock_later_dates(session, first) if request.series else []
-    # A leader who accepts again without `is_public` withdraws the consent to be named.
-    if request.accepts and (request.is_public or first.leader_answer != "accepted"):
+    """Store whether the member will lead the activity. A host who declines also cancels it."""
+    activity = _lock_led(session, member_id, activity_id)
+    host_declines = activity.is_hosted and not request.accepts
+    if host_declines and activity.leader_answer == "declined":
+        # The first answer cancelled the activity, but an officer may have restored it since. A
+        # repeat of that answer must not cancel it again.
+        return activity
+    activity.check_planned()
+    if host_declines and activity.ends_at > clock.now():
+        cancel_activity(session, activity, "no_leader")
+    later_dates = _later_dates_with_same_answer(session, activity) if request.series else []
+    if _counts_towards_daily_limit(activity, request):
         count_own_action(session, "accept_to_lead", member_id)
-    state = (member_id, first.leader_answer)
-    for activity in [first, *(one for one in later if (one.leader_id, one.leader_answer) == state)]:
-        activity.leader_answer = "accepted" if request.accepts else "declined"
-        activity.leader_is_public = request.accepts and request.is_public
-        activity.leader_notice_version = (
-            request.notice_version if activity.leader_is_public else None
-        )
-    return first
+    for series_date in (activity, *later_dates):
+        _store_answer(series_date, request)
+    return activity
+
+
+def _later_dates_with_same_answer(session: Session, activity: Activity) -> list[Activity]:
+    """Return the series' later dates that have the same leader and answer as the activity."""
+    return [
+        later
+        for later in lock_later_dates(session, activity)
+        if later.leader_id == activity.leader_id and later.leader_answer == activity.leader_answer
+    ]
+
+
+def _counts_towards_daily_limit(activity: Activity, request: LeaderAnswerRequest) -> bool:
+    """Return False for the answers that must never be refused as too many.
+
+    These are declining, and withdrawing the consent to be named in public, which a leader does by
+    accepting again without `is_public`.
+    """
+    withdraws_consent = activity.leader_answer == "accepted" and not request.is_public
+    return request.accepts and not withdraws_consent
+
+
+def _store_answer(activity: Activity, request: LeaderAnswerRequest) -> None:
+    is_public = request.accepts and request.is_public
+    activity.leader_answer = "accepted" if request.accepts else "declined"
+    activity.leader_is_public = is_public
+    # The consent to be named is stored with the version of the privacy notice that was shown.
+    activity.leader_notice_version = request.notice_version if is_public else None
 
 
 def cancel_hosted(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
-    activity = _get_led(session, member_id, activity_id)
-    if not (activity.is_hosted and activity.has_leader):
+    activity = _lock_led(session, member_id, activity_id)
+    if not (activity.is_hosted and activity.leader_answer == "accepted"):
         raise Forbidden("You are not the activity's host. Ask its organiser to cancel it.")
     cancel_activity(session, activity, "no_leader")
     return activity
 
 
 def get_sheet(session: Session, request: SheetRequest) -> Sheet:
-    """Return the ids of the leader and those signed up, or no entries if the sheet is closed."""
+    """Return the activity's sheet. If the member may not see it now, it has no unit or entries."""
     activity = session.scalar(_select_led(request.leader_id).filter_by(id=request.activity_id))
     if activity is None or not _has_sheet(activity):
         return Sheet(unit=None, entries=[], guests=0)
     attendees = get_attendees(session, activity)
-    came = {*attendees.member_ids, *attendees.prospect_ids}
-    people = {request.leader_id: (True, False)}
+    came_ids = {*attendees.member_ids, *attendees.prospect_ids}
+    leader_id = request.leader_id
+    leader = SheetEntry(id=leader_id, is_member=True, is_waiting=False, came=leader_id in came_ids)
+    entries = {leader_id: leader}
     signups = select(Signup).filter_by(activity_id=activity.id).where(Signup.status != "cancelled")
     for signup in session.scalars(signups.order_by(Signup.number)):
-        if person_id := signup.member_id or signup.prospect_id:
-            people.setdefault(person_id, (bool(signup.member_id), signup.status == "waiting"))
-    entries = [
-        SheetEntry(id=person_id, is_member=is_member, is_waiting=waits, came=person_id in came)
-        for person_id, (is_member, waits) in people.items()
-    ]
-    listed_guests = len(people.keys() & attendees.prospect_ids)
-    return Sheet(
-        unit=activity.unit, entries=entries, guests=max(0, activity.guests - listed_guests)
-    )
+        person_id = signup.member_id or signup.prospect_id
+        if person_id and person_id not in entries:
+            entries[person_id] = SheetEntry(
+                id=person_id,
+                is_member=signup.member_id is not None,
+                is_waiting=signup.status == "waiting",
+                came=person_id in came_ids,
+            )
+    listed_prospects = len(entries.keys() & attendees.prospect_ids)
+    unlisted_guests = max(0, activity.guests - listed_prospects)
+    return Sheet(unit=activity.unit, entries=list(entries.values()), guests=unlisted_guests)
 
 
 def report_sheet(
     session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
 ) -> Activity:
     """Record who on the sheet came or was absent. Attendees who are not on the sheet are kept."""
-    activity = _get_led(session, member_id, activity_id)
+    activity = _lock_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict(
             "attendance_not_open",
@@ -206,11 +245,10 @@ def report_sheet(
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
     entries = sheet.entries
     present = set(report.present)
-    is_same = (present, report.guests) == (
-        {entry.id for entry in entries if entry.came},
-        sheet.guests,
-    )
-    if activity.status == "held" and report.version != activity.version and not is_same:
+    recorded_present = {entry.id for entry in entries if entry.came}
+    changes_attendance = present != recorded_present or report.guests != sheet.guests
+    is_outdated = activity.status == "held" and report.version != activity.version
+    if is_outdated and changes_attendance:
         raise Conflict(
             "attendance_changed",
             "Somebody has recorded the attendance meanwhile. Read the sheet again.",

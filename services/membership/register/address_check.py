@@ -32,7 +32,7 @@ from services.membership.register.addresses import (
     NumberCause,
 )
 from services.membership.register.duplicates import merged_ids_of
-from services.membership.roles.holders import is_shared
+from services.membership.roles.shared_addresses import is_shared
 
 WARNING_PERIOD = timedelta(days=90)
 

@@ -51,13 +51,9 @@ from services.membership.register.memberships import (
     end_roles_and_mentorships,
 )
 from services.membership.register.published_history import republishing_history
-from services.membership.roles.held_roles import (
-    Refusals,
-    correcting_role,
-    lock_open_roles,
-    resume_roles,
-)
+from services.membership.roles.held_roles import correcting_role, lock_open_roles
 from services.membership.roles.holders import check_may_change
+from services.membership.roles.member_changes import Refusals, resume_roles
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training

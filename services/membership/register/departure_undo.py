@@ -50,10 +50,8 @@ from services.membership.register.memberships import (
     end_roles_and_mentorships,
 )
 from services.membership.register.published_history import past_memberships, republishing_history
-from services.membership.roles.held_roles import (
-    Refusals,
-)
 from services.membership.roles.holders import check_may_change
+from services.membership.roles.member_changes import Refusals
 
 
 @dataclass(frozen=True, kw_only=True)

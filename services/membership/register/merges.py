@@ -75,8 +75,8 @@ from services.membership.register.single_sign_on import (
     record_number_change,
 )
 from services.membership.register.updates import update_member
-from services.membership.roles.held_roles import reassign_roles
 from services.membership.roles.holders import check_may_change
+from services.membership.roles.member_changes import reassign_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import Nomination, reassign_nominations
 from services.membership.roles.willingness import (

@@ -1,4 +1,9 @@
-"""Records the whole board that a unit's annual meeting has elected, in one transaction."""
+"""Records the whole board that a unit's annual meeting has elected, in one transaction.
+
+The request lists the *seats*, which say who was elected to what, and the roles that end. Suppose
+that Anna is re-elected as chair, and Bo replaces Cia as treasurer. Then Cia's role ends, Anna keeps
+her role with a new term, and Bo's role starts.
+"""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -23,15 +28,11 @@ from infra.validation.text_fields import Label
 from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.roles.events import SPHERES
-from services.membership.roles.held_roles import (
-    RoleRequest,
-    RoleResponse,
-    end_roles,
-    single_role_of,
-    start_role,
-)
-from services.membership.roles.holders import is_shared
+from services.membership.roles.held_roles import end_roles, start_role
 from services.membership.roles.models import HeldRole
+from services.membership.roles.positions import single_role_of
+from services.membership.roles.schemas import RoleRequest, RoleResponse
+from services.membership.roles.shared_addresses import is_shared
 from services.membership.roles.terms import renew_term
 
 MAX_SEATS = 200
@@ -78,55 +79,61 @@ def record_board(session: Session, tree: Tree, request: BoardRequest) -> list[He
     check_not_future("elected_on", request.elected_on)
     if all(seat.role != FIRST_LEADER for seat in request.seats):
         raise invalid("seats", f"The board has no chair. Add a seat with the role {FIRST_LEADER}.")
-    present = _lock_roles(session, request)
-    wanted = [
+    current_roles = _lock_roles(session, request)
+    appointments = [
         RoleRequest(unit=request.unit, started_on=request.elected_on, **vars(seat))
         for seat in request.seats
     ]
-    kept = [
-        next((held_role for held_role in present if _is_same(held_role, seat)), None)
-        for seat in wanted
-    ]
-    outgoing = [
-        held_role
-        for held_role in present
-        if held_role.id in request.outgoing and held_role not in kept
-    ]
-    # A seat must be free before it is filled, but the party may never be without a chair.
-    party_chairs = [
-        held_role for held_role in outgoing if held_role.unit == ROOT and held_role.role in LEADERS
-    ]
-    end_roles(
-        session,
-        [held_role for held_role in outgoing if held_role not in party_chairs],
-        request.elected_on,
-    )
-    board: list[HeldRole] = []
-    for index, (seat, held_role) in enumerate(zip(wanted, kept, strict=True)):
-        with _errors_of_seat(index):
-            if any(_is_same(recorded_role, seat) for recorded_role in board):
-                raise invalid("member_id", "The member is listed twice for this role. Remove one.")
-            board.append(_fill_seat(session, tree, seat, held_role))
-    end_roles(session, party_chairs, request.elected_on)
-    if not any(_can_lead(session, held_role) for held_role in (*board, *present)):
-        with _errors_of_seat([held_role.role for held_role in board].index(FIRST_LEADER)):
-            raise Conflict(
-                "chair_not_invitable",
-                "No chair can be invited to sign in. First set the member's `email` to a working "
-                "address that no other member has.",
-            )
+    outgoing = _outgoing_roles(request, current_roles, appointments)
+    # Outgoing roles end first, because some positions can have only one holder. The party's own
+    # chairs end last instead, because ending the party's last chair is refused.
+    ending_last = [held_role for held_role in outgoing if _is_party_chair(held_role)]
+    ending_first = [held_role for held_role in outgoing if not _is_party_chair(held_role)]
+    end_roles(session, ending_first, request.elected_on)
+    board = _fill_seats(session, tree, appointments, current_roles)
+    end_roles(session, ending_last, request.elected_on)
+    _check_a_chair_can_sign_in(session, board, current_roles)
     return board
 
 
-def _can_lead(session: Session, held_role: HeldRole) -> bool:
+def _outgoing_roles(
+    request: BoardRequest, current_roles: Sequence[HeldRole], appointments: Sequence[RoleRequest]
+) -> list[HeldRole]:
+    """Return the roles that the request ends, leaving out those whose holders are re-elected."""
+    re_elected = [_find_role(current_roles, appointment) for appointment in appointments]
+    listed = [held_role for held_role in current_roles if held_role.id in request.outgoing]
+    return [held_role for held_role in listed if held_role not in re_elected]
+
+
+def _is_party_chair(held_role: HeldRole) -> bool:
+    return held_role.unit == ROOT and held_role.role in LEADERS
+
+
+def _check_a_chair_can_sign_in(
+    session: Session, board: Sequence[HeldRole], earlier_roles: Sequence[HeldRole]
+) -> None:
+    """Raise Conflict, at the chair's seat, if the unit would be left with no chair who can act."""
+    if any(_is_chair_with_access(session, held_role) for held_role in (*board, *earlier_roles)):
+        return
+    conflict = Conflict(
+        "chair_not_invitable",
+        "No chair can be invited to sign in. First set the member's `email` to a working "
+        "address that no other member has.",
+    )
+    roles = [held_role.role for held_role in board]
+    _point_at_seat(conflict, roles.index(FIRST_LEADER))
+    raise conflict
+
+
+def _is_chair_with_access(session: Session, held_role: HeldRole) -> bool:
     """Return whether this is a chair or vice chair who is the caller, or who can be invited."""
     if held_role.role not in LEADERS or held_role.ended_on:
         return False
     member = session.get_one(Member, held_role.member_id)
     if context.current().caller == str(member.id):
         return True
-    is_unusable = is_shared(session, member.id) or is_flagged(session, member)
-    return member.email_index is not None and not is_unusable
+    email_is_shared_or_bounces = is_shared(session, member.id) or is_flagged(session, member)
+    return member.email_index is not None and not email_is_shared_or_bounces
 
 
 def _lock_roles(session: Session, request: BoardRequest) -> Sequence[HeldRole]:
@@ -145,18 +152,43 @@ def _lock_roles(session: Session, request: BoardRequest) -> Sequence[HeldRole]:
     return [held_role for held_role in roles if held_role.ended_on is None]
 
 
-def _is_same(held_role: HeldRole, seat: RoleRequest) -> bool:
-    is_same_title = seat.role != ELECTED_OFFICE or held_role.single_role == single_role_of(seat)
-    return (held_role.member_id, held_role.role) == (seat.member_id, seat.role) and is_same_title
+def _find_role(held_roles: Sequence[HeldRole], appointment: RoleRequest) -> HeldRole | None:
+    """Return the role in which the member already holds what they are appointed to, if any."""
+    for held_role in held_roles:
+        if held_role.member_id != appointment.member_id or held_role.role != appointment.role:
+            continue
+        # Elected offices all have the same `role`. They differ in `single_role`, which is made from
+        # the sphere and the title, such as "off_board/auditor".
+        if held_role.role != ELECTED_OFFICE or held_role.single_role == single_role_of(appointment):
+            return held_role
+    return None
 
 
-def _fill_seat(session: Session, tree: Tree, seat: RoleRequest, held: HeldRole | None) -> HeldRole:
-    if held is None:
-        return start_role(session, tree, seat).value
-    first_day = max(seat.started_on, held.started_on)
-    check_not_before("mandate_until", seat.mandate_until, first_day, "the term starts")
-    renew_term(session, held, seat.started_on, seat.mandate_until)
-    return held
+def _fill_seats(
+    session: Session,
+    tree: Tree,
+    appointments: Sequence[RoleRequest],
+    current_roles: Sequence[HeldRole],
+) -> list[HeldRole]:
+    """Start a role for each new holder, and renew the term of each who is re-elected."""
+    board: list[HeldRole] = []
+    for index, appointment in enumerate(appointments):
+        with _errors_of_seat(index):
+            if _find_role(board, appointment):
+                raise invalid("member_id", "The member is listed twice for this role. Remove one.")
+            held_role = _find_role(current_roles, appointment)
+            if held_role is None:
+                held_role = start_role(session, tree, appointment).value
+            else:
+                _re_elect(session, held_role, appointment)
+            board.append(held_role)
+    return board
+
+
+def _re_elect(session: Session, held_role: HeldRole, appointment: RoleRequest) -> None:
+    first_day = max(appointment.started_on, held_role.started_on)
+    check_not_before("mandate_until", appointment.mandate_until, first_day, "the term starts")
+    renew_term(session, held_role, appointment.started_on, appointment.mandate_until)
 
 
 @contextmanager
@@ -165,11 +197,17 @@ def _errors_of_seat(index: int) -> Iterator[None]:
     try:
         yield
     except Invalid as error:
+        # A seat has no `started_on`. An error there means that the member cannot hold a role on the
+        # election day, so it is shown at the member.
         errors = {
             f"seats.{index}.{name.replace('started_on', 'member_id')}": messages
             for name, messages in error.errors.items()
         }
         raise Invalid(error.detail, errors) from error
     except Conflict as conflict:
-        conflict.errors = {f"seats.{index}.member_id": [conflict.detail]}
+        _point_at_seat(conflict, index)
         raise
+
+
+def _point_at_seat(conflict: Conflict, index: int) -> None:
+    conflict.errors = {f"seats.{index}.member_id": [conflict.detail]}

@@ -1,3 +1,14 @@
+"""The routes for roles, boards, volunteer tasks and nominations.
+
+Roles and tasks share their routes, which therefore declare only what a task needs: the welcome
+officer's scope `membership:welcome`, and no recent passkey. For any other role, the method itself
+also requires `membership:appoint` and, to start, end or void it, a recently used passkey.
+
+`/nominees` has the members' nominations of each other. `/nominations` is the nominating committee's
+overview of the terms of office that end soon.
+"""
+
+from collections.abc import Sequence
 from functools import partial
 from uuid import UUID
 
@@ -22,20 +33,22 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import ContactResponse
+from services.membership.member_details.views import ContactResponse, MemberView
 from services.membership.register.segments import elected_members
 from services.membership.roles import (
     boards,
     held_roles,
     nominations,
     nominees,
+    schemas,
     tasks,
     terms,
     willingness,
 )
-from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder, find_sharing
+from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
+from services.membership.roles.shared_addresses import find_sharing
 from services.membership.roles.tasks import LocalTask, list_open_tasks
 from services.membership.roles.willingness import TaskConsent, list_willing, set_consent
 from services.membership.welcome.task_counts import TaskCounts, count_lists
@@ -44,7 +57,7 @@ from services.membership.welcome.task_counts import TaskCounts, count_lists
 class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        """Check, on every route, that the calling officer still holds the roles in their token."""
+        """Check that an officer still holds their token's roles. It runs for the whole service."""
         if caller.person is not None and caller.person.roles:
             with database.read_only() as session:
                 check_still_holder(session, caller.person, caller.unit)
@@ -54,12 +67,12 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "POST",
         "/roles",
         "membership:welcome",
-        response=held_roles.RoleResponse,
+        response=schemas.RoleResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def start_role(
-        self, session: Session, tree: LockedTree, body: held_roles.RoleRequest
+        self, session: Session, tree: LockedTree, body: schemas.RoleRequest
     ) -> Created[HeldRole]:
         """Give a member a role in a unit, such as treasurer, or a volunteer task.
 
@@ -67,22 +80,20 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         e-mail address. An officer who appoints somebody must have confirmed their identity
         recently.
         """
-        self._check_appointer(body.role)
+        self._require_scope_and_passkey(body.role)
         return held_roles.start_role(session, tree, body)
 
     @http(
         "POST",
         "/roles/<uuid:role_id>/end",
         "membership:welcome",
-        response=held_roles.RoleResponse,
+        response=schemas.RoleResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
-    def end_role(
-        self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
-    ) -> HeldRole:
+    def end_role(self, session: Session, held_role: HeldRole, body: schemas.EndRequest) -> HeldRole:
         """End a member's role or task."""
-        self._check_appointer(held_role.role)
+        self._require_scope_and_passkey(held_role.role)
         held_roles.end_role(session, held_role, body.ended_on)
         return held_role
 
@@ -90,7 +101,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "PUT",
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
-        response=held_roles.RoleResponse,
+        response=schemas.RoleResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
@@ -98,10 +109,10 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self,
         session: Session,
         held_role: HeldRole,
-        body: held_roles.RoleEvaluationRequest,
+        body: schemas.RoleEvaluationRequest,
     ) -> HeldRole:
         """Record how a member's role or volunteer task went: a grade from 1 to 5, and a comment."""
-        self._check_role(held_role.role)
+        self._require_scope(held_role.role)
         held_role.grade = body.grade
         held_role.experience = body.experience
         return held_role
@@ -110,13 +121,13 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "POST",
         "/roles/<uuid:role_id>/void",
         "membership:welcome",
-        response=held_roles.RoleResponse,
+        response=schemas.RoleResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def void_role(self, session: Session, held_role: HeldRole, body: EmptyRequest) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
-        self._check_appointer(held_role.role)
+        self._require_scope_and_passkey(held_role.role)
         held_roles.void_role(session, held_role)
         return held_role
 
@@ -130,7 +141,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         recently. New officers are invited as for any appointment.
         """
         board = boards.record_board(session, tree, body)
-        items = [from_attributes(held_roles.RoleResponse, held_role) for held_role in board]
+        items = [from_attributes(schemas.RoleResponse, held_role) for held_role in board]
         return boards.BoardResponse(items=items)
 
     @timer(interval=60, eager=True)
@@ -143,42 +154,35 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self,
         session: Session,
         tree: Tree,
-        query: held_roles.RolesQuery,
+        query: schemas.RolesQuery,
         headers: OptionalPurpose,
-    ) -> Page[held_roles.ListedRole]:
+    ) -> Page[schemas.ListedRole]:
         """List the roles held in a unit and its descendants, latest start first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = held_roles.list_roles(session, tree, query)
-        contacts = view.contacts(
-            [held_role.member_id for held_role in page.items], partial(self.caller.can_access, tree)
-        )
-        if CONTACTS_SCOPE not in self.caller.scopes:
-            contacts = {
-                key: contact and ContactResponse(name=contact.name, phone=None, email=None)
-                for key, contact in contacts.items()
-            }
-        opt_outs = view.opt_outs([member_id for member_id, contact in contacts.items() if contact])
-        shares: dict[UUID, bool] = {}
+        contacts = self._holders_contacts(view, tree, page.items)
+        named_ids = [member_id for member_id, contact in contacts.items() if contact]
+        opt_outs = view.opt_outs(named_ids)
+        shares_address: dict[UUID, bool] = {}
         if headers.purpose and APPOINT_SCOPE in self.caller.scopes:
-            named = [member_id for member_id, contact in contacts.items() if contact]
-            sharing = find_sharing(session, named, self.caller.unit)
-            shares = {member_id: member_id in sharing for member_id in named}
+            sharing_ids = find_sharing(session, named_ids, self.caller.unit)
+            shares_address = {member_id: member_id in sharing_ids for member_id in named_ids}
         items = [
             from_attributes(
-                held_roles.ListedRole,
+                schemas.ListedRole,
                 held_role,
                 contact=contacts[held_role.member_id],
                 mail_opted_out=opt_outs.get(held_role.member_id, UNSET),
-                shares_address=shares.get(held_role.member_id, UNSET),
+                shares_address=shares_address.get(held_role.member_id, UNSET),
             )
             for held_role in page.items
         ]
         return Page(items, page.next)
 
     @http("GET", "/roles/<uuid:role_id>", "membership:read", in_stable_api=True)
-    def get_role(self, held_role: HeldRole) -> held_roles.RoleResponse:
+    def get_role(self, held_role: HeldRole) -> schemas.RoleResponse:
         """Read a role, even if it has ended or was voided."""
-        return from_attributes(held_roles.RoleResponse, held_role)
+        return from_attributes(schemas.RoleResponse, held_role)
 
     @http(
         "POST",
@@ -248,11 +252,14 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         items = []
         for willing_member in page.items:
             contact = contacts[willing_member.member_id]
-            is_shown = willing_member.offices and NOMINATIONS_SCOPE in self.caller.scopes
+            # The nominating committee may contact those who would stand for an elected office.
+            may_contact = willing_member.offices and NOMINATIONS_SCOPE in self.caller.scopes
             name = contact.name if contact else UNSET
-            shown = contact if is_shown else UNSET
+            details = contact if may_contact else UNSET
             items.append(
-                from_attributes(willingness.WillingMember, willing_member, name=name, contact=shown)
+                from_attributes(
+                    willingness.WillingMember, willing_member, name=name, contact=details
+                )
             )
         return Page(items, page.next)
 
@@ -367,12 +374,28 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
             nominees.delete_old_nominations(session)
         return False
 
-    def _check_appointer(self, role: str) -> None:
-        self._check_role(role)
+    def _holders_contacts(
+        self, view: MemberView, tree: Tree, roles: Sequence[HeldRole]
+    ) -> dict[UUID, ContactResponse]:
+        """Return each holder's details, or UNSET for a holder whom the caller may not see.
+
+        A caller without `membership:contacts` gets only the names.
+        """
+        member_ids = [held_role.member_id for held_role in roles]
+        contacts = dict(view.contacts(member_ids, partial(self.caller.can_access, tree)))
+        if CONTACTS_SCOPE not in self.caller.scopes:
+            for member_id, contact in contacts.items():
+                if contact:
+                    contacts[member_id] = ContactResponse(name=contact.name, phone=None, email=None)
+        return contacts
+
+    def _require_scope_and_passkey(self, role: str) -> None:
+        """Require `membership:appoint` and a recent passkey, unless the role is a task."""
+        self._require_scope(role)
         if role not in TASK_ROLES:
             self.caller.require_recent_auth()
 
-    def _check_role(self, role: str) -> None:
+    def _require_scope(self, role: str) -> None:
         """Require the scope `membership:appoint` unless the role is a volunteer task.
 
         Officer roles, such as treasurer, need the scope because they grant permissions in Samtal.

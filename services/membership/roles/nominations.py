@@ -16,8 +16,9 @@ from infra.validation.fields import ChoiceField, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.roles.events import SPHERES, Role
-from services.membership.roles.held_roles import RolesQuery, select_roles
+from services.membership.roles.held_roles import select_roles
 from services.membership.roles.models import HeldRole
+from services.membership.roles.schemas import RolesQuery
 from services.membership.roles.willingness import TaskConsent, consenting_members
 
 MAX_CANDIDATES = 50

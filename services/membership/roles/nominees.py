@@ -1,10 +1,16 @@
 """Lets members nominate each other for elections.
 
-The nominator writes a name, and the nominating committee links it to a member, so a nominator never
-learns who is a member.
+The nominator types a name, and never learns whether it is a member's. The nominating committee then
+*matches* the nomination to a member in the register, which sets `nominee_id`.
 
-The link reveals the nominee's contact details, so it is final, and the nominator may make it only
-with `membership:contacts`. Otherwise nominations could be used to read everybody's contact details.
+A match shows the committee the nominee's contact details. It is therefore final, and nobody may
+match their own nomination unless they can read contact details anyway (`membership:contacts`).
+Otherwise one person in the committee could use nominations to read everybody's details.
+
+An export or an erasure must also find the unmatched nominations of a person. The name is encrypted,
+so this takes two steps. Blind indexes of the first four letters of the first and the last name
+select candidates, and each candidate is then decrypted and compared. For Nora Norén, the first step
+also finds "Nora Norell", and the second step rejects it.
 """
 
 from collections.abc import Mapping
@@ -203,7 +209,7 @@ def list_nominations(
 def match_nomination(
     session: Session, tree: Tree, caller: Caller, nomination: Nomination, member_id: UUID
 ) -> None:
-    """Link a nomination to the member whom it names. The nomination must be locked."""
+    """Match a nomination to the member whom it names. The nomination must be locked."""
     if nomination.nominee_id == member_id:
         return
     if nomination.nominee_id is not None:
@@ -226,49 +232,63 @@ def delete_old_nominations(session: Session) -> None:
     )
 
 
-def _named_condition(member_id: UUID) -> ColumnElement[bool]:
+def _made_by_or_matched_to_condition(member_id: UUID) -> ColumnElement[bool]:
     return (Nomination.nominator_id == member_id) | (Nomination.nominee_id == member_id)
 
 
 def export_nominations(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
-    """Export the nominations that the member made or is named in, without any member ids."""
+    """Export the nominations that the member made or is named in, without any member ids.
+
+    A nominee gets the reason, but not the nominator's name. The form tells the nominator so.
+    """
     query = select(Nomination).where(
-        _named_condition(member_id) | _possibly_named_condition(session, member_id)
+        _made_by_or_matched_to_condition(member_id) | _candidate_condition(session, member_id)
     )
-    return [
-        {
-            "on": nomination.made_on,
-            "unit": nomination.unit,
-            "is_by_member": nomination.nominator_id == member_id,
-            **vault.decrypt_as(NominationContent, nomination.content),
-        }
-        for nomination in session.scalars(query.order_by(Nomination.made_on, Nomination.id))
-        if member_id in (nomination.nominator_id, nomination.nominee_id)
-        or _names_only(session, vault, nomination, session.get_one(Member, member_id))
-    ]
+    rows: list[Mapping[str, object]] = []
+    for nomination in session.scalars(query.order_by(Nomination.made_on, Nomination.id)):
+        is_certain = member_id in (nomination.nominator_id, nomination.nominee_id)
+        if is_certain or _name_fits_only(session, vault, nomination, member_id):
+            rows.append(
+                {
+                    "on": nomination.made_on,
+                    "unit": nomination.unit,
+                    "is_by_member": nomination.nominator_id == member_id,
+                    **vault.decrypt_as(NominationContent, nomination.content),
+                }
+            )
+    return rows
 
 
-def _possibly_named_condition(session: Session, member_id: UUID) -> ColumnElement[bool]:
-    """SQL condition: the nominee is not yet identified, but their name and unit fit this member."""
-    words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
+def _candidate_condition(session: Session, member_id: UUID) -> ColumnElement[bool]:
+    """SQL condition: the nomination is unmatched, and its unit and name indexes fit the member."""
+    # NameWord has the same kind of index for every word in each member's name.
+    name_indexes = select(NameWord.blind_index).where(NameWord.member_id == member_id)
+    own_units = load_tree(session).path(session.get_one(Member, member_id).unit)
     return (
         Nomination.nominee_id.is_(None)
-        & Nomination.unit.in_(load_tree(session).path(session.get_one(Member, member_id).unit))
-        & Nomination.first_name_index.in_(words)
-        & Nomination.last_name_index.in_(words)
+        & Nomination.unit.in_(own_units)
+        & Nomination.first_name_index.in_(name_indexes)
+        & Nomination.last_name_index.in_(name_indexes)
     )
 
 
-def _names_only(session: Session, vault: Vault, nomination: Nomination, member: Member) -> bool:
-    """Return whether the nominated name fits this member and no other.
+def _name_fits_only(
+    session: Session, vault: Vault, nomination: Nomination, member_id: UUID
+) -> bool:
+    """Return whether the typed name fits this member, and nobody else in the nomination's unit.
 
-    An unconfirmed member never fits, because anybody can join under any name.
+    A name fits if it has every typed word, so "Nora Norén" fits Nora Maria Norén. The test is
+    strict, because an export must not give anybody what was written about a namesake.
     """
+    member = session.get_one(Member, member_id)
     tree = load_tree(session)
     typed = typed_words(vault.decrypt_as(NominationContent, nomination.content)["name"])
-    if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
+    # The member's name must be trustworthy. Anybody can join under any name, and a branch's officer
+    # could enter a member with the name of somebody who is nominated in the district.
+    is_name_trusted = is_trusted_in(tree, member.identified_by, nomination.unit)
+    if member.confirmed_at is None or not is_name_trusted:
         return False
     query = select(Member.id, Member.personal).where(
         subtree_condition(Member.unit, tree, nomination.unit)
@@ -277,24 +297,33 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
         query = query.where(
             Member.id.in_(select(NameWord.member_id).filter_by(blind_index=blind_index))
         )
-    rows = session.execute(query.where(Member.current_condition() | (Member.id == member.id)))
-    named = [row.id for row in rows if typed <= words_of_name(vault.decrypt(row.personal)["name"])]
-    return named == [member.id]
+    fitting_ids = []
+    for row in session.execute(query.where(Member.current_condition() | (Member.id == member.id))):
+        name_words = words_of_name(vault.decrypt(row.personal)["name"])
+        if typed.issubset(name_words):
+            fitting_ids.append(row.id)
+    return fitting_ids == [member.id]
 
 
 def erase_nominations(session: Session, member_id: UUID) -> None:
     """Delete the nominations that the member made, or is matched to."""
-    session.execute(delete(Nomination).where(_named_condition(member_id)))
+    session.execute(delete(Nomination).where(_made_by_or_matched_to_condition(member_id)))
 
 
 def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) -> None:
-    """Delete the unmatched nominations whose first and last name are both in the member's name."""
-    words = words_of_name(vault.decrypt(member.personal).get("name", ""))
-    for nomination in session.scalars(
-        select(Nomination).where(_possibly_named_condition(session, member.id))
-    ).all():
-        names = vault.decrypt_as(NominationContent, nomination.content)["name"].split()
-        if all(words_of_name(name) & words for name in (names[0], names[-1])):
+    """Delete the unmatched nominations whose first and last name are both in the member's name.
+
+    Deleting reveals nothing, so this finds more than an export does. Erasing Nora Norén also
+    deletes a nomination of "Nora Maria Norén", and it does so even if she has a namesake.
+    """
+    # `words_of_name` returns a set, which has each word in all of its spellings.
+    own_words = words_of_name(vault.decrypt(member.personal).get("name", ""))
+    candidates = select(Nomination).where(_candidate_condition(session, member.id))
+    for nomination in session.scalars(candidates).all():
+        typed_names = vault.decrypt_as(NominationContent, nomination.content)["name"].split()
+        first_name_fits = words_of_name(typed_names[0]) & own_words
+        last_name_fits = words_of_name(typed_names[-1]) & own_words
+        if first_name_fits and last_name_fits:
             session.execute(delete(Nomination).filter_by(id=nomination.id))
 
 

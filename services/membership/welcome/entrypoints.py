@@ -28,7 +28,8 @@ from services.membership.register.lists.search import (
     search_members,
     search_prospects,
 )
-from services.membership.roles.held_roles import EndRequest, RolesQuery, list_roles
+from services.membership.roles.held_roles import list_roles
+from services.membership.roles.schemas import EndRequest, RolesQuery
 from services.membership.welcome import call_lists, mentorships
 from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import (

@@ -7,9 +7,10 @@ from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
-from services.membership.roles.held_roles import RolesQuery, select_roles
+from services.membership.roles.held_roles import select_roles
 from services.membership.roles.nominations import NominationsQuery, select_ending_mandates
 from services.membership.roles.nominees import select_nominations
+from services.membership.roles.schemas import RolesQuery
 from services.membership.roles.tasks import select_open_tasks
 from services.membership.roles.willingness import TaskConsent, select_willing
 from services.membership.welcome.mentorships import MentorshipsQuery, select_mentorships

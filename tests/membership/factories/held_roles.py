@@ -7,8 +7,9 @@ from uuid import UUID, uuid4
 from infra.database import Created, Database
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.held_roles import RoleRequest, start_role
+from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
+from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from tests.membership.factories.members import clear_outbox, seed_member
 

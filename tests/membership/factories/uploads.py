@@ -21,10 +21,8 @@ from services.membership.importing import background, queries, schemas, use_case
 from services.membership.importing.files import reader
 from services.membership.importing.models import Import, ImportPiece, ImportRow
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import (
-    RoleRequest,
-    start_role,
-)
+from services.membership.roles.held_roles import start_role
+from services.membership.roles.schemas import RoleRequest
 from tests.membership.factories.members import (
     JOINED,
     seed_member,

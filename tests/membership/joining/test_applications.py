@@ -36,7 +36,8 @@ from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.expiry import erase_expired_members
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.updates import update_member
-from services.membership.roles.held_roles import RoleRequest, start_role
+from services.membership.roles.held_roles import start_role
+from services.membership.roles.schemas import RoleRequest
 from tests.membership.concurrency import locked
 from tests.membership.joining.applicants import (
     ASA,

@@ -52,7 +52,8 @@ from services.membership.register.merges import (
     merge_members,
 )
 from services.membership.register.updates import update_member
-from services.membership.roles.held_roles import RoleRequest, start_role
+from services.membership.roles.held_roles import start_role
+from services.membership.roles.schemas import RoleRequest
 from services.metrics.counting import goal_rules, schemas
 from tests.membership.joining.applicants import (
     ASA,

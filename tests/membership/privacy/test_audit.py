@@ -29,11 +29,8 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members
-from services.membership.roles.held_roles import (
-    end_role,
-    resume_roles,
-    void_role,
-)
+from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.member_changes import resume_roles
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, role_request

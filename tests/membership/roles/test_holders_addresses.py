@@ -6,7 +6,7 @@ import pytest
 
 from infra.database import Database
 from services.membership.member_details.vault import Vault
-from services.membership.roles.holders import find_sharing
+from services.membership.roles.shared_addresses import find_sharing
 from tests.membership.factories.addresses import address
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request

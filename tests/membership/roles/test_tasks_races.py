@@ -13,7 +13,8 @@ from infra.database import Database
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.memberships import DepartureRequest, end_membership
-from services.membership.roles.held_roles import RoleRequest, start_role
+from services.membership.roles.held_roles import start_role
+from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.mentorships import MentorshipRequest, start_mentorship
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.held_roles import (

@@ -18,9 +18,11 @@ from services.membership.importing.findings import SKIP, Finding, ask
 from services.membership.importing.register_row import LOCAL_KINDS, RowRole, is_for_one
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.member import Member
-from services.membership.roles.held_roles import RoleRequest, single_role_of, start_role
+from services.membership.roles.held_roles import start_role
 from services.membership.roles.holders import APPOINT_SCOPE
 from services.membership.roles.models import HeldRole
+from services.membership.roles.positions import single_role_of
+from services.membership.roles.schemas import RoleRequest
 
 ADD = "add"
 INVITE = "invite"

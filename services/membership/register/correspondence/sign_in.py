@@ -22,7 +22,7 @@ from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.recipients import address_id
-from services.membership.roles.holders import find_sharing
+from services.membership.roles.shared_addresses import find_sharing
 
 MAX_OWNERS = 8
 """The most members who can share an e-mail address and still sign in with it.

@@ -22,10 +22,7 @@ from services.campaign.consultations import board_answers, drafts
 from services.campaign.consultations.ballots import BallotBox, rotate_sums, statement_sums
 from services.campaign.consultations.lists import list_consultations, list_own_questions
 from services.campaign.consultations.models import Consultation
-from services.campaign.consultations.results import (
-    results_table,
-    show_results,
-)
+from services.campaign.consultations.results import results_table, show_results
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import (
     ConsultationsQuery,
@@ -106,6 +103,16 @@ def test_draft_opens_with_three_statements_which_are_then_fixed(
     ):
         with pytest.raises(Conflict, match="Only a draft"):
             change()
+
+
+def test_opening_can_be_repeated_after_an_early_close(session: Session, tree: Tree) -> None:
+    draft = make_draft(session, 3)
+    open_draft(session, tree, draft, TIMES)
+    close_early(session, tree, CIPHER, draft)
+
+    open_draft(session, tree, draft, TIMES)
+
+    assert draft.status == "closed"
 
 
 def test_draft_refuses_a_repeated_text_and_a_41st_statement(session: Session) -> None:

@@ -332,3 +332,13 @@ def test_duplicate_stays_joined_when_it_gets_a_topic(session: Session) -> None:
     outcomes.classify_proposals(session, load_tree(session), officer("1280"), request)
 
     assert [proposal.id for proposal in listed_proposals(session)] == [original]
+
+
+def test_proposals_that_are_included_with_one_text_share_a_statement(session: Session) -> None:
+    draft = new_draft(session)
+
+    include(session, draft, propose(session), propose_at_door(session), text="Fler bussar.")
+
+    [statement] = draft.statements
+    statement_ids = [proposal.statement_id for proposal in listed_proposals(session)]
+    assert statement_ids == [statement.id, statement.id]

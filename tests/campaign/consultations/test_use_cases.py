@@ -116,7 +116,8 @@ def test_rotation_keeps_sums_and_needs_old_key(session: Session) -> None:
     with pytest.raises(Unavailable, match="SAMTAL_DATA_KEY"):
         rotate_sums(session, Cipher([key]))
     assert [rotate_sums(session, Cipher([key, DATA_KEY])) for _ in range(2)] == [1, 0]
-    assert session.scalars(select(BallotBox)).one().read(Cipher([key])) == [0, 1, 0]
+    box = session.scalars(select(BallotBox)).one()
+    assert box.read_option_counts(Cipher([key])) == [0, 1, 0]
 
 
 @pytest.mark.parametrize("changes", [{}, {"option": 1}])

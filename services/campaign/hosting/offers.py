@@ -32,7 +32,7 @@ from services.campaign.fields import ImpersonalText
 from services.campaign.known_members import CurrentMember, has_left, lock_merges
 
 MAX_WAITING = 3
-MIN_NOTICE = timedelta(days=7)  # Only their weekly mail tells the officers about an offer.
+MIN_NOTICE = timedelta(days=7)  # Officers are told about an offer only in their weekly mail.
 Answer = Literal["accepted", "declined"]
 
 
@@ -56,6 +56,7 @@ class HostOffer(Base):
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
+        """Take the lock against merges before a route locks the offer, to keep the lock order."""
         lock_merges(session)
 
 
@@ -85,6 +86,7 @@ class HostOfferResponse(HostOfferRequest):
 def describe_offer(session: Session, offer: HostOffer) -> HostOfferResponse:
     title = latest_texts(session, offer.template_id).title
     times = [offer.starts_at.timestamp(), offer.ends_at.timestamp()]
+    # An officer's answer repeats the digest, and is refused if the offer has changed meanwhile.
     digest = digest_of([offer.member_id, offer.template_id, title, times, offer.place, offer.link])
     return from_attributes(HostOfferResponse, offer, title=title, digest=digest.hex())
 

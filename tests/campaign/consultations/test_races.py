@@ -46,7 +46,7 @@ def answer_action(consultation_id: UUID, **changes: Any) -> Callable[[Session], 
 
 def sums(database: Database) -> list[int]:
     with database.read_only() as session:
-        return session.scalars(select(BallotBox)).one().read(CIPHER)
+        return session.scalars(select(BallotBox)).one().read_option_counts(CIPHER)
 
 
 def advance_next(session: Session) -> bool:

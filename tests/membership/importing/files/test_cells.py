@@ -181,3 +181,16 @@ def test_header_says_whether_cell_is_a_departure(
 
 def test_short_date_gets_back_its_zero() -> None:
     assert Days(["740209", "10402", "610316"], {}).read("10402", []).first == date(2001, 4, 2)
+
+
+@pytest.mark.parametrize(("text", "is_debt"), [("nej", True), ("-", False), ("0", False)])
+def test_only_a_word_in_a_fee_column_is_a_debt(text: str, is_debt: bool) -> None:
+    year = clock.today().year
+    cells = Cells(Days([], {}), {})
+
+    cells.read("paid_until", f"{year}-12-31", "Betald till")
+    cells.read("paid_until", text, f"Avgift {year}")
+    cells.combine()
+
+    causes = [finding.cause for finding in cells.findings]
+    assert causes == (["unpaid_period"] if is_debt else [])

@@ -1,4 +1,10 @@
-"""Applies the rows that the preview stored, and never changes more than the preview showed."""
+"""Applies the rows that the preview stored, and never changes more than the preview showed.
+
+The background job calls `create_units` once, and then `apply_rows` until the import is applied.
+Each row goes through the same pipeline as in the preview, but the register may have changed since.
+Suppose that the preview showed a new phone number for Ada, and her row would now also change her
+street, because somebody has edited it. That row is rejected as outdated.
+"""
 
 from collections import Counter
 from contextlib import suppress
@@ -23,7 +29,7 @@ from services.membership.importing.models import Import, ImportRow, RowContent, 
 from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.rows.appointments import started_roles
 from services.membership.importing.rows.working_row import WorkingRow
-from services.membership.importing.totals import add_row, without_personal_data
+from services.membership.importing.totals import add_row, subtract_row, without_personal_data
 from services.membership.organisation.units import UnitRequest, register_unit
 from services.membership.roles.holders import APPOINT_SCOPE
 
@@ -42,82 +48,121 @@ def create_units(chunk: Chunk) -> None:
             code=code, name=unit["name"], kind="association", parent=unit["parent"]
         )
         if APPOINT_SCOPE in caller.scopes and caller.can_access(chunk.tree, request.parent):
+            # If the unit cannot be created, the rest of the file is still imported.
             with suppress(Problem):
                 register_unit(chunk.session, chunk.tree, request)
     chunk.upload.update_details(chunk.vault, new_units={})
 
 
 def apply_rows(chunk: Chunk) -> None:
-    """Apply the next rows, checking each against the register as it is now."""
-    session = chunk.session
-    vault = chunk.vault
+    """Take the import's next step: apply a chunk of rows or, after the last, do the follow-up."""
     upload = chunk.upload
-    if not (previews := next_rows(session, upload)):
-        upload.rows_done = upload.rows
-        if not (link_next_recruiters(chunk) or compare_next(chunk)):
-            upload.status = "applied"
+    if previews := next_rows(chunk.session, upload):
+        _apply_previews(chunk, previews)
         return
-    contents = {preview.number: preview.read_content(vault) for preview in previews}
+    upload.rows_done = upload.rows
+    # Each of these writes one batch, and returns True if it must be called again.
+    if link_next_recruiters(chunk):
+        return
+    if compare_next(chunk):
+        return
+    upload.status = "applied"
+
+
+def _apply_previews(chunk: Chunk, previews: list[ImportRow]) -> None:
+    contents = {preview.number: preview.read_content(chunk.vault) for preview in previews}
+    statuses = {preview.number: preview.status for preview in previews}
     # Detach the rows, because each savepoint that is rolled back would expire them.
     for preview in previews:
-        session.expunge(preview)
-    rows = _import_as_previewed(
-        chunk, {preview.number: preview.status for preview in previews}, contents
-    )
+        chunk.session.expunge(preview)
+    rows = _import_as_previewed(chunk, statuses, contents)
+    _store_results(chunk, previews, contents, rows)
+    counts = Counter[str](row.status for row in rows.values())
+    counts.subtract(statuses.values())
+    chunk.upload.count(counts)
+    chunk.upload.rows_done = previews[-1].position
+
+
+def _store_results(
+    chunk: Chunk,
+    previews: list[ImportRow],
+    contents: dict[int, RowContent],
+    rows: dict[int, WorkingRow],
+) -> None:
+    """Update the stored rows, and the totals of findings, where the result is not as previewed."""
     totals = chunk.details["findings"]
-    changes = []
-    relinked = []
+    new_results = []
+    new_member_ids = []
     for preview in previews:
         row = rows[preview.number]
-        before = contents[preview.number]
+        previewed = contents[preview.number]
+        # A row that is now rejected may have lost its member. Keep the link, for an erasure.
         row.member_id = row.member_id or preview.member_id
-        content = with_result(before, row)
-        if (row.status, content) != (preview.status, before):
-            add_row(totals, findings_of(before), -1)
+        content = with_result(previewed, row)
+        if (row.status, content) != (preview.status, previewed):
+            subtract_row(totals, findings_of(previewed))
             add_row(totals, findings_of(content))
-            changes.append({"id": preview.id, **result_columns(vault, content, row)})
+            new_results.append({"id": preview.id, **result_columns(chunk.vault, content, row)})
         elif row.member_id != preview.member_id:
-            relinked.append({"id": preview.id, "member_id": row.member_id})
-    update_all(session, ImportRow, relinked, "member_id")
-    update_all(session, ImportRow, changes, "status", "member_id", "content", "finding_ids")
-    if changes:
-        upload.update_details(vault, findings=without_personal_data(totals))
-    counts = Counter[str](row.status for row in rows.values())
-    counts.subtract(preview.status for preview in previews)
-    upload.count(counts)
-    upload.rows_done = previews[-1].position
+            # All went as previewed, but a member who was created has an id only now.
+            new_member_ids.append({"id": preview.id, "member_id": row.member_id})
+    update_all(chunk.session, ImportRow, new_member_ids, "member_id")
+    update_all(
+        chunk.session, ImportRow, new_results, "status", "member_id", "content", "finding_ids"
+    )
+    if new_results:
+        chunk.upload.update_details(chunk.vault, findings=without_personal_data(totals))
 
 
 def _import_as_previewed(
     chunk: Chunk, statuses: dict[int, str], contents: dict[int, RowContent]
 ) -> dict[int, WorkingRow]:
-    """Import the rows, but roll back and reject any row that exceeds its preview."""
-    finished: dict[int, WorkingRow] = {}
+    """Import the rows together, and return their results. All three dicts are keyed by row number.
+
+    If any rows exceed their preview, everything is rolled back, those rows are rejected, and the
+    others are imported again.
+    """
+    results: dict[int, WorkingRow] = {}
     revealed_ids: set[UUID] = set()
-    while remaining := {n: content for n, content in contents.items() if n not in finished}:
+    remaining = dict(contents)
+    while remaining:
         with chunk.session.begin_nested() as savepoint:
             rows = import_chunk(chunk, remaining)
-            outdated = [r for r in rows if _exceeds(r, statuses[r.number], contents[r.number])]
+            outdated = [
+                row for row in rows if _exceeds(row, statuses[row.number], contents[row.number])
+            ]
             if outdated:
                 savepoint.rollback()
-        for row in outdated:
-            fields = row.fields
-            row.member_id = None if row.status == "created" else row.member_id
-            row.reject(Rejected("outdated", "", OUTDATED))
-            row.fields = fields
         revealed_ids.update(*(row.revealed_ids for row in rows))
-        finished |= {row.number: row for row in outdated or rows}
-    chunk.log(revealed_ids, "patch")
-    return finished
+        if not outdated:
+            results |= {row.number: row for row in rows}
+            break
+        for row in outdated:
+            _reject_as_outdated(row)
+            results[row.number] = row
+            del remaining[row.number]
+    # The results tell the uploader about these members, so their access logs get an update entry.
+    chunk.log_access(revealed_ids, kind="patch")
+    return results
 
 
 def _exceeds(row: WorkingRow, previewed_status: str, previewed: RowContent) -> bool:
-    roles = started_roles(Finding(**finding) for finding in previewed.get("later_findings", ()))
-    return row.status in WRITING_STATUSES and not (
-        row.status == previewed_status
-        and set(row.fields) <= set(previewed["fields"])
-        and started_roles(row.findings) <= roles
-    )
+    """Return whether the row has written anything that the preview did not show."""
+    if row.status not in WRITING_STATUSES:
+        return False
+    previewed_findings = [Finding(**finding) for finding in previewed.get("later_findings", ())]
+    extra_fields = set(row.fields) - set(previewed["fields"])
+    extra_roles = started_roles(row.findings) - started_roles(previewed_findings)
+    return row.status != previewed_status or bool(extra_fields or extra_roles)
+
+
+def _reject_as_outdated(row: WorkingRow) -> None:
+    if row.status == "created":
+        row.member_id = None  # The new member was rolled back.
+    # `reject` replaces `fields`, but the uploader should see what the row would have changed.
+    changed_fields = row.fields
+    row.reject(Rejected("outdated", "", OUTDATED))
+    row.fields = changed_fields
 
 
 def next_rows(session: Session, upload: Import) -> list[ImportRow]:
@@ -127,5 +172,5 @@ def next_rows(session: Session, upload: Import) -> list[ImportRow]:
     # Lock the rows, so that our update cannot restore a row that is being erased.
     query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
     rows = session.scalars(query).all()
-    totals = accumulate(WEIGHTS[row.status] for row in rows)
-    return [row for row, total in zip(rows, totals, strict=True) if total <= CHUNK_WEIGHT]
+    weights_so_far = accumulate(WEIGHTS[row.status] for row in rows)
+    return [row for row, weight in zip(rows, weights_so_far, strict=True) if weight <= CHUNK_WEIGHT]

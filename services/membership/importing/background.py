@@ -1,4 +1,15 @@
-"""Runs imports in the background, in short transactions and with the uploader's permissions."""
+"""Runs imports in the background, in short transactions and with the uploader's permissions.
+
+Three jobs call `ImportRunner`: one reads and previews files, one applies them, and one deletes what
+is no longer needed. A file is parsed by the reader, a subprocess that runs twice:
+
+- For an import that is "reading", it sends one message, which describes the table.
+- For one that is "previewing", it sends messages with validated rows, which are previewed here.
+
+A job holds an unlocked `snapshot` of the import from when it began. Each step opens a `Chunk`,
+which has the current, locked import. If the status or the attempt is no longer the snapshot's, for
+example because the uploader has cancelled, there is no chunk, and the job stops.
+"""
 
 import time
 from base64 import b64decode
@@ -39,6 +50,14 @@ PREVIEW_SECONDS = 0.3
 
 RIGHTS_ENDED = "The uploader's role or token has ended. Upload the file again to import the rest."
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
+
+
+@dataclass
+class _Progress:
+    """How many of the reader's rows have been handled, and how many to take in the next step."""
+
+    rows_received: int = 0
+    part_size: int = MIN_PREVIEW_ROWS
 
 
 @dataclass(frozen=True)
@@ -85,52 +104,77 @@ class ImportRunner:
             query = select(Import).where(condition).order_by(Import.created_at)
             return take_first(session, query, id_column=Import.id)
 
-    def _read(self, upload: Import) -> Iterator[bool]:
-        vault = self._open_vault(upload)
-        done = 0
-        size = MIN_PREVIEW_ROWS
-        with closing(
-            self.run_reader(self._build_task(vault, upload), self._read_pieces(vault, upload))
-        ) as messages:
+    def _read(self, snapshot: Import) -> Iterator[bool]:
+        """Run the reader, and handle its messages. Yields after each transaction."""
+        vault = self._open_vault(snapshot)
+        task = self._build_task(vault, snapshot)
+        progress = _Progress()
+        with closing(self.run_reader(task, self._read_pieces(vault, snapshot))) as messages:
             for message in messages:
-                rows = message.get("rows", ()) if message else ()
-                if not rows:
-                    with self._open_chunk(upload) as chunk:
-                        if chunk is None:
-                            return
-                        if message:
-                            _store_message(chunk, message)
+                if message and message.get("rows"):
+                    is_running = yield from self._preview(snapshot, message["rows"], progress)
+                    if not is_running:
+                        return
+                elif self._handle_other_message(snapshot, message):
                     yield True
-                while rows:
-                    part = rows[:size]
-                    rows = rows[size:]
-                    started = time.monotonic()
-                    # After a restart, the reader repeats the rows that are already stored.
-                    if done + len(part) > upload.rows_done:
-                        if not self._preview(upload, part, done):
-                            return
-                        fitting = len(part) * PREVIEW_SECONDS / (time.monotonic() - started)
-                        size = max(int(fitting), MIN_PREVIEW_ROWS)
-                    done += len(part)
-                    yield True
-        while self._preview_recruiters(upload):
+                else:
+                    return
+        # If the reader only described the table, or failed, the status has changed by now. The
+        # remaining steps then get no chunk, and do nothing.
+        while self._preview_recruiters(snapshot):
             yield True
-        with self._open_chunk(upload) as chunk:
+        with self._open_chunk(snapshot) as chunk:
             if chunk:
                 finish_preview(chunk)
 
-    def _preview_recruiters(self, upload: Import) -> bool:
-        with self._open_chunk(upload) as chunk:
-            return chunk is not None and link_next_recruiters(chunk)
+    def _handle_other_message(self, snapshot: Import, message: dict[str, Any] | None) -> bool:
+        """Store a table's description or an error. Returns False if the import has stopped.
 
-    def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
-        """Preview `rows`, which follow `before` rows of the file. False if the import stopped."""
-        with self._open_chunk(upload) as chunk:
-            if chunk and (new := rows[chunk.upload.rows_done - before :]):
-                preview_rows(chunk, new)
+        A `message` of None means that the reader is still busy. The chunk is opened even then, so
+        that a cancellation is noticed.
+        """
+        with self._open_chunk(snapshot) as chunk:
+            if chunk and message:
+                _store_message(chunk, message)
             return chunk is not None
 
+    def _preview(
+        self, snapshot: Import, rows: list[dict[str, Any]], progress: _Progress
+    ) -> Generator[bool, None, bool]:
+        """Preview the rows in parts, and yield after each. Returns False if the import stopped."""
+        while rows:
+            part = rows[: progress.part_size]
+            rows = rows[progress.part_size :]
+            # After a restart, the reader repeats the rows that are already stored.
+            is_stored = progress.rows_received + len(part) <= snapshot.rows_done
+            if not is_stored:
+                started = time.monotonic()
+                if not self._preview_part(snapshot, part, progress.rows_received):
+                    return False
+                rows_per_second = len(part) / (time.monotonic() - started)
+                progress.part_size = max(int(rows_per_second * PREVIEW_SECONDS), MIN_PREVIEW_ROWS)
+            progress.rows_received += len(part)
+            yield True
+        return True
+
+    def _preview_part(self, snapshot: Import, part: list[dict[str, Any]], rows_before: int) -> bool:
+        """Preview the rows after the file's first `rows_before`. False if the import stopped."""
+        with self._open_chunk(snapshot) as chunk:
+            if chunk is None:
+                return False
+            # If the part has rows 101 to 150, and another replica has stored 120, skip 20.
+            already_stored = chunk.upload.rows_done - rows_before
+            if new_rows := part[already_stored:]:
+                preview_rows(chunk, new_rows)
+            return True
+
+    def _preview_recruiters(self, snapshot: Import) -> bool:
+        """Look up a batch of the rows' recruiters. Returns False when there is no more to do."""
+        with self._open_chunk(snapshot) as chunk:
+            return chunk is not None and link_next_recruiters(chunk)
+
     def _build_task(self, vault: Vault, upload: Import) -> Task:
+        """Tell the reader to describe the table or, once columns are chosen, to validate it."""
         details = upload.read_details(vault)
         with self.database.read_only() as session:
             tree = self.tree.get(session)
@@ -186,11 +230,14 @@ class ImportRunner:
                 yield None
             else:
                 caller = upload.uploader
-                about = context.current().of(caller.name, caller.unit, caller.person, caller.scopes)
-                with context.use_context(about):
+                uploader_context = context.current().of(
+                    caller.name, caller.unit, caller.person, caller.scopes
+                )
+                with context.use_context(uploader_context):
                     yield Chunk(session, tree, vault, upload)
 
     def _has_rights(self, session: Session, upload: Import) -> bool:
+        """Return whether an officer still holds their role. Other systems are not checked."""
         caller = upload.uploader
         try:
             if caller.person is not None:
@@ -225,6 +272,7 @@ def _store_message(chunk: Chunk, message: dict[str, Any]) -> None:
     """Store a message from the file-reading process: the file's layout, or an error."""
     upload = chunk.upload
     if upload.status == "reading":
+        # The reader sends a copy of the file if it has removed people with protected details.
         if copy := message.get("copy"):
             replace_file(chunk.session, chunk.vault, upload, copy)
         table = message.get("table", NO_TABLE)

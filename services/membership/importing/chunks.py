@@ -32,14 +32,14 @@ PURPOSE = "Import of a register"
 
 WRITING_STATUSES = ("created", "changed", "ended")
 
-READINGS = ("similar_unit", "related_unit", "paid_year", "capitals")
-"""Questions to the uploader about what a cell means. Rows that change nothing skip them."""
+SPELLING_QUESTIONS = ("similar_unit", "related_unit", "paid_year", "capitals")
+"""The causes of the questions about how to read a cell, such as a misspelt unit name."""
 
-MEMBERS_ONLY = (
+REGISTER_FIELDS = (
     "id", "member_number", "personal_number", "joined_on", "left_on", "paid_until",
     "unit", "association", "roles",
 )  # fmt: skip
-"""A file with e-mail addresses, but none of these fields, may be a mailing list's subscribers."""
+"""The fields that a register of members has, but a list of a newsletter's subscribers lacks."""
 
 
 @dataclass(frozen=True)
@@ -59,8 +59,9 @@ class Chunk:
     def answers(self) -> dict[str, str]:
         return dict((self.details["choices"] or {})["answers"])
 
-    def log(self, members: set[UUID], what: str) -> None:
-        log_access(self.session, who=self.upload.who, members=members, purpose=PURPOSE, what=what)
+    def log_access(self, members: set[UUID], *, kind: str) -> None:
+        """Write in these members' access logs that the uploader has learnt something about them."""
+        log_access(self.session, who=self.upload.who, members=members, purpose=PURPOSE, what=kind)
 
 
 def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[WorkingRow]:
@@ -93,14 +94,17 @@ def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[Worki
 def _doubt_about_new_members(chunk: Chunk) -> Finding | None:
     """Return the question to ask before adding anybody, if the file may be a mailing list."""
     fields = set(chosen_columns(chunk.details).values())
-    if "email" not in fields or not fields.isdisjoint(MEMBERS_ONLY):
+    if "email" not in fields or not fields.isdisjoint(REGISTER_FIELDS):
         return None
-    # Such a file is probably read for its opt-outs, unless it is the unit's first.
-    is_open = chunk.upload.members > 0 and not fields.isdisjoint(MEANING_FIELDS)
-    return Finding("subscribers", "email", choices=["add", SKIP], is_open=is_open)
+    # If the unit already has members, and the file has opt-outs or statuses, it was probably
+    # uploaded to update those. Adding its other subscribers as members then needs an answer.
+    has_statuses = not fields.isdisjoint(MEANING_FIELDS)
+    needs_answer = chunk.upload.members > 0 and has_statuses
+    return Finding("subscribers", "email", choices=["add", SKIP], is_open=needs_answer)
 
 
 def _find_earlier_rows(chunk: Chunk, before: int, member_ids: set[UUID]) -> dict[UUID, int]:
+    """Map these members to the accepted rows that matched them, above the row number `before`."""
     # Do not filter by import in SQL, because SQLite would then scan all of the import's rows.
     columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)
     query = select(*columns, ImportRow.import_id, ImportRow.attempt)
@@ -118,26 +122,33 @@ def with_result(content: RowContent, row: WorkingRow) -> RowContent:
     """Return the content to store for a row that has been through the pipeline."""
     if content["problem"]:
         return content
-    findings = content["findings"]
-    if row.status == "rejected":
-        # Keep only questions about units and words, since another answer may get the row accepted.
-        findings = [
-            finding for finding in findings if finding["subject"] and finding["field"] != "roles"
-        ]
-    elif row.status == "unchanged":
-        findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]
-    is_read_again = row.has_unsent_changes or row.values.recruiter_number
-    needs_values = row.status in WRITING_STATUSES or (is_read_again and not row.problem)
+    # Parsed values are kept only for the later steps that read them: applying the row, looking up
+    # its recruiter, and checking which unsent changes the fee system has recorded.
+    is_checked_later = row.has_unsent_changes or row.values.recruiter_number
+    needs_values = row.status in WRITING_STATUSES or (is_checked_later and not row.problem)
     return RowContent(
         texts=[] if isinstance(row.problem, Erased) else content["texts"],
         values=content["values"] if needs_values else {},
         fields=row.fields,
         problem=describe_errors(row.problem.detail, row.problem.errors) if row.problem else None,
-        findings=findings,
+        findings=[finding for finding in content["findings"] if _still_matters(finding, row)],
         later_findings=[
             vars(finding) | {"choices": list(finding.choices)} for finding in row.findings
         ],
     )
+
+
+def _still_matters(finding: dict[str, Any], row: WorkingRow) -> bool:
+    """Return whether to show a finding from reading the cells, now that the result is known."""
+    if row.status == "rejected":
+        # Another answer about a unit's name or a cell's word may get the row accepted. Such
+        # questions have that name or word as their subject. An answer about a role cannot help.
+        return bool(finding["subject"]) and finding["field"] != "roles"
+    if row.status == "unchanged" and finding["cause"] in SPELLING_QUESTIONS:
+        # The register agrees with the reading, so there is nothing to ask. But if the cell was
+        # skipped, that may be why nothing changed, and the uploader must be able to reconsider.
+        return bool(finding["answer"] == SKIP)
+    return True
 
 
 def result_columns(vault: Vault, content: RowContent, row: WorkingRow) -> dict[str, Any]:

@@ -1,4 +1,19 @@
-"""Finds the members and member changes that are in the register but not in an imported file."""
+"""Compares the register with a whole imported file, which shows what the fee system knows.
+
+A member is absent if the file has no row for them, and missing if it should have had one. The
+preview counts both. After the rows are applied, `compare_next` records what the file has shown:
+
+- `_settle_rows` updates the changes that wait to be entered in the fee system.
+- `_mark_members` sets and clears the members' `filed_on` and `missing_since`.
+
+For example, Ada gets a new phone number in Samtal. That `UnsentChange` is "new", and becomes "sent"
+when an officer downloads it for the fee system. The next file that has Ada settles it:
+
+    the file has          the change
+    the new number        is deleted, because it has arrived
+    the old number        remains "sent", so officers still see it
+    no phone column       is "assumed" to have arrived, and is hidden from officers
+"""
 
 from collections.abc import Collection
 from typing import Any
@@ -20,6 +35,7 @@ from services.membership.importing.rows.changes import differences
 from services.membership.member_details.fee_status import payment_recorded_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import select_merge_targets
+from services.membership.member_details.vault import PersonalData
 from services.membership.register.fee_system.changes import (
     FORMER_IDENTITY,
     UnsentChange,
@@ -33,15 +49,14 @@ SETTLE_BATCH_SIZE = 200
 
 
 def _matched_condition(upload: Import, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: a row of this import has matched the member, and meets the conditions `only`.
+    """SQL condition: a row of this import has matched the member, and meets the `conditions`.
 
     It is written so that both databases look the member up in an index. PostgreSQL would turn
     EXISTS into a join, and compare every member with every row while its statistics lack the new
     import. With `=` for the import's id, SQLite would read all of the import's rows.
     """
-    in_file_condition = (ImportRow.import_id != upload.id).is_(False) & (
-        ImportRow.attempt == upload.attempt
-    )
+    same_import_condition = (ImportRow.import_id != upload.id).is_(False)  # Means `==`.
+    in_file_condition = same_import_condition & (ImportRow.attempt == upload.attempt)
     rows = select(func.count()).where(
         ImportRow.member_id == Member.id, in_file_condition, *conditions
     )
@@ -56,6 +71,8 @@ def absent_condition(upload: Import) -> ColumnElement[bool]:
         .where(upload.current_row_condition(), ImportRow.status == "rejected")
         .subquery()
     )
+    # A row also covers a member without being linked to them, if it is rejected but has one of
+    # their numbers, or if it matched a duplicate that was merged into them.
     named: CompoundSelect[Any] = union(
         select(other.id).join(
             rejected, other.member_number_index == rejected.c.member_number_index
@@ -69,7 +86,10 @@ def absent_condition(upload: Import) -> ColumnElement[bool]:
 
 
 def _expected_condition(upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the fee-collecting system knows that the member belongs to the file's unit."""
+    """SQL condition: the fee system knows that the member belongs to the file's unit.
+
+    It does not if it has never heard of them, or if their return or transfer has not reached it.
+    """
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
     pending_change_condition = exists().where(
         UnsentChange.member_id == Member.id,
@@ -102,39 +122,40 @@ def compare_next(chunk: Chunk) -> bool:
 
     Each call does one batch. Returns False when nothing is left.
     """
+    fields = _fields_in_file(chunk)
+    if _settle_rows(chunk, fields):
+        return True
+    return _mark_members(chunk, fields)
+
+
+def _fields_in_file(chunk: Chunk) -> set[str]:
+    """Return the fields that the file has columns for.
+
+    A column of amounts is left out if the uploader has answered that they are not payments.
+    """
     answers = chunk.answers
-    columns = chosen_columns(chunk.details)
-    # Amounts that are no payments do not show who has never paid.
-    fields = {columns[header] for header in columns if answers.get(f"paid_amount:{header}") != SKIP}
-    return _settle_rows(chunk, fields) or _mark_members(chunk, fields)
+    return {
+        field
+        for header, field in chosen_columns(chunk.details).items()
+        if answers.get(f"paid_amount:{header}") != SKIP
+    }
 
 
 def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
+    """Update a batch of members' `filed_on` and `missing_since`. Returns True if more remain."""
     upload = chunk.upload
     today = clock.today()
-    in_unit_condition = subtree_condition(Member.unit, chunk.tree, upload.unit)
-    marked_missing_condition = Member.missing_since.is_not(None)
-    marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
-    if "paid_until" in fields:
-        in_file_condition = _matched_condition(upload, ImportRow.status != "rejected")
-        gap_condition = Member.member_number_index.is_(None) | ~payment_recorded_condition()
-        marks.append(
-            (Member.filed_on.is_(None) & gap_condition & in_file_condition, {"filed_on": today})
-        )
-    if "paid_until" in fields or upload.is_complete:
-        marks.append(
-            (
-                in_unit_condition & marked_missing_condition & ~absent_condition(upload),
-                {"missing_since": None},
-            )
-        )
+    has_fees = "paid_until" in fields
+    updates: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
+    if has_fees:
+        updates.append((_first_filed_condition(upload), {"filed_on": today}))
+    if has_fees or upload.is_complete:
+        updates.append((_found_again_condition(chunk.tree, upload), {"missing_since": None}))
+    # Only a file that is meant to list all of the unit's members shows that somebody is missing.
     if upload.is_complete:
-        missing_condition = _expected_condition(upload) & _absent_member_condition(
-            chunk.tree, upload
-        )
-        marks.append((~marked_missing_condition & missing_condition, {"missing_since": today}))
+        updates.append((_newly_missing_condition(chunk.tree, upload), {"missing_since": today}))
         _assume_departures(chunk)
-    for condition, values in marks:
+    for condition, values in updates:
         query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
         ids = chunk.session.scalars(query.with_for_update()).all()
         change = update(Member).where(Member.id.in_(ids)).values(values)
@@ -142,6 +163,26 @@ def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
         if len(ids) == MARK_BATCH_SIZE:
             return True
     return False
+
+
+def _first_filed_condition(upload: Import) -> ColumnElement[bool]:
+    """SQL condition: this file is the first to show that the fee system knows the member.
+
+    A member who has both a member number and a payment needs no such proof.
+    """
+    in_file_condition = _matched_condition(upload, ImportRow.status != "rejected")
+    needs_proof_condition = Member.member_number_index.is_(None) | ~payment_recorded_condition()
+    return Member.filed_on.is_(None) & needs_proof_condition & in_file_condition
+
+
+def _found_again_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    in_unit_condition = subtree_condition(Member.unit, tree, upload.unit)
+    return in_unit_condition & Member.missing_since.is_not(None) & ~absent_condition(upload)
+
+
+def _newly_missing_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    missing_condition = _expected_condition(upload) & _absent_member_condition(tree, upload)
+    return Member.missing_since.is_(None) & missing_condition
 
 
 def _assume_departures(chunk: Chunk) -> None:
@@ -158,6 +199,7 @@ def _assume_departures(chunk: Chunk) -> None:
 
 
 def _settle_rows(chunk: Chunk, fields: Collection[str]) -> bool:
+    """Settle the unsent changes of the members in the next rows. Returns True if more remain."""
     upload = chunk.upload
     query = (
         select(ImportRow, Member)
@@ -178,26 +220,41 @@ def _settle_rows(chunk: Chunk, fields: Collection[str]) -> bool:
 
 
 def _settle(chunk: Chunk, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
-    """Stop queueing those changes to a member that the party's fee system has now recorded.
-
-    A change counts as recorded if `row`, from that system's file, agrees with the register.
-    """
+    """Delete the member's unsent changes that the row shows have arrived, and update the others."""
     personal = chunk.vault.decrypt(member.personal)
     if chunk.upload.is_fees_only:
-        stated = {"paid_until", "member_number"}.intersection(fields)
+        shown_fields = {"paid_until", "member_number"}.intersection(fields)
     else:
-        stated = {*fields, *row.member_fields, "left_on"}
-    current = details_of(member, personal) | {"left_on": member.left_on}
-    agreed = row.member_fields.keys() - set(differences(member, personal, row))
-    agreed |= {name for name, value in current.items() if not (value or getattr(row, name))}
-    if row.unit and chunk.tree.within(member.unit, row.unit):
-        agreed.add("unit")
-    if row.has_left or row.reason:
-        agreed = agreed | {"left_on"} if member.left_on else agreed - {"left_on"}
-    known = {FORMER_IDENTITY} if personal.get("member_number") else set()
-    delete_changes(chunk.session, member.id, (agreed & stated) | known)
-    # A fee system may keep its own joining day, such as that of the first payment.
-    checked_condition = UnsentChange.field.in_(stated - {"joined_on"})
-    status = case((checked_condition, "sent"), else_="assumed")
+        # Even without a column for it, a row shows whether the person counts as a member.
+        shown_fields = {*fields, *row.member_fields, "left_on"}
+    arrived_fields = shown_fields & _agreeing_fields(chunk.tree, member, personal, row)
+    if personal.get("member_number"):
+        # The old name and e-mail address were kept only to find a member who had no number.
+        arrived_fields.add(FORMER_IDENTITY)
+    delete_changes(chunk.session, member.id, arrived_fields)
+
+    # Of the downloaded changes that remain, those that the file contradicts are still "sent". The
+    # joining day never counts, as a fee system may keep its own, such as that of the first payment.
+    contradicted_condition = UnsentChange.field.in_(shown_fields - {"joined_on"})
+    status = case((contradicted_condition, "sent"), else_="assumed")
     sent = update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
     chunk.session.execute(sent.values(status=status))
+
+
+def _agreeing_fields(
+    tree: Tree, member: Member, personal: PersonalData, row: RegisterRow
+) -> set[str]:
+    """Return the fields in which the row and the register agree, including by both being empty."""
+    agreeing = row.member_fields.keys() - set(differences(member, personal, row))
+    stored = details_of(member, personal) | {"left_on": member.left_on}
+    agreeing |= {name for name, value in stored.items() if not value and not getattr(row, name)}
+    # A row that names the branch agrees with a member of one of its associations.
+    if row.unit and tree.within(member.unit, row.unit):
+        agreeing.add("unit")
+    # A row that says that the person has left agrees with a departure on any day.
+    if row.has_left or row.reason:
+        if member.left_on:
+            agreeing.add("left_on")
+        else:
+            agreeing.discard("left_on")
+    return agreeing

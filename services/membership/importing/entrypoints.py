@@ -51,7 +51,7 @@ class ReaderProvider(DependencyProvider):
 
     def step(self, runner: ImportRunner) -> bool:
         steps = self.steps or runner.read_steps()
-        self.steps = None
+        self.steps = None  # If the step raises an error, the next call starts afresh.
         if next(steps, False):
             self.steps = steps
         return self.steps is not None

@@ -1,4 +1,9 @@
-"""Erases a member from uploaded files and their rows."""
+"""Erases a member from uploaded files and their rows.
+
+A file cannot be edited, so every file that may contain the member is deleted. A stored row is
+blanked. It is found by its `member_id` or, if it never matched a member, by the blind indexes that
+`index_row` gave it. An import's `who_unit` is the unit of its uploader.
+"""
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
@@ -31,7 +36,8 @@ def index_row(
 ) -> dict[str, bytes | None]:
     """Return hashes of an imported row's personal details, so that an erasure can find the row.
 
-    `known` holds the hashes (blind indexes) that were already computed, if any.
+    `known` has the hashes (blind indexes) from matching the row, or is None for a rejected row.
+    If none of them identifies a person, they are computed again with the name's words.
     """
     if known and any(known[name] for name in IDENTIFYING_INDEXES):
         return {name: known.get(name) for name in ROW_INDEXES}
@@ -49,7 +55,10 @@ def index_row(
 
 
 def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
-    """Join the indexes without hashing them, so that key rotation can replace each one."""
+    """Join the indexes of a name's words into one value, or None if there are none.
+
+    The result is not hashed again, so that a key rotation can split it and replace each index.
+    """
     return b"".join(sorted(blind_indexes)) or None
 
 
@@ -76,25 +85,49 @@ def erase_files(session: Session, member: Member) -> None:
     token_unit = caller_unit()
     with_row = select(ImportRow.import_id).filter_by(member_id=member.id)
     possible_import_condition = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
-    for upload in session.scalars(
-        select(Import).where(possible_import_condition).with_for_update()
-    ).all():
-        upload.erase_file(
-            may_stop=token_unit is None or tree.within(upload.who_unit or "", token_unit)
-        )
+    query = select(Import).where(possible_import_condition).with_for_update()
+    for upload in session.scalars(query).all():
+        # An erasure in one branch must not stop an import that head office is preparing.
+        is_callers_import = token_unit is None or tree.within(upload.who_unit or "", token_unit)
+        upload.erase_file(may_stop=is_callers_import)
 
 
 def erase_import_rows(session: Session, member: Member) -> None:
-    """Blank an erased member's rows in all imports.
+    """Blank an erased member's rows in all imports. The caller must hold `lock_identities`."""
+    units = _units_to_search(load_tree(session), member)
+    linked_condition = ImportRow.member_id == member.id
+    searched_condition = ImportRow.import_id.in_(
+        select(Import.id).where(Import.who_unit.in_(units))
+    )
+    similar_condition = searched_condition & _same_details_condition(session, member)
+    # Empty the rows instead of deleting them, so that the counts still match the row lists.
+    rows = update(ImportRow).where(linked_condition | similar_condition)
+    session.execute(
+        rows.values(member_id=None, content=b"", finding_ids="", **dict.fromkeys(ROW_INDEXES))
+    )
 
-    Rows not linked to the member are searched only in uploads from the member's unit and above,
-    because a blanked row would tell another unit that the person was a member. The caller must hold
-    `lock_identities`.
+
+def _units_to_search(tree: Tree, member: Member) -> list[str]:
+    """Return the units whose uploads are searched for rows that are not linked to the member.
+
+    They are the member's unit and those above it. If an officer in another unit saw their row turn
+    blank, they would learn that the person had been a member.
     """
-    tree = load_tree(session)
-    token_unit = caller_unit()
     units = list(tree.path(member.unit))
-    found_condition = ImportRow.member_id == member.id
+    token_unit = caller_unit()
+    entering_unit = member.identified_by
+    if not (token_unit and entering_unit):
+        return units
+    # An officer in Lund could register a member with a stranger's personal number, and erase that
+    # member in order to blank the stranger's row in head office's import. So if a unit entered the
+    # details, only uploads within that unit or the caller's are searched.
+    return [
+        unit for unit in units if tree.within(unit, token_unit) or tree.within(unit, entering_unit)
+    ]
+
+
+def _same_details_condition(session: Session, member: Member) -> ColumnElement[bool]:
+    """SQL condition: the row is rejected or unlinked, and has details that identify the member."""
     rejected_condition = ImportRow.status == "rejected"
     matches = [
         (getattr(ImportRow, name) == blind_index)
@@ -103,18 +136,7 @@ def erase_import_rows(session: Session, member: Member) -> None:
         if blind_index
     ]
     # In a rejected row, the name may be the only correct value.
-    if name_index := _combine(
-        session.scalars(select(NameWord.blind_index).filter_by(member_id=member.id))
-    ):
+    name_words = session.scalars(select(NameWord.blind_index).filter_by(member_id=member.id))
+    if name_index := _combine(name_words):
         matches.append(rejected_condition & (ImportRow.name_index == name_index))
-    if token_unit and (entered_in := member.identified_by):
-        # Limit the search, since a unit could invent a member with another member's number.
-        units = [u for u in units if tree.within(u, token_unit) or tree.within(u, entered_in)]
-    searched_condition = ImportRow.import_id.in_(
-        select(Import.id).where(Import.who_unit.in_(units))
-    )
-    # Empty the rows instead of deleting them, so that the counts still match the row lists.
-    rows = update(ImportRow).where(found_condition | (searched_condition & or_(False, *matches)))
-    session.execute(
-        rows.values(member_id=None, content=b"", finding_ids="", **dict.fromkeys(ROW_INDEXES))
-    )
+    return or_(False, *matches)

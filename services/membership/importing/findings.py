@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import Literal
 
 from infra.core.errors import Invalid
 
@@ -34,6 +35,13 @@ class Finding:
     def key(self) -> str:
         second = self.subject if self.choices else self.field
         return f"{self.cause}:{second}" if second else self.cause
+
+    @property
+    def kind(self) -> Literal["question", "warning", "rejection"]:
+        """A question has choices, a warning names a field, and a rejection has neither."""
+        if self.choices:
+            return "question"
+        return "warning" if self.field else "rejection"
 
 
 def ask(answers: Mapping[str, str], question: Finding) -> Finding:

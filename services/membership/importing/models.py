@@ -1,3 +1,14 @@
+"""The tables of an import: its progress, the pieces of its file, and its rows.
+
+An import's status normally moves from left to right. The uploader starts each "-ing" status, and
+all but the upload are finished by a background job:
+
+    uploading → reading → read → previewing → previewed → applying → applied
+
+Until it is applied, it can also become "failed" or "cancelled". Before applying, the uploader can
+go back to read or preview the file with other choices, which starts a new attempt.
+"""
+
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any, NotRequired, TypedDict, Unpack
@@ -73,7 +84,7 @@ class RowContent(TypedDict):
 
     texts: list[str]
     values: dict[str, Any]
-    fields: list[str]
+    fields: list[str]  # The fields that the row changes or, if it is rejected, its invalid fields.
     problem: str | None
     findings: list[dict[str, Any]]
     later_findings: NotRequired[list[dict[str, Any]]]
@@ -103,20 +114,25 @@ class Import(ActorMixin, Replayable):
     details: Mapped[bytes] = mapped_column(LargeBinary)
     status: Mapped[Status] = mapped_column(String(10))
     attempt: Mapped[int]
-    rows: Mapped[int]
-    rows_done: Mapped[int]
+    rows: Mapped[int]  # The number of rows in the file.
+    rows_done: Mapped[int]  # The progress of the preview, and then, from 0 again, of applying it.
     rows_listed: Mapped[int]
+    # The number of rows with each status, such as "created", and of the members who are "mailed".
     counts: Mapped[dict[str, int]] = mapped_column(JSON)
     members: Mapped[int]
     missing: Mapped[int] = mapped_column(default=0)
     absent: Mapped[int] = mapped_column(default=0)
+    # The number of rows whose fee is older than the register's, or years ahead.
     wrong_fees: Mapped[int] = mapped_column(default=0)
     open_questions: Mapped[int] = mapped_column(default=0)
     rows_settled: Mapped[int] = mapped_column(default=0)
     rows_linked: Mapped[int] = mapped_column(default=0)
     is_fees_only: Mapped[bool] = mapped_column(default=False)
+    # The file is meant to list all of the unit's members.
     is_complete: Mapped[bool] = mapped_column(default=False)
+    # The file or some rows may no longer be needed, so the job that deletes them should look.
     has_leftovers: Mapped[bool]
+    # The file is to be deleted early, because a member was erased or the import cannot be retried.
     is_file_erased: Mapped[bool] = mapped_column(default=False)
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
     applied_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
@@ -145,13 +161,18 @@ class Import(ActorMixin, Replayable):
     @property
     def memory_key(self) -> str:
         """The key under which the uploader's choices are remembered for the unit's next import."""
-        return f"{self.who_unit}/fees" if self.is_fees_only else self.who_unit or ""
+        if self.is_fees_only:
+            return f"{self.who_unit}/fees"
+        return self.who_unit or ""
 
     @property
     def lacks_many(self) -> bool:
-        covered = self.members - self.absent
-        lacks_expected = self.missing * MANY_MISSING_RATIO > covered + self.missing
-        return lacks_expected or self.absent >= max(covered, 1)
+        """Whether the file omits over a fifth of the expected members, or half of all members."""
+        in_file = self.members - self.absent
+        expected = in_file + self.missing
+        lacks_expected = self.missing * MANY_MISSING_RATIO > expected
+        lacks_half = self.absent > 0 and self.absent >= in_file
+        return lacks_expected or lacks_half
 
     @property
     def is_wrong_year(self) -> bool:
@@ -164,20 +185,31 @@ class Import(ActorMixin, Replayable):
 
     @property
     def needs_file(self) -> bool:
-        is_given_up = self.is_file_erased and self.status in ("previewed", "failed")
-        return self.applied_at is None and self.status != "cancelled" and not is_given_up
+        """Whether the file may still be read. Otherwise it is deleted, and no new attempt starts.
+
+        Applying uses the stored rows, and not the file. A file that `is_file_erased` is kept only
+        until the preview is finished or has failed.
+        """
+        if self.applied_at is not None or self.status == "cancelled":
+            return False
+        return not (self.is_file_erased and self.status in ("previewed", "failed"))
 
     @property
     def uploader(self) -> Caller:
         """The uploader as a Caller, so that background jobs can act with their permissions."""
         person = None
         if claim := self.rights["person"]:
+            # Some changes need a recently used passkey, which a job cannot ask for. The passkey is
+            # therefore checked by the route that applies the import, and counts as just used here.
             person = Person.from_claim(self.who, claim | {"verified_at": clock.now().isoformat()})
         scopes = frozenset(self.rights["scopes"])
         return Caller(self.who, scopes, self.who_unit or "", expires=0, person=person)
 
     def continue_as(self, caller: Caller) -> None:
-        """Save the caller's current permissions. Raises Forbidden if they are not the uploader."""
+        """Raise Forbidden unless the caller is the uploader, and save their current permissions.
+
+        Permissions apply to one unit, so those of a token for another unit are not saved.
+        """
         if caller.subject != self.who:
             raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
         if caller.unit == self.who_unit:
@@ -186,11 +218,17 @@ class Import(ActorMixin, Replayable):
 
     def require(self, *statuses: str) -> None:
         if self.status not in statuses:
-            remedy = REMEDIES.get(self.status, "Upload the file again.")
-            raise Conflict("wrong_import_status", f"The import's status is {self.status}. {remedy}")
+            raise self.wrong_status_error()
 
-    def restart(self, status: Status) -> None:
-        """Discard any preview, and start a new attempt with this status."""
+    def wrong_status_error(self) -> Conflict:
+        remedy = REMEDIES.get(self.status, "Upload the file again.")
+        return Conflict("wrong_import_status", f"The import's status is {self.status}. {remedy}")
+
+    def discard_attempt(self, status: Status) -> None:
+        """Discard any preview, and set the status, either to try again or to stop the import.
+
+        The attempt's number rises, so a job that is still working on the old attempt stops.
+        """
         if self.applied_at is not None:
             raise Conflict(
                 "import_applied",
@@ -222,7 +260,7 @@ class Import(ActorMixin, Replayable):
             return
         if self.status != "previewed":
             if may_stop:
-                self.restart("failed")
+                self.discard_attempt("failed")
             else:
                 self.expire_soon()
         self.is_file_erased = True
@@ -232,6 +270,7 @@ class Import(ActorMixin, Replayable):
         self.expires_at = min(self.expires_at, clock.now() + SHORT_RETENTION)
 
     def count(self, changes: Mapping[str, int]) -> None:
+        """Add `changes`, such as {"created": 3, "rejected": -1}, to `counts`."""
         statuses = self.counts.keys() | changes.keys()
         self.counts = {
             status: self.counts.get(status, 0) + changes.get(status, 0) for status in statuses

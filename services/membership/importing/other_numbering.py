@@ -61,7 +61,7 @@ def report_other_numbering(chunk: Chunk) -> None:
         add_row(totals, [Finding(**vars(finding) | {"detail": example})])
         row.finding_ids += f" {id_of(chunk.vault, finding.key)}"
     upload.update_details(chunk.vault, findings=totals)
-    chunk.log(shown, "duplicate")
+    chunk.log_access(shown, kind="duplicate")
 
 
 def _find_namesake(chunk: Chunk, person: dict[str, Any]) -> tuple[UUID, str] | None:

@@ -1,4 +1,8 @@
-"""Previews an import: imports its rows, rolls the changes back, and stores each row's result."""
+"""Previews an import: imports its rows, rolls the changes back, and stores each row's result.
+
+The file's reader sends a dict for each row. It has the row's `number`, its `content` (the cells and
+their parsed values), the `person` that it seems to be about, and any `new_units` that it needs.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -20,12 +24,13 @@ from services.membership.importing.chunks import (
 )
 from services.membership.importing.comparison import count_absent
 from services.membership.importing.erasure import index_row
+from services.membership.importing.files.repeated_people import REPEATS
 from services.membership.importing.findings import Rejected
 from services.membership.importing.leading_zeros import restore_zeros
 from services.membership.importing.member_numbers import find_people
 from services.membership.importing.models import ImportRow, RowContent, findings_of
 from services.membership.importing.other_numbering import report_other_numbering
-from services.membership.importing.totals import add_row
+from services.membership.importing.totals import add_row, count_open_questions, finding_of
 
 WRONG_FEES = ("older_fee", "distant_fee")
 
@@ -42,7 +47,9 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
     with session.begin_nested() as savepoint:
         rows = import_chunk(_with_units(chunk, planned), contents)
         savepoint.rollback()
-    chunk.log({member_id for row in rows for member_id in row.revealed_ids}, "duplicate")
+    # The results reveal who is already a member, which the access log calls a duplicate check.
+    revealed_ids = {member_id for row in rows for member_id in row.revealed_ids}
+    chunk.log_access(revealed_ids, kind="duplicate")
     stored: list[dict[str, Any]] = []
     totals = chunk.details["findings"]
     new_units = chunk.details["new_units"]
@@ -51,6 +58,8 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
         add_row(totals, findings_of(content), person=read["person"])
         if row.status in WRITING_STATUSES:
             new_units |= read["new_units"]
+        # A rejected row may never have been matched, so its indexes are computed from its cells.
+        known_indexes = None if row.problem else row.indexes
         stored.append(
             {
                 "import_id": upload.id,
@@ -58,29 +67,36 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
                 "position": upload.rows_done + len(stored) + 1,
                 "number": row.number,
                 **result_columns(vault, content, row),
-                **index_row(vault, read["person"], None if row.problem else row.indexes),
+                **index_row(vault, read["person"], known_indexes),
             }
         )
     insert_all(session, ImportRow, stored)
     upload.update_details(vault, findings=totals, new_units=new_units)
     upload.count(Counter(row.status for row in rows))
+    # Beside the rows of each status, count the members whom applying the import would mail.
     upload.count({"mailed": sum(row.is_mailed for row in rows)})
     upload.rows_done += len(rows)
     upload.rows_listed = upload.rows_done
 
 
 def _reject_unmerged_repeats(chunk: Chunk, contents: Iterable[RowContent]) -> None:
-    """Reject a person's second row, unless both rows' member numbers lead to the same record."""
-    repeated = [content for content in contents if "repeats" in content["values"]]
+    """Reject a person's second row, unless both rows' member numbers lead to the same record.
+
+    If rows 2 and 9 are both about Ada, with the numbers 17 and 18, the reader has noted row 2 in
+    row 9's values, under REPEATS. Row 9 is accepted only if 17 and 18 have been merged.
+    """
+    repeated = [content for content in contents if REPEATS in content["values"]]
     if not repeated:
         return
     numbers = {content["values"].get("member_number", "") for content in repeated}
-    numbers |= {content["values"]["repeats"]["member_number"] for content in repeated}
+    numbers |= {content["values"][REPEATS]["member_number"] for content in repeated}
     people = find_people(chunk, numbers)
     for content in repeated:
-        first = content["values"].pop("repeats")
+        first = content["values"].pop(REPEATS)
         person = people.get(content["values"].get("member_number", ""))
-        if not isinstance(person, UUID) or person != people.get(first["member_number"]):
+        # `person` is a member's id, a `Newcomer` whom this file will register, or None.
+        is_registered = isinstance(person, UUID)
+        if not is_registered or person != people.get(first["member_number"]):
             rejection = Rejected.as_repeat(first["field"], first["row"])
             content["values"] = {}
             content["fields"] = list(rejection.errors)
@@ -89,17 +105,21 @@ def _reject_unmerged_repeats(chunk: Chunk, contents: Iterable[RowContent]) -> No
 
 
 def finish_preview(chunk: Chunk) -> None:
+    """Add what only the whole file can show, and mark the import as previewed."""
     upload = chunk.upload
     report_other_numbering(chunk)
+    # That may have stored a finding, so the cached `chunk.details` cannot be used.
     totals = upload.read_details(chunk.vault)["findings"].values()
-    upload.open_questions = sum(total["first"]["is_open"] for total in totals)
+    upload.open_questions = count_open_questions(totals)
     upload.wrong_fees = sum(
-        total["rows"] for total in totals if total["first"]["cause"] in WRONG_FEES
+        total["rows"] for total in totals if finding_of(total).cause in WRONG_FEES
     )
     upload.absent, upload.missing = count_absent(chunk.session, chunk.tree, upload)
     upload.status = "previewed"
-    upload.rows_linked = 0
-    upload.has_leftovers |= upload.is_file_erased
+    upload.rows_linked = 0  # Applying looks up the recruiters again, from the first row.
+    if upload.is_file_erased:
+        # A member was erased during the preview, and the file was kept only in order to finish it.
+        upload.has_leftovers = True
 
 
 def _with_units(chunk: Chunk, planned: dict[str, dict[str, str]]) -> Chunk:

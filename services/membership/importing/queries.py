@@ -1,3 +1,5 @@
+"""Builds the responses about an import: its progress, its table, its findings and its rows."""
+
 from collections.abc import Sequence
 from typing import cast, get_args
 
@@ -14,11 +16,13 @@ from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import (
     REPEATABLE,
+    SKIPPED,
     Columns,
     fields_of_row,
     with_name_parts,
 )
 from services.membership.importing.files.reader import NO_TABLE
+from services.membership.importing.finding_texts import describe_finding, explain
 from services.membership.importing.findings import SKIP
 from services.membership.importing.models import (
     FILE_ERASED,
@@ -36,7 +40,7 @@ from services.membership.importing.spreadsheets.rejects import (
     rejected_line,
 )
 from services.membership.importing.spreadsheets.tables import Row
-from services.membership.importing.totals import describe_finding, explain, id_of
+from services.membership.importing.totals import finding_of, id_of
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.vault import Vault
 
@@ -45,8 +49,7 @@ def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.Imp
     details = upload.read_details(vault)
     counts = {status: upload.counts.get(status, 0) for status in get_args(RowStatus)}
     problem = details.get("problem")
-    is_erased = upload.is_file_erased and not details.get("is_final")
-    if is_erased and upload.status == "failed" and upload.applied_at is None:
+    if _was_stopped_by_erasure(upload, details):
         problem = {"kind": "erased", "detail": FILE_ERASED}
     return from_attributes(
         schemas.ImportResponse,
@@ -58,6 +61,14 @@ def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.Imp
         mailed=upload.counts.get("mailed", 0),
         problem=schemas.ImportProblem(**problem) if problem else None,
     )
+
+
+def _was_stopped_by_erasure(upload: Import, details: Details) -> bool:
+    """Return whether the import failed before it was applied, because a member was erased."""
+    if upload.status != "failed" or upload.applied_at is not None:
+        return False
+    # The only other reason for deleting the file is a failure that cannot be retried.
+    return upload.is_file_erased and not details.get("is_final")
 
 
 def list_imports(
@@ -75,16 +86,17 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
     table = details.get("table", NO_TABLE)
     choices = details.get("choices") or {}
     fields = choices.get("fields") or [column["field"] for column in table["columns"]]
-    has_examples = upload.needs_file and not upload.is_file_erased
-    deleted: dict[str, object] = {} if has_examples else {"examples": []}
+    columns = [
+        column | {"field": field} for column, field in zip(table["columns"], fields, strict=True)
+    ]
+    if upload.is_file_erased or not upload.needs_file:
+        # The examples are cells from the file. Hide them, although a job may not have deleted them.
+        columns = [column | {"examples": []} for column in columns]
     return schemas.ImportTableResponse(
         sheets=table["sheets"],
         sheet=table["sheet"],
         header_row=table["header_row"],
-        columns=[
-            schemas.ImportColumn(**column | {"field": field} | deleted)
-            for column, field in zip(table["columns"], fields, strict=True)
-        ],
+        columns=[schemas.ImportColumn(**column) for column in columns],
         answers=choices.get("answers", {}),
         fields=with_name_parts(upload.fields),
         key_fields=[field for field in KEY_COLUMNS if field in with_name_parts(upload.fields)],
@@ -98,20 +110,26 @@ def chosen_columns(details: Details) -> Columns:
     if not (choices := details.get("choices")):
         return {}
     pairs = zip(details["table"]["columns"], choices["fields"], strict=True)
-    return {column["name"]: field or "" for column, field in pairs}
+    return {column["name"]: field or SKIPPED for column, field in pairs}
 
 
 def left_out_columns(details: Details, *, is_fees_only: bool) -> dict[str, str | None]:
-    """Map the columns that the uploader left out to the decisive field that each seems to hold.
+    """Return the columns that the uploader left out, but whose cells must still be checked.
 
-    The others map to None, and are searched for remarks, unless the file changes only fees.
+    A decisive column, such as "Unsubscribed", maps to the field that it seems to hold. Any other
+    maps to None, and is searched for remarks such as "deceased", unless the file changes only fees.
     """
     decisive = details["table"]["decisive"]
-    return {
-        header: decisive.get(header)
-        for header, field in chosen_columns(details).items()
-        if not field and header != PROBLEM_COLUMN and (header in decisive or not is_fees_only)
-    }
+    left_out: dict[str, str | None] = {}
+    for header, field in chosen_columns(details).items():
+        # PROBLEM_COLUMN has Samtal's own advice, in a file of rejected rows that is uploaded again.
+        if field != SKIPPED or header == PROBLEM_COLUMN:
+            continue
+        if header in decisive:
+            left_out[header] = decisive[header]
+        elif not is_fees_only:
+            left_out[header] = None
+    return left_out
 
 
 def list_findings(
@@ -119,13 +137,15 @@ def list_findings(
 ) -> schemas.ImportFindingsResponse:
     """List an import's warnings, reasons for rejecting rows, and questions to the uploader."""
     details = upload.read_details(vault)
-    headers = {field: header for header, field in reversed([*chosen_columns(details).items()])}
-    is_whole = upload.status in ("previewed", "applying", "applied")
-    totals = [
-        total for total in details.get("findings", {}).values() if is_whole and total["rows"] > 0
-    ]
+    if upload.status not in ("previewed", "applying", "applied"):
+        return schemas.ImportFindingsResponse(findings=[])
+    headers: dict[str, str] = {}  # The first header of each field.
+    for header, field in chosen_columns(details).items():
+        headers.setdefault(field, header)
+    totals = [total for total in details.get("findings", {}).values() if total["rows"] > 0]
+    # The findings are shown in the order in which the catalogue of texts lists their causes.
     causes = list(TEXTS["import"])
-    totals.sort(key=lambda total: causes.index(total["first"]["cause"]))
+    totals.sort(key=lambda total: causes.index(finding_of(total).cause))
     planned = {code: unit["name"] for code, unit in details.get("new_units", {}).items()}
     findings = [
         describe_finding(vault, tree, total, headers, planned, upload.rows, language)
@@ -150,7 +170,6 @@ def list_rows(
     for row, content in _read_rows(session, vault, caller, rows.items, purpose):
         cells = dict(zip(headers, content["texts"], strict=False))
         values = fields_of_row(Row(row.number, content["texts"], cells), columns)
-        findings = findings_of(content)
         items.append(
             schemas.ImportRowResponse(
                 number=row.number,
@@ -158,12 +177,7 @@ def list_rows(
                 member_id=row.member_id,
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],
-                roles=[
-                    finding.detail
-                    for finding in findings
-                    if finding.cause in ROLE_QUESTIONS
-                    and (id_of(vault, finding.key) == query.finding or finding.answer != SKIP)
-                ],
+                roles=_roles_to_show(vault, content, query.finding),
                 problem=content["problem"],
                 advice=_advice(content, query.language),
             )
@@ -171,11 +185,26 @@ def list_rows(
     return Page(items, rows.next)
 
 
+def _roles_to_show(vault: Vault, content: RowContent, finding_id: str | None) -> list[str]:
+    """Return the roles that the row starts, such as "Chair, Lund".
+
+    If the list is filtered by a question about roles, that question's roles are included even if
+    they are skipped, so that the uploader sees what they are deciding about.
+    """
+    return [
+        finding.detail
+        for finding in findings_of(content)
+        if finding.cause in ROLE_QUESTIONS
+        and (id_of(vault, finding.key) == finding_id or finding.answer != SKIP)
+    ]
+
+
 def _advice(content: RowContent, language: str) -> str | None:
-    rejections = (
-        finding for finding in findings_of(content) if not finding.field and not finding.choices
-    )
-    return next((explain(rejection, language) for rejection in rejections), None)
+    """Return the translated reason why the row is rejected, or None if it is not."""
+    for finding in findings_of(content):
+        if finding.kind == "rejection":
+            return explain(finding, language)
+    return None
 
 
 def rejected_lines(

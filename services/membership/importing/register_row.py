@@ -105,6 +105,7 @@ class RegisterRow(MemberPatch):
             raise Rejected("future_member", "joined_on", text)
 
     def without(self, *names: str) -> "RegisterRow":
+        """Return a copy in which these fields have their defaults, as if the cells were empty."""
         return replace(self, **{name: getattr(RegisterRow, name) for name in names})
 
     @property
@@ -145,6 +146,11 @@ IS_USED = {
     "recruiter_number": False,
     "language": len(PROGRAMME.languages) > 1,
 }
+"""Whether a column can be mapped to a field, for the fields where that is not always so.
+
+Some fields depend on the programme. Those that are always False are derived from other cells.
+"""
+
 OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "house_number", "role_unit"), "string")
 FIELD_TYPES = {
     name: kind

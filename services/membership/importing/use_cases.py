@@ -1,3 +1,11 @@
+"""What an uploader does with an import: send the file, choose how to read it, preview and apply.
+
+These functions store the request and set the import's status. `background` does the work.
+
+A file arrives in parts, one in each request, as Base64. Each part is stored as 20 smaller pieces,
+which are encrypted separately.
+"""
+
 from base64 import b64decode, b64encode
 from collections.abc import Iterable, Mapping
 from uuid import UUID, uuid5
@@ -82,10 +90,11 @@ def store_part(
     """Store a part of the file, idempotently. Once all parts are stored, a job reads the file."""
     _check_part(upload, part)
     if upload.status == "cancelled":
-        upload.require("uploading")  # Always raises Conflict.
+        raise upload.wrong_status_error()
     if upload.status != "uploading":
-        return
+        return  # The file is whole, so this part is a repeat.
     _store_pieces(session, vault, upload, part.offset, part.content)
+    # No piece is stored twice, and only the last can be short, so the count shows if any is absent.
     stored = select(func.count()).where(ImportPiece.import_id == upload.id)
     if session.scalars(stored).one() * PIECE_BYTES >= upload.size:
         upload.status = "reading"
@@ -99,7 +108,7 @@ def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> N
 
 
 def _store_pieces(session: Session, vault: Vault, upload: Import, offset: int, base64: str) -> None:
-    length = PIECE_BYTES * 4 // 3
+    length = PIECE_BYTES * 4 // 3  # Base64 has four characters for every three bytes.
     pieces = []
     for index in range(0, len(base64), length):
         start = offset + index * 3 // 4
@@ -123,7 +132,7 @@ def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:
 
 def start_reading(vault: Vault, upload: Import, layout: schemas.LayoutRequest) -> None:
     upload.require(*REREADABLE)
-    upload.restart("reading")
+    upload.discard_attempt("reading")
     upload.update_details(vault, layout=vars(layout), choices=None, problem=None, findings={})
 
 
@@ -138,15 +147,17 @@ def start_preview(
     _check_questions(request.answers)
     answers = recall(session, vault, upload.memory_key)["answers"] | request.answers
     fields = list(request.fields)
-    # Turn the answer "read" into a column mapping, so that the uploader can unmap the column later.
-    for n, column in enumerate(columns):
-        if answers.get(key := f"left_out:{column['name']}") == "read":
-            fields[n] = fields[n] or table["decisive"].get(column["name"])
+    # If the uploader left out a decisive column, such as "Unsubscribed", and now answers that it
+    # should be read, map it to its likely field. Drop the answer, so they can unmap it later.
+    for position, column in enumerate(columns):
+        key = f"left_out:{column['name']}"
+        if answers.get(key) == "read":
+            fields[position] = fields[position] or table["decisive"].get(column["name"])
             del answers[key]
     choices = {"fields": fields, "answers": answers}
     upload.update_details(vault, choices=choices, findings={}, new_units={})
     _check_fields(chosen_columns(upload.read_details(vault)), upload.fields)
-    upload.restart("previewing")
+    upload.discard_attempt("previewing")
     counted_condition = subtree_condition(Member.unit, tree, upload.unit) & ~Member.has_code_name
     members = select(func.count()).where(Member.status == "member", counted_condition)
     upload.members = session.scalars(members).one()
@@ -155,13 +166,16 @@ def start_preview(
 def _check_questions(keys: Iterable[str]) -> None:
     """Raise Invalid unless each key names a kind of question that an import asks its uploader.
 
-    It does not check that the question applies to the upload, since only the preview shows that.
+    A key is a cause with an optional subject, such as "date_order" or "unknown_unit:Lundd". It does
+    not check that the question applies to the upload, since only the preview shows that.
     """
     for key in keys:
         cause, _, subject = key.partition(":")
+        # The catalogue of screen texts is the only list of all causes.
         texts = TEXTS["import"].get(cause, {})
         is_question = "choices" in texts or "choices_of" in texts
-        if not is_question or (subject and "{subject}" not in texts["title"]):
+        takes_subject = "{subject}" in texts.get("title", "")
+        if not is_question or (subject and not takes_subject):
             text = "A key names no question. Use the `key` of a finding that has `choices`."
             raise invalid("answers", text)
 
@@ -247,8 +261,11 @@ def fail_import(
 ) -> None:
     """Mark the import as failed. Unless `can_retry`, its file is deleted, to protect privacy."""
     stop_import(session, upload, "failed")
-    upload.is_file_erased |= not can_retry
+    if not can_retry:
+        upload.is_file_erased = True
     if kind == "encoding":
+        # The file is kept for a retry. But it could not be decoded, so people with protected
+        # details may not have been removed from it.
         upload.expire_soon()
     upload.update_details(vault, problem={"kind": kind, "detail": detail}, is_final=not can_retry)
 
@@ -256,7 +273,7 @@ def fail_import(
 def stop_import(session: Session, upload: Import, status: Status) -> None:
     """Stop the import and give it this status. Rows that were not applied are no longer listed."""
     if upload.applied_at is None:
-        upload.restart(status)
+        upload.discard_attempt(status)
         return
     upload.status = status
     upload.rows_listed = upload.rows_done
@@ -269,6 +286,7 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
     """Delete a batch of an import's unneeded data. An expired import is itself deleted last."""
     is_expired = upload.expires_at <= clock.now()
     if is_expired:
+        # Whatever its status was, this stops any job, and makes the file and all rows leftovers.
         upload.status = "cancelled"
         upload.rows_listed = 0
         upload.counts = {}

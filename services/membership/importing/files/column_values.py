@@ -1,9 +1,20 @@
-"""Judges a file's columns by their values as well as by their headers."""
+"""Proposes a field for each of a file's columns, judging by its values as well as its header.
+
+`judge_columns` takes three steps:
+
+1. It matches the headers, but refuses a match that the values contradict, such as a column "Phone"
+   that is full of dates.
+2. For a field that still has no column, it tries a vaguer header whose values fit. For example,
+   a column "Contact" that is full of e-mail addresses becomes `email`.
+3. It finds the decisive columns, which say who is a member, has paid or may be contacted. Missing
+   one could mean mailing somebody who has opted out. So such a column is either proposed, or the
+   uploader is asked about it if they leave it out.
+"""
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
-from functools import cache
-from typing import Literal, NamedTuple
+from functools import cache, partial
+from typing import NamedTuple
 
 from infra.localisation.country.countries import find_country
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
@@ -11,6 +22,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from services.membership.importing.files.columns import (
     OTHER_PERSON,
+    SKIPPED,
     Columns,
     is_free,
     propose_columns,
@@ -18,7 +30,7 @@ from services.membership.importing.files.columns import (
 )
 from services.membership.importing.files.meanings import (
     MEANING_FIELDS,
-    Mark,
+    Polarity,
     find_wish,
     read_header,
 )
@@ -44,10 +56,13 @@ FITS: dict[str, Test] = {
     **dict.fromkeys(
         ("birth_date", "joined_on", "left_on", "role_started_on"), re.compile(r"\d\d").search
     ),
+    # A name has a letter, and no @.
     **dict.fromkeys(("name", "first_name", "last_name"), re.compile(r"^(?!.*@).*[^\W\d]").search),
     "personal_number": lambda text: sum(map(str.isdigit, text)) >= len("YYMMDD"),
+    # "12 B" fits, but a number with seven digits or more, such as a phone number, does not.
     "house_number": re.compile(r"^[1-9](?!(\D?\d){6})").search,
     "email": lambda text: "@" in text,
+    # At least five digits, such as "040-12 34 56", but no date.
     "phone": lambda text: re.search(r"(\d\D{0,3}){5}", text) and not ISO_DAY.match(text),
     "paid_until": lambda text: (
         DATE_OR_NUMBER.search(text)
@@ -75,103 +90,140 @@ MARKED_FIELDS = (
 )
 """The fields in which a value such as "yes", "x" or "1" makes sense."""
 
-TOPICS = ("has_bounced", "paid_until", "refuses_calls", "refuses_mail", "reason")
-"""The fields that decide who is a member, has paid or is contacted. The first match counts."""
+DECISIVE_FIELDS = ("has_bounced", "paid_until", "refuses_calls", "refuses_mail", "reason")
+"""The fields of decisive columns. A header that is about several of them gets the first."""
 
 
-class Topic(NamedTuple):
-    """The field that a column seems to hold, and what the import does about that."""
+class Decisive(NamedTuple):
+    """The field that a decisive column seems to hold, and whether to propose it or only to ask."""
 
     field: str
-    action: Literal["propose", "ask_if_left_out", "ignore"]
-
-
-IRRELEVANT = Topic("", "ignore")
+    is_proposed: bool
 
 
 def judge_columns(
     samples: Samples, fields: Collection[str], remembered: Columns
 ) -> tuple[Columns, Columns]:
-    """Return the proposed field of each column, and the columns that must not be left out unasked.
+    """Return the proposed field of each column, and the likely field of each decisive column.
 
-    The second result maps each such column to the field, one of TOPICS, that it seems to hold.
+    `remembered` has the uploader's choices from earlier imports, which are kept if the values fit.
     """
-
-    def fits(header: str, field: str, is_known: bool) -> bool:
-        # A header that only resembles another field's must not hide a decisive column.
-        is_other = not is_known and field not in (*TOPICS, "left_on")
-        if is_other and _guess_topic(header, samples[header], fields) != IRRELEVANT:
-            return False
-        # "No" is a placeholder beside other values, but shows what a column is if it is alone.
-        values = [*filter(_is_filled, samples[header])] or [*filter(_is_mark, samples[header])]
-        return _at_least_half(values, lambda text: _may_be(field, text)) if values else is_known
-
+    fits = partial(_values_fit, samples, fields)
     still_fitting = {
         header: field
         for header, field in remembered.items()
-        if header in samples and (not field or fits(header, field, is_known=True))
+        if header in samples and (field == SKIPPED or fits(header, field, is_known=True))
     }
     proposed = dict(propose_columns(list(samples), fields, still_fitting, fits))
-    for field, header_test, value_test in SECOND_GUESSES:
-        likely = (
-            header
-            for header, values in samples.items()
-            if header not in proposed
-            and values
-            and header_test(header)
-            and _at_least_half(values, value_test)
-        )
-        is_wanted = field in with_name_parts(fields) and field not in proposed.values()
-        if is_wanted and is_free(field, proposed) and (found := next(likely, None)):
-            proposed[found] = field
+    _add_second_guesses(proposed, samples, fields)
+
     decisive = {}
     for header, values in samples.items():
-        if field := proposed.get(header, ""):
-            topic = Topic("reason" if field == "left_on" else field, "propose")
-        else:
-            topic = _guess_topic(header, values, fields)
-        if topic.field in TOPICS:
-            decisive[header] = topic.field
-            if topic.action == "propose" and not OTHER_PERSON.search(header):
-                proposed.setdefault(header, topic.field)
+        if field := proposed.get(header):
+            # A column of leaving dates says who is a member, as a column of statuses does.
+            field = "reason" if field == "left_on" else field
+            if field in DECISIVE_FIELDS:
+                decisive[header] = field
+        elif guess := _guess_decisive(header, values, fields):
+            decisive[header] = guess.field
+            if guess.is_proposed and _is_own(header):
+                proposed.setdefault(header, guess.field)
     return proposed, decisive
 
 
-def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) -> Topic:
+def _values_fit(
+    samples: Samples, fields: Collection[str], header: str, field: str, is_known: bool
+) -> bool:
+    """Return whether the column's values allow `field`.
+
+    `is_known` is false if the header only resembles one of the field's headers. Such a resemblance
+    never takes a decisive column for an ordinary field: "Do Not Email" must not become `email`.
+    """
+    is_ordinary_field = field not in (*DECISIVE_FIELDS, "left_on")
+    if not is_known and is_ordinary_field and _guess_decisive(header, samples[header], fields):
+        return False
+    # Among phone numbers, a "no" is only a placeholder, and is ignored. But a column that has
+    # nothing else is a column of yes and no, so then the "no" is judged.
+    values = [text for text in samples[header] if _is_filled(text)]
+    if not values:
+        values = [text for text in samples[header] if _is_mark(text)]
+    if not values:
+        return is_known
+    return _at_least_half(values, partial(_may_be, field))
+
+
+def _add_second_guesses(
+    proposed: dict[str, str], samples: Samples, fields: Collection[str]
+) -> None:
+    """Give each field in SECOND_GUESSES that lacks a column the first unused column that fits."""
+    for field, header_test, value_test in SECOND_GUESSES:
+        is_wanted = field in with_name_parts(fields) and field not in proposed.values()
+        if not (is_wanted and is_free(field, proposed)):
+            continue
+        for header, values in samples.items():
+            is_candidate = header not in proposed and values and header_test(header)
+            if is_candidate and _at_least_half(values, value_test):
+                proposed[header] = field
+                break
+
+
+def _guess_decisive(header: str, values: Sequence[str], fields: Collection[str]) -> Decisive | None:
+    """Return what a column seems to decide, or None if it is not decisive."""
     words = fold_header(header)
     if not values or WORDS["irrelevant"].search(words) or WORDS["exempt"].search(words):
-        return IRRELEVANT
-    field = next(
-        (candidate for candidate in TOPICS if candidate in fields and _is_about(candidate, header)),
-        None,
-    )
-    if field is None:
-        has_payments = any(WORDS["paid"].fullmatch(cell) for cell in values)
-        return Topic("paid_until", "ask_if_left_out") if has_payments else IRRELEVANT
-    propose = Topic(field, "propose")
-    ask = Topic(field, "ask_if_left_out")
-    if field == "paid_until":
-        if not any(map(FITS[field], values)):
-            return IRRELEVANT
-        # Payment dates and marks raise a question anyway, but an end date or an amount would not.
-        names_end = WORDS["until"].search(words) or re.search(r"\d", words)
-        has_amounts = not _at_least_half(
-            values, lambda text: not re.fullmatch(r"[\d ,.]{2,7}", text)
-        )
-        return ask if names_end or has_amounts else propose
-    _, mark = read_header(field, header)
+        return None
+    for field in DECISIVE_FIELDS:
+        if field in fields and _is_about(field, header):
+            if field == "paid_until":
+                return _judge_fee_column(words, values)
+            return _judge_status_column(field, header, values)
+    # The header tells nothing, but a cell that says "paid" does.
+    if any(WORDS["paid"].fullmatch(cell) for cell in values):
+        return Decisive("paid_until", is_proposed=False)
+    return None
+
+
+def _judge_fee_column(header_words: str, values: Sequence[str]) -> Decisive | None:
+    """Propose a column about fees only if a wrong guess cannot pass unnoticed.
+
+    When the cells are read, a day of payment or a "yes" raises a question for the uploader. Under a
+    header that has an end or a year, such as "Expires", a cell can be stored without any question,
+    and so can an amount.
+    """
+    if not any(map(FITS["paid_until"], values)):
+        return None
+    names_end = WORDS["until"].search(header_words) or re.search(r"\d", header_words)
+    amounts = [text for text in values if re.fullmatch(r"[\d ,.]{2,7}", text)]
+    is_mostly_amounts = len(amounts) * 2 > len(values)
+    return Decisive("paid_until", is_proposed=not (names_end or is_mostly_amounts))
+
+
+def _judge_status_column(field: str, header: str, values: Sequence[str]) -> Decisive | None:
+    """Judge a column whose header is about the membership, mail, calls or bounces."""
+    _, polarity = read_header(field, header)
+    is_header_clear = polarity is not Polarity.UNCLEAR
     if _at_least_half(values, WORDS["date"].fullmatch):
-        return propose if mark is Mark.AFFIRMS else IRRELEVANT
+        # Dates decide something under "Unsubscribed", but not under "Last e-mail".
+        return Decisive(field, is_proposed=True) if polarity is Polarity.SAME else None
     if all(_is_mark(cell) or not _is_filled(cell) for cell in values):
-        return ask if mark is Mark.UNCLEAR else propose
+        # Yes and no can be read if the header shows which of them is the refusal.
+        return Decisive(field, is_proposed=is_header_clear)
     if any(find_wish(fold_words(cell)) for cell in values):
-        return propose
-    return ask if mark is not Mark.UNCLEAR or WORDS["status"].search(words) else IRRELEVANT
+        # A word such as "unsubscribed" is clear under any header.
+        return Decisive(field, is_proposed=True)
+    if is_header_clear or WORDS["status"].search(fold_header(header)):
+        # The values are unknown words, but the header suggests that they matter.
+        return Decisive(field, is_proposed=False)
+    return None
 
 
 def _is_about(field: str, header: str) -> bool:
-    is_marked = field == "reason" and read_header(field, header)[1] is not Mark.UNCLEAR
-    return is_marked or bool(WORDS[f"about_{field}"].search(fold_header(header)))
+    if field == "reason":
+        # A header with a clear polarity, such as "Deceased" or "Active", is about the membership.
+        _, polarity = read_header(field, header)
+        if polarity is not Polarity.UNCLEAR:
+            return True
+    return bool(WORDS[f"about_{field}"].search(fold_header(header)))
 
 
 def _may_be(field: str, text: str) -> bool:
@@ -185,6 +237,7 @@ def _is_mark(text: str) -> bool:
 
 
 def _is_filled(text: str) -> bool:
+    """Return whether a cell is more than a placeholder. An "x" can be either, and counts."""
     return bool(WORDS["marked"].fullmatch(text)) or not WORDS["nothing"].fullmatch(text)
 
 

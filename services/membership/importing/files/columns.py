@@ -1,4 +1,9 @@
-"""Maps the columns of an imported file to API request fields."""
+"""Maps the columns of an imported file to API request fields, by their headers.
+
+A header is compared with the known headers of each field, ignoring case, spaces and punctuation.
+For example, "E-mail" is a known header, "Emial address" is similar to one, and "Private phone"
+contains one. If two columns compete for a field, the better match gets it.
+"""
 
 import re
 import tomllib
@@ -22,11 +27,10 @@ from services.membership.importing.spreadsheets.tables import Row
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""
 
+_HEADER_FILE = tomllib.loads(Path(__file__).with_name("headers.toml").read_text("utf-8"))
+
 HEADERS: dict[str, list[str]] = {
-    field: names.split(", ")
-    for field, names in tomllib.loads(
-        Path(__file__).with_name("headers.toml").read_text("utf-8")
-    ).items()
+    field: names.split(", ") for field, names in _HEADER_FILE.items() if field != "other_person"
 }
 """Alternative column headers for each field. The field's own name always matches."""
 
@@ -39,16 +43,21 @@ MIN_ABBREVIATION = 4
 ASKED_FOR = ("name", *NAME_PARTS, "birth_date", "unit", "association", "joined_on", "paid_until")
 """The fields whose column is recognised even if its header is a question, as in a survey."""
 
-OTHER_PERSON = re.compile("|".join(HEADERS.pop("other_person")), re.IGNORECASE)
+OTHER_PERSON = re.compile(_HEADER_FILE["other_person"].replace(", ", "|"), re.IGNORECASE)
+"""Finds a header about somebody else or about the past, such as "Guardian's phone"."""
+
+SKIPPED = ""
+"""Stands in for the field of a column that is not imported."""
 
 Columns = Mapping[str, str]
-"""Maps column headers to field names. An empty field name skips the column."""
+"""Maps column headers to field names, or to SKIPPED."""
 
 
 class Likeness(IntEnum):
     """How a header matches a field, from the best match to the worst."""
 
     OWN_WORD_FOR_BRANCH = auto()
+    """The party's own word for a branch, which beats a known header such as "Municipality"."""
     KNOWN = auto()
     SIMILAR = auto()
     PARTIAL = auto()
@@ -87,7 +96,10 @@ def propose_columns(
     guesses = {}
     for name in headers:
         guess = _guess(name, known)
-        if guess and (not guess.field or fits(name, guess.field, guess.likeness <= Likeness.KNOWN)):
+        if guess is None:
+            continue
+        is_known = guess.likeness <= Likeness.KNOWN
+        if guess.field == SKIPPED or fits(name, guess.field, is_known):
             guesses[name] = guess
     # Match first and last names first, so that a "Member" column is not taken for the full name.
     for name in sorted(
@@ -100,16 +112,17 @@ def propose_columns(
 
 
 def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
+    """Return the field that a header probably means. `known` comes from `_fields_by_header`."""
     text = _normalise(header)
     if text in known:
-        # Prefer the party's own word for a branch to a header such as "Municipality".
         likeness = Likeness.OWN_WORD_FOR_BRANCH if text in BRANCH_NAMES else Likeness.KNOWN
         return Guess(likeness, 0, known[text])
     if OTHER_PERSON.search(header):
         return None
-    if WORDS["still_member"].fullmatch(fold_words(header)) and "reason" in known:
+    # A header such as "Still a member" has statuses below it, and "2026" has that year's fees.
+    if WORDS["still_member"].fullmatch(fold_words(header)) and "reason" in known.values():
         return Guess(Likeness.SIMILAR, 0, "reason")
-    if re.fullmatch(r"20\d\d", text) and "paiduntil" in known:
+    if re.fullmatch(r"20\d\d", text) and "paid_until" in known.values():
         return Guess(Likeness.SIMILAR, 0, "paid_until")
     # A header such as "Unpaid" resembles one that means the opposite.
     if any(WORDS[meaning].search(fold_words(header)) for meaning in ("unpaid_header", "exempt")):
@@ -118,14 +131,32 @@ def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
     if match := process.extractOne(bare, list(known), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS):
         similar, score, _ = match
-        is_vague = known[similar] == "roles" and (similar != bare or len(bare) <= len("role"))
-        return None if is_vague else Guess(Likeness.SIMILAR, 100 - round(score), known[similar])
-    field = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
+        field = known[similar]
+        if field == "roles" and not _surely_names_roles(bare, similar):
+            return None
+        return Guess(Likeness.SIMILAR, 100 - round(score), field)
+    return _guess_from_part(header, known)
+
+
+def _surely_names_roles(bare: str, known_header: str) -> bool:
+    """Roles grant permissions, so accept neither a misspelling nor a short word, as in "Role 2"."""
+    return bare == known_header and len(bare) > len("role")
+
+
+def _guess_from_part(header: str, known: Mapping[str, str]) -> Guess | None:
+    """Match a header that abbreviates a known one, such as "Memb. num", or that contains one."""
+    field = None
+    if len(_normalise(header)) >= MIN_ABBREVIATION:
+        field = expand(header, known)
+    field = field or _field_in(header, known)
     return Guess(Likeness.PARTIAL, 0, field) if field else None
 
 
 def _field_in(header: str, known: Mapping[str, str]) -> str | None:
-    """Return the field whose name occurs within a longer column header, or None."""
+    """Return the field whose name occurs within a longer column header, or None.
+
+    Only "email" and "phone" are found in this way, unless the header is a question (ASKED_FOR).
+    """
     words = fold_header(header).split()
     phrases = [*map("".join, pairwise(words)), *words]
     allowed = ("email", "phone", *(ASKED_FOR if WORDS["question"].search(header) else ()))
@@ -146,6 +177,7 @@ def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
 
 
 def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
+    """Map every known header of these fields, in normalised form, to its field."""
     targets = with_name_parts(fields)
     known = {_normalise(name): name for name in targets}
     exported = [
@@ -153,17 +185,26 @@ def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
         for texts in CATALOGUES.values()
         for field, heading in texts["member_list"].items()
     ]
-    level = PROGRAMME.levels["branch"]
-    branch = ("unit", (*level.one.values(), *(level.place or {}).values()))
-    local = [PROGRAMME.levels[kind] for kind in ("association", "club") if kind in PROGRAMME.levels]
-    association = (
-        "association",
-        [name for local_level in local for name in local_level.one.values()],
-    )
-    for field, names in (*exported, *HEADERS.items(), association, branch):
+    # If a header occurs twice, the later wins. So the programme's words beat `headers.toml`, which
+    # beats the headings of the member lists that Samtal exports.
+    for field, names in (*exported, *HEADERS.items(), *_programme_headers().items()):
         if field in targets:
             known |= {_normalise(name): field for name in names}
-    return known | {PROBLEM_COLUMN: ""}
+    # Samtal adds this column to the file of rejected rows, which is corrected and uploaded again.
+    return known | {PROBLEM_COLUMN: SKIPPED}
+
+
+def _programme_headers() -> dict[str, list[str]]:
+    """Return the programme's words for its units, in all languages, by field.
+
+    A level's `one` is its name in the singular, and `place` is the area, such as "municipality".
+    """
+    branch = PROGRAMME.levels["branch"]
+    local = [PROGRAMME.levels[kind] for kind in ("association", "club") if kind in PROGRAMME.levels]
+    return {
+        "association": [name for level in local for name in level.one.values()],
+        "unit": [*branch.one.values(), *(branch.place or {}).values()],
+    }
 
 
 def with_name_parts(fields: Collection[str]) -> list[str]:
@@ -176,10 +217,12 @@ def is_free(field: str, columns: Columns) -> bool:
 
 
 def _collide(field: str, other: str) -> bool:
-    pair = {field, other}
-    if field in ("", *REPEATABLE):
+    """Return whether one file cannot have both fields, such as "name" and "first_name"."""
+    if field in (SKIPPED, *REPEATABLE):
         return False
-    return field == other or ("name" in pair and not pair.isdisjoint(NAME_PARTS))
+    pair = {field, other}
+    is_name_and_part = "name" in pair and not pair.isdisjoint(NAME_PARTS)
+    return field == other or is_name_and_part
 
 
 def check_columns(columns: Columns, fields: Collection[str]) -> Columns:

@@ -1,8 +1,22 @@
-"""Works out the last day that is paid, from a row's cells about fees."""
+"""Works out the last day that is paid (`paid_until`), from a row's cells about fees.
+
+Registers record fees in many ways, so a cell is read together with its header:
+
+    header        cell          result
+    Paid until    2026-06-30    paid until 30 June 2026
+    Fee 2026      x             paid until 31 December 2026
+    Paid          yes           the uploader is asked for which year
+    Paid on       2026-03-01    the uploader is asked which period that payment covers
+    Fee 2026      300           the uploader is asked whether the amounts are payments
+    Paid 2026     no            a debt for 2026
+    Unpaid 2026   no            paid until 31 December 2026
+
+A debt is never stored. It only raises a question if another cell says that the fee is paid.
+"""
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import Enum, auto
 from typing import Any
@@ -14,12 +28,16 @@ from services.membership.importing.findings import SKIP, Finding
 from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_paid_until
 
 YEARS = re.compile(r"\b20\d\d\b")
-READINGS = ("until", "year_end", "twelve_months")
-"""The date is the last day that is paid, or the day of a payment for one of the two periods."""
+DATE_READINGS = ("until", "year_end", "twelve_months")
+"""What a date can mean: the last day that is paid, or the day of a payment that covers either the
+rest of the calendar year or twelve months."""
+
+UNNAMED_YEAR = ""
+"""Stands for the year of a cell whose header has none, such as "Paid"."""
 
 
 def last_paid_day(day: date, reading: str) -> date:
-    """Return the last day that is paid, if `day` is read in one of the READINGS."""
+    """Return the last day that is paid, if `day` is read in one of the DATE_READINGS."""
     if reading == "year_end":
         return date(day.year, 12, 31)
     if reading == "twelve_months":
@@ -52,7 +70,7 @@ def end_of_period(text: str) -> str | None:
 
 
 def _latest_in(text: str, kind: CellKind) -> str:
-    """Shorten a period to its end, and a list of years to the latest."""
+    """Shorten a period to its end, and a list of years such as "2024, 2025" to the latest."""
     years: list[str] = YEARS.findall(text)
     if len(years) <= 1:
         return text
@@ -68,124 +86,202 @@ def _is_positive(amount: str) -> bool:
 
 
 def _year_in(header: str) -> str:
-    return max(YEARS.findall(header), default="")
+    return max(YEARS.findall(header), default=UNNAMED_YEAR)
 
 
 def _is_short_year(text: str) -> bool:
+    """Return whether two digits can be a fee's year. In 2026, "28" can, but "50" is an amount."""
     return text.isdecimal() and len(text) == 2 and int(text) <= clock.today().year % 100 + 2
+
+
+def _is_amount(text: str, kind: CellKind) -> bool:
+    # Five digits can be a spreadsheet's serial date. Under "Fee 2025" they are read as cents.
+    is_cents = kind is CellKind.PAYMENT_FOR_YEAR and re.fullmatch(r"\d{5}", text)
+    return bool(is_cents or WORDS["money"].fullmatch(text))
+
+
+def _is_debt_column(header: str) -> bool:
+    """Return whether the header is about what is owed, such as "Unpaid" or "Balance"."""
+    return bool(WORDS["unpaid_header"].search(fold_header(header)))
 
 
 @dataclass
 class FeeCells:
-    """Reads one row's cells about fees into the row's `values` and `findings`."""
+    """Reads one row's cells about fees into the row's `values` and `findings`.
+
+    Call `read` and `note_debt` for the cells, and `ask_if_owed` last. Columns such as "Paid until"
+    must be read first, because they overrule vaguer ones. `ask` records a question in `findings`,
+    and returns the uploader's answer, or the first choice until there is one.
+    """
 
     days: Days
     values: dict[str, Any]
     findings: list[Finding]
     ask: Callable[[Finding], str]
-    unpaid_years: set[str] = field(default_factory=set)
-    """The years for which a cell shows a debt. An empty string stands for an unnamed year."""
-    _has_fee_end: bool = False
+    _unpaid_years: set[str] = field(default_factory=set)
+    """The years for which a cell shows a debt, such as "2026" or UNNAMED_YEAR."""
+    _has_period_end: bool = False
+    """Whether a PERIOD_END cell has been stored."""
     _has_amount: bool = False
+    """Whether an amount has been taken for a payment."""
 
     def read(self, text: str, header: str) -> None:
-        """Parse a cell about a paid fee into `paid_until`. With several cells, the latest wins.
+        """Parse a cell in a fee column into `paid_until`. With several cells, the latest wins."""
+        if _is_debt_column(header):
+            self._read_debt_cell(text, header)
+        elif WORDS["fee_not_paid"].fullmatch(text):
+            # A word such as "no" states a debt. A dash or a zero may only fill an empty cell.
+            is_word = text[0].isalpha()
+            if is_word:
+                self.add_debt(_year_in(header))
+        else:
+            self._read_payment_cell(text, header)
 
-        A mark or a day of payment is ignored if an earlier cell has said when the period ends.
-        """
-        header_year = _year_in(header)
-        words = fold_header(header)
-        cell = text
-        is_amount = bool(WORDS["money"].fullmatch(text))
-        is_debt = WORDS["unpaid_header"].search(words)
-        if is_debt:
-            is_denied = WORDS["fee_not_paid"].fullmatch(text)
-            text = "paid" if is_denied and not WORDS["unpaid"].fullmatch(text) else "unpaid"
-        if WORDS["fee_not_paid"].fullmatch(text):
-            if text[0].isalpha():
-                self.unpaid_years.add(header_year)
-            return
-        if is_amount and not is_debt and not _is_positive(text):
+    def add_debt(self, year: str = UNNAMED_YEAR) -> None:
+        self._unpaid_years.add(year)
+
+    def _read_debt_cell(self, text: str, header: str) -> None:
+        """Read a cell under a header such as "Unpaid", where "no" or 0 means that it is paid."""
+        # WORDS["fee_not_paid"] has "no", "0" and "-", but also "unpaid", which confirms the debt.
+        denies_debt = WORDS["fee_not_paid"].fullmatch(text) and not WORDS["unpaid"].fullmatch(text)
+        if not denies_debt:
+            self.add_debt(_year_in(header))
             return
         kind = _kind_of_fee_cell(text, header)
-        if self._has_fee_end and kind is CellKind.UNSPECIFIED:
+        if self._is_overruled(kind):
             return
-        # Five digits are a spreadsheet's date, or an amount in cents.
-        is_amount |= kind is CellKind.PAYMENT_FOR_YEAR and bool(re.fullmatch(r"\d{5}", text))
-        # Unless the header names a year, 25 means the year 2025 and not an amount.
-        if not header_year and _is_short_year(text):
-            day = self._confirm_year(f"20{text}", date(2000 + int(text), 12, 31), header)
-        elif is_amount or WORDS["fee_paid"].fullmatch(text):
-            is_doubtful = is_amount and (is_debt or not WORDS["paid_header"].search(words))
-            question = Finding("paid_amount", "paid_until", cell, header, [SKIP, "paid"])
-            if is_doubtful and self.ask(replace(question, is_open=True)) == SKIP:
-                return
-            self._has_amount |= is_amount
-            year = header_year or self._ask_for_year(cell)
-            day = None if year == SKIP else date(int(year), 12, 31)
+        if WORDS["money"].fullmatch(text):
+            day = self._read_amount(text, header, must_ask=True)
+        else:
+            day = self._end_of_paid_year(text, header)
+        self._extend_to(day, kind)
+
+    def _read_payment_cell(self, text: str, header: str) -> None:
+        """Read a short year such as "26", an amount, a word such as "yes", or else a date."""
+        if WORDS["money"].fullmatch(text) and not _is_positive(text):
+            return
+        kind = _kind_of_fee_cell(text, header)
+        if self._is_overruled(kind):
+            return
+        if _year_in(header) == UNNAMED_YEAR and _is_short_year(text):
+            day = self._confirm_year(f"20{text}", 2000 + int(text), header, may_be_amount=True)
+        elif _is_amount(text, kind):
+            # Under "Paid", 300 is a payment. Under "Fee", it may be only what was invoiced.
+            header_says_paid = WORDS["paid_header"].search(fold_header(header))
+            day = self._read_amount(text, header, must_ask=not header_says_paid)
+        elif WORDS["fee_paid"].fullmatch(text):
+            day = self._end_of_paid_year(text, header)
         else:
             day = self._read_fee_date(_latest_in(text, kind), header, kind)
-        if day:
-            check_paid_until(day)
-            self._has_fee_end |= kind is CellKind.PERIOD_END
-            self.values["paid_until"] = max(day, self.values.get("paid_until", day))
+        self._extend_to(day, kind)
 
-    def _ask_for_year(self, mark: str) -> str:
-        year = clock.today().year
-        choices = [*map(str, (year, year - 1, year + 1)), SKIP]
-        return self.ask(Finding("paid_mark", "paid_until", mark, choices=choices, is_open=True))
+    def _is_overruled(self, kind: CellKind) -> bool:
+        """Return whether to ignore a vague cell, since another has said when the period ends."""
+        return self._has_period_end and kind is CellKind.UNSPECIFIED
 
-    def _confirm_year(self, text: str, end: date, doubted_header: str) -> date | None:
-        """Ask about a year. With a `doubted_header`, it may be an amount, and needs an answer."""
-        question = Finding("paid_year", "paid_until", text, doubted_header, ["year_end", SKIP])
-        if doubted_header:
-            question = replace(question, cause="year_or_amount", is_open=True)
-        return None if self.ask(question) == SKIP else end
+    def _extend_to(self, day: date | None, kind: CellKind) -> None:
+        """Store `day` unless a later day is stored. It is None if the uploader skips the cell."""
+        if day is None:
+            return
+        check_paid_until(day)
+        if kind is CellKind.PERIOD_END:
+            self._has_period_end = True
+        self.values["paid_until"] = max(day, self.values.get("paid_until", day))
+
+    def _read_amount(self, text: str, header: str, *, must_ask: bool) -> date | None:
+        """Take an amount for a year's fee, if `must_ask` only after the uploader has agreed."""
+        question = Finding("paid_amount", "paid_until", text, header, [SKIP, "paid"], is_open=True)
+        if must_ask and self.ask(question) == SKIP:
+            return None
+        self._has_amount = True
+        return self._end_of_paid_year(text, header)
+
+    def _end_of_paid_year(self, text: str, header: str) -> date | None:
+        """Return 31 December of the header's year, or else of a year that the uploader chooses."""
+        year = _year_in(header)
+        if year == UNNAMED_YEAR:
+            this_year = clock.today().year
+            choices = [str(this_year), str(this_year - 1), str(this_year + 1), SKIP]
+            year = self.ask(Finding("paid_mark", "paid_until", text, choices=choices, is_open=True))
+        return None if year == SKIP else date(int(year), 12, 31)
+
+    def _confirm_year(
+        self, text: str, year: int, header: str, *, may_be_amount: bool
+    ) -> date | None:
+        """Ask whether a bare year means 31 December. If it `may_be_amount`, require an answer."""
+        choices = ["year_end", SKIP]
+        if may_be_amount:
+            question = Finding("year_or_amount", "paid_until", text, header, choices, is_open=True)
+        else:
+            question = Finding("paid_year", "paid_until", text, choices=choices)
+        return None if self.ask(question) == SKIP else date(year, 12, 31)
 
     def _read_fee_date(self, text: str, header: str, kind: CellKind) -> date | None:
         """Return the last day that is paid, or None if the uploader says to skip the cell."""
-        cell_decides = kind is not CellKind.PAYMENT_FOR_YEAR
-        day = self.days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=cell_decides)
-        end = day.last if cell_decides else date(int(_year_in(header)), 12, 31)
+        header_decides = kind is CellKind.PAYMENT_FOR_YEAR
+        day = self.days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=not header_decides)
+        end = date(int(_year_in(header)), 12, 31) if header_decides else day.last
         if day.precision == "year":
-            return self._confirm_year(text, end, "" if end == day.last else header)
-        return self._ask_about_day(end, header) if kind is CellKind.UNSPECIFIED else end
+            # "2000" under "Fee 2026" is not the header's year, so it may be an amount.
+            return self._confirm_year(text, end.year, header, may_be_amount=end != day.last)
+        if kind is CellKind.UNSPECIFIED:
+            return self._ask_about_day(end, header)
+        return end
 
     def _ask_about_day(self, day: date, header: str) -> date | None:
-        """Return the last day that is paid, for a date whose header does not say that it is so."""
+        """Return the last day that is paid, for a date whose header does not say that it is so.
+
+        Under a header that does not mention payment, such as "End date", the uploader can also
+        answer that it is the day on which the member left.
+        """
         is_payment = WORDS["payment"].search(fold_header(header))
         # Nobody has paid on a future day, and 31 December ends the period in either reading.
         if is_payment and (day > clock.today() or (day.month, day.day) == (12, 31)):
             return day
-        choices = [*READINGS, SKIP] if is_payment else ["until", "left", SKIP]
+        choices = [*DATE_READINGS, SKIP] if is_payment else ["until", "left", SKIP]
         answer = self.ask(
             Finding("paid_day", "paid_until", str(day), header, choices, is_open=True)
         )
         if answer == "left":
             self.values.setdefault("left_on", day)
-        return last_paid_day(day, answer) if answer in READINGS else None
+        return last_paid_day(day, answer) if answer in DATE_READINGS else None
 
     def note_debt(self, text: str, header: str) -> None:
-        """Note an amount that is still owed, or a payment of nothing, even in a left-out column."""
-        is_blank = not (text or self._has_fee_end) and WORDS["paid_header"].fullmatch(header)
-        if not (is_blank or WORDS["money"].fullmatch(text)):
+        """Note an amount that is still owed, or a payment of nothing, even in a left-out column.
+
+        For example, 300 under "Balance" is a debt, and so is 0 or an empty cell under "Paid".
+        """
+        is_blank_payment = (
+            not text and not self._has_period_end and WORDS["paid_header"].fullmatch(header)
+        )
+        if not (is_blank_payment or WORDS["money"].fullmatch(text)):
             return
-        # Systems differ in the sign that they give a debt.
-        is_balance = WORDS["unpaid_header"].search(fold_header(header))
-        if re.search("[1-9]", text) if is_balance else not _is_positive(text):
-            self.unpaid_years.add(_year_in(header))
+        if _is_debt_column(header):
+            # Systems differ in the sign that they give a debt, so any amount but zero counts.
+            is_owed = bool(re.search("[1-9]", text))
+        else:
+            is_owed = not _is_positive(text)
+        if is_owed:
+            self.add_debt(_year_in(header))
 
     def ask_if_owed(self) -> None:
         """Ask whether the fee is paid, if one cell says so and another shows a debt."""
-        is_undecided = any(
+        day = self.values.get("paid_until")
+        is_date_undecided = any(
             finding.cause == "paid_day" and finding.is_open for finding in self.findings
         )
-        if is_undecided or not (day := self.values.get("paid_until")):
+        if not day or is_date_undecided or not self._is_contradicted_by_debt(day):
             return
-        may_be_owed = "" in self.unpaid_years and (self._has_amount or day >= clock.today())
-        if may_be_owed or str(day.year) in self.unpaid_years:
-            question = Finding(
-                "unpaid_period", "paid_until", str(day), choices=[SKIP, "until"], is_open=True
-            )
-            if self.ask(question) == SKIP:
-                del self.values["paid_until"]
+        question = Finding(
+            "unpaid_period", "paid_until", str(day), choices=[SKIP, "until"], is_open=True
+        )
+        if self.ask(question) == SKIP:
+            del self.values["paid_until"]
+
+    def _is_contradicted_by_debt(self, paid_until: date) -> bool:
+        if str(paid_until.year) in self._unpaid_years:
+            return True
+        # A debt without a year fits a period that has ended, as the next fee is then due. It does
+        # not fit a current period, and beside an amount it suggests that only a part was paid.
+        is_current = paid_until >= clock.today()
+        return UNNAMED_YEAR in self._unpaid_years and (is_current or self._has_amount)

@@ -1,8 +1,18 @@
 """Works out what a cell says about a person's membership, or about mail and calls to them.
 
-Registers say these things with marks, dates and words whose meaning depends on the header: "1" is
-an opt-out under "Do Not Email", and the opposite under "Newsletter". Whatever the patterns in
-`words.toml` do not settle becomes an open question, which the uploader must answer.
+Registers say these things with marks, dates and words whose meaning depends on the header. Whatever
+the patterns in `words.toml` do not settle becomes an open question, which the uploader must answer.
+For example, `interpret` returns:
+
+    field           header          cell        meaning    certainty
+    refuses_mail    Do Not Email    1           no_mail    obvious
+    refuses_mail    Newsletter      1           nothing    certain
+    refuses_mail    Newsletter      0           no_mail    obvious
+    refuses_mail    Newsletter      (empty)     nothing    doubtful
+    reason          Status          deceased    death      certain
+    reason          Inactive        x           left       doubtful
+
+The field `reason` is the reason for leaving, but any column of membership statuses maps to it.
 """
 
 import re
@@ -39,16 +49,18 @@ MEANING_FIELDS = {
 }
 """The fields whose cells this module interprets, each with the meaning that it usually records."""
 
-REMARK = re.compile(
-    # The lookahead spares a large file from trying every phrase at each digit and word's end.
-    r"\b(?=[^\W\d])(?:{})\b".format(
-        "|".join(
-            f"(?P<{name.removeprefix('remark_')}>{pattern.pattern})"
-            for name, pattern in WORDS.items()
-            if name.startswith("remark_")
-        )
-    )
-)
+REMARK_PHRASES = {
+    name.removeprefix("remark_"): words.pattern
+    for name, words in WORDS.items()
+    if name.startswith("remark_")
+}
+"""The phrases that suggest each meaning, such as "deceased|passed away" for "death"."""
+
+_NAMED_PHRASES = "|".join(f"(?P<{name}>{phrases})" for name, phrases in REMARK_PHRASES.items())
+
+# The lookahead tries the phrases only where a letter follows, which is faster in a large file.
+REMARK = re.compile(rf"\b(?=[^\W\d])(?:{_NAMED_PHRASES})\b")
+"""Matches any of the phrases. The name of the group that matched (`lastgroup`) is the meaning."""
 
 ANY_DATE = "YYYY-MM-DD"
 """What stands for any date in a question's key."""
@@ -73,70 +85,89 @@ class Reading(NamedTuple):
 
 
 HARMLESS = Reading("", NOTHING, "certain")
+"""The reading of a cell which shows that all is as usual, such as the status "active"."""
 
 
-class Mark(Enum):
-    """What a mark in a column says about the column's meaning, such as wanting no mail."""
+class Polarity(Enum):
+    """How a column's header relates to the meaning that its field records, such as "no_mail"."""
 
-    AFFIRMS = auto()
-    """As under "Do Not Email"."""
-    DENIES = auto()
-    """As under "Newsletter"."""
+    SAME = auto()
+    """A mark means that the meaning applies, as under "Do Not Email"."""
+    OPPOSITE = auto()
+    """A mark means that it does not apply, as under "Newsletter"."""
     UNCLEAR = auto()
 
 
 @lru_cache(maxsize=2048)
-def read_header(field: str, header: str) -> tuple[str, Mark]:
-    """Return the meaning that a column records, and what a mark in it says about that."""
+def read_header(field: str, header: str) -> tuple[str, Polarity]:
+    """Return the meaning that a column records, such as "no_mail", and its header's polarity."""
     words = fold_header(header)
     meaning = MEANING_FIELDS[field]
     if WORDS["unclear_header"].search(words):
-        return meaning, Mark.UNCLEAR
+        return meaning, Polarity.UNCLEAR
     if field == "reason":
         if WORDS["death_header"].search(words):
-            return "death", Mark.AFFIRMS
+            return "death", Polarity.SAME
         if WORDS["departure_header"].search(words):
-            return meaning, Mark.AFFIRMS
+            return meaning, Polarity.SAME
         is_member = WORDS["still_member"].fullmatch(words) or WORDS["is_member"].fullmatch(words)
-        return meaning, Mark.DENIES if is_member else Mark.UNCLEAR
+        return meaning, Polarity.OPPOSITE if is_member else Polarity.UNCLEAR
     if field == "has_bounced":
-        return meaning, Mark.AFFIRMS if WORDS["about_has_bounced"].search(words) else Mark.UNCLEAR
+        return meaning, Polarity.SAME if WORDS["about_has_bounced"].search(
+            words
+        ) else Polarity.UNCLEAR
     if WORDS["any_contact"].search(words):
         meaning = "no_contact"
     if WORDS["refusal_header"].search(words):
-        return meaning, Mark.AFFIRMS
-    return meaning, Mark.DENIES if WORDS["consent_header"].fullmatch(words) else Mark.UNCLEAR
+        return meaning, Polarity.SAME
+    return meaning, Polarity.OPPOSITE if WORDS["consent_header"].fullmatch(
+        words
+    ) else Polarity.UNCLEAR
 
 
 @lru_cache(maxsize=4096)
 def interpret(field: str, header: str, text: str) -> Reading:
     """Return the likeliest meaning of a cell in a column that is mapped to `field`."""
-    meaning, mark = read_header(field, header)
+    meaning, polarity = read_header(field, header)
     words = fold_words(text)[:MAX_VALUE_CHARACTERS]
     if wish := find_wish(words):
         return Reading(words, wish, "obvious")
-    is_date = bool(WORDS["date"].fullmatch(text))
-    is_set = is_date or bool(WORDS["marked"].fullmatch(text))
-    if is_set or WORDS["unmarked"].fullmatch(text):
-        if mark is (Mark.DENIES if is_set else Mark.AFFIRMS):
-            return HARMLESS
-        # "Inactive" or "archived" people may well be members, so "left" always needs an answer.
-        is_obvious = mark is not Mark.UNCLEAR and meaning != "left"
-        value = ANY_DATE if is_date else words or text
-        likeliest = NOTHING if mark is Mark.UNCLEAR else meaning
-        return Reading(value, likeliest, "obvious" if is_obvious else "doubtful")
+    # A date counts as a yes, such as the day of death under "Deceased".
+    if WORDS["date"].fullmatch(text):
+        return _interpret_yes_or_no(ANY_DATE, meaning, polarity, is_yes=True)
+    is_yes = bool(WORDS["marked"].fullmatch(text))
+    if is_yes or WORDS["unmarked"].fullmatch(text):
+        value = words or text  # A tick has no words.
+        return _interpret_yes_or_no(value, meaning, polarity, is_yes=is_yes)
     if WORDS["nothing"].fullmatch(text):
-        # Where a mark means yes, an empty cell may mean either no or unknown.
-        may_deny = mark is Mark.DENIES or (
-            mark is Mark.UNCLEAR and field in ("refuses_mail", "refuses_calls")
-        )
-        return Reading(EMPTY, NOTHING, "doubtful") if may_deny else HARMLESS
+        return _interpret_empty(field, polarity)
     is_in_good_standing = WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words)
-    if is_in_good_standing and (field == "reason" or mark is not Mark.AFFIRMS):
-        return HARMLESS
     if field == "reason":
-        return _interpret_status(text, words, is_reason=mark is Mark.AFFIRMS)
+        if is_in_good_standing:
+            return HARMLESS
+        return _interpret_status(text, words, is_reason=polarity is Polarity.SAME)
+    # Under "Do Not Email", the word "active" could mean that the opt-out is active.
+    if is_in_good_standing and polarity is not Polarity.SAME:
+        return HARMLESS
     return Reading(words, meaning, "doubtful")
+
+
+def _interpret_yes_or_no(value: str, meaning: str, polarity: Polarity, *, is_yes: bool) -> Reading:
+    if polarity is Polarity.UNCLEAR:
+        return Reading(value, NOTHING, "doubtful")
+    meaning_applies = is_yes if polarity is Polarity.SAME else not is_yes
+    if not meaning_applies:
+        return HARMLESS
+    # "Inactive" or "archived" people may well be members, so "left" always needs an answer.
+    return Reading(value, meaning, "doubtful" if meaning == "left" else "obvious")
+
+
+def _interpret_empty(field: str, polarity: Polarity) -> Reading:
+    """Doubt an empty cell under a header like "Newsletter", where it may mean no or unknown."""
+    may_be_consent = polarity is Polarity.UNCLEAR and field in ("refuses_mail", "refuses_calls")
+    if polarity is Polarity.OPPOSITE or may_be_consent:
+        return Reading(EMPTY, NOTHING, "doubtful")
+    return HARMLESS
 
 
 def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
@@ -150,6 +181,7 @@ def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
         return Reading(words, reason, "certain")
     if WORDS["left"].fullmatch(text):
         return Reading(words, "left", "certain")
+    # A reason may be abbreviated and followed by a date, so "avl 2024" is tried as "avl".
     short = re.split(r" \d", words)[0]
     if len(short) >= MIN_ABBREVIATION and (reason := spellings.expand(short, spellings.REASONS)):
         return Reading(short, reason, "certain" if is_reason else "doubtful")

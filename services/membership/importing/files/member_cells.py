@@ -1,4 +1,15 @@
-"""Reads a row's cells, one at a time. A cell that cannot be read is left out, and reported."""
+"""Reads a row's cells, one at a time. A cell that cannot be read is left out, and reported.
+
+`Cells.read` takes each cell along one of three paths:
+
+- A status or an opt-out goes to `meanings.interpret`. That returns a `Reading`: the likeliest
+  meaning, such as "left" or "no_mail", and how certain it is. Unless it is certain, the uploader
+  is asked. `EFFECTS` has the values that each meaning gives the row, such as `{"has_left": True}`.
+- A fee goes to `FeeCells`.
+- Any other cell goes to its field's method in `READERS`, or else to `read_plain`.
+
+After the last cell, `Cells.combine` applies the rules that need several cells.
+"""
 
 import re
 from collections.abc import Callable, Mapping
@@ -22,7 +33,7 @@ from services.membership.importing.files.meanings import (
     EFFECTS,
     MEANING_FIELDS,
     NOTHING,
-    Mark,
+    Polarity,
     Reading,
 )
 from services.membership.importing.files.spellings import WORDS, fold_words
@@ -78,36 +89,50 @@ class Cells:
         self._ask = partial(ask_and_record, answers, self.findings)
         self.fee = FeeCells(days, self.values, self.findings, self._ask)
         self._consents: dict[str, Reading] = {}
-        """The cells, by header, in which a mark means that the person wants mail."""
+        """The cells under headers such as "Newsletter", which are judged together at the end."""
 
     def read(self, field: str, text: str, header: str) -> None:
-        # A mark in place of a leaving date says only that the person has left.
-        if field in MEANING_FIELDS or (field == "left_on" and WORDS["marked"].fullmatch(text)):
-            self._read_meaning("reason" if field == "left_on" else field, text, header)
-            return
-        if field.endswith("name") and WORDS["dead"].search(text):
+        """Parse a cell into `values`. If several columns have a plain field, the first one wins."""
+        if field in MEANING_FIELDS:
+            self._read_meaning(field, text, header)
+        elif field == "left_on" and WORDS["marked"].fullmatch(text):
+            # A mark in place of a leaving date says only that the person has left.
+            self._read_meaning("reason", text, header)
+        elif field.endswith("name"):
+            self._parse_or_warn(field, self._tidy_name(text, header), header)
+        else:
+            self._parse_or_warn(field, text, header)
+
+    def _tidy_name(self, text: str, header: str) -> str:
+        """Handle "Ada Ek †" (a death), "Ada Ek (resigned)" (a remark) and "ADA EK" (capitals)."""
+        if WORDS["dead"].search(text):
             self.values["reason"] = "death"
             text = WORDS["dead"].sub("", text).strip()
-        if field.endswith("name") and "(" in text:
+        if "(" in text:
             self.read_free_text(text.partition("(")[2], header)
-        if field.endswith("name") and text.isupper() and re.search(r"\w\w", text):
+        if text.isupper() and re.search(r"\w\w", text):
             question = Finding("capitals", "name", text, choices=["mend", "keep"])
-            text = text.title() if self._ask(question) == "mend" else text
+            if self._ask(question) == "mend":
+                return text.title()
+        return text
+
+    def _parse_or_warn(self, field: str, text: str, header: str) -> None:
         if field in OFTEN_EMPTY and WORDS["nothing"].fullmatch(text):
             return
         try:
+            # Undo what spreadsheets do to a value, such as dropping a phone number's first zero.
             text = restore("name" if field.endswith("_name") else field, text)
             if field == "paid_until":
                 self.fee.read(text, header)
             elif field not in self.values:
-                READERS.get(field, Cells.read_plain)(self, field, text)
+                read_field = READERS.get(field, Cells.read_plain)
+                read_field(self, field, text)
         except (ValueError, OverflowError, ValidationError, Invalid):
             self.findings.append(Finding("unreadable", field, text))
             if field == "left_on":
-                reading = Reading(
-                    fold_words(text)[: meanings.MAX_VALUE_CHARACTERS], "left", "doubtful"
-                )
-                self._settle("meaning", "reason", header, reading)
+                # The cell is no date, but may still say that the person has left, so ask.
+                words = fold_words(text)[: meanings.MAX_VALUE_CHARACTERS]
+                self._settle("meaning", "reason", header, Reading(words, "left", "doubtful"))
 
     def read_free_text(self, text: str, header: str) -> None:
         """Ask about each phrase in a note that could change the person's standing."""
@@ -124,33 +149,60 @@ class Cells:
             self._ask(Finding("left_out", field, text, header, ["ignore", "read"], is_open=True))
 
     def combine(self) -> None:
-        """Combine the cells that form one field, such as the first and the last name."""
-        values = self.values
-        parts = [values.pop(part) for part in ("first_name", "last_name") if part in values]
-        if parts:
-            self.read("name", " ".join(parts), "")
-        if len(parts) == 1 and "name" in values:
-            values["is_name_partial"] = True
+        """Join the cells that form one field, and resolve those that contradict each other."""
+        self._join_name()
         self._drop_future_departure()
-        is_plain_departure = "left_on" in values and not values.keys() & {"reason", "has_left"}
-        # A departure before the joining date means that the person has since rejoined.
-        if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
-            self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
+        self._drop_departure_before_joining()
         self._settle_consents()
         self.fee.ask_if_owed()
-        if "house_number" in values:
+        if "house_number" in self.values:
             self._add_house_number()
-        if care_of := values.pop("care_of", None):
-            street = values.pop("street", "")
+        self._add_care_of()
+        self._join_union()
+
+    def _join_name(self) -> None:
+        parts = [
+            self.values.pop(part) for part in ("first_name", "last_name") if part in self.values
+        ]
+        if parts:
+            self.read("name", " ".join(parts), header="")
+        if len(parts) == 1 and "name" in self.values:
+            self.values["is_name_partial"] = True
+
+    def _drop_departure_before_joining(self) -> None:
+        """Ignore a leaving date before the joining date, as the person has since rejoined.
+
+        It is kept if a reason or a status also says that the person has left.
+        """
+        values = self.values
+        if "left_on" not in values or "reason" in values or "has_left" in values:
+            return
+        if values["left_on"] < first_day(values.get("joined_on")):
+            left_on = values.pop("left_on")
+            self.findings.append(Finding("impossible", "left_on", str(left_on)))
+
+    def _add_care_of(self) -> None:
+        """Put the c/o name in front of the street, as in "c/o Berg, Storgatan 1"."""
+        if care_of := self.values.pop("care_of", None):
+            street = self.values.pop("street", "")
             care_of = WORDS["care_of"].sub("", care_of).strip()
-            self.read("street", ", ".join(filter(None, [f"c/o {care_of}", street])), "")
-        union = {name[6:]: values.pop(name) for name in list(values) if name.startswith("union.")}
-        if "organisation" in union and "consent_at" not in union:
-            choices = [SKIP, "consented"]
-            if self._ask(Finding("union", "union.organisation", choices=choices)) != SKIP:
-                union["consent_at"] = clock.now()
-        if {"organisation", "consent_at"} <= union.keys():
-            values["union"] = union
+            self.read("street", ", ".join(filter(None, [f"c/o {care_of}", street])), header="")
+
+    def _join_union(self) -> None:
+        """Gather the `union.…` values into `union`, which is kept only with the member's consent.
+
+        If the row has no date of consent, the uploader is asked whether the members have consented.
+        """
+        names = [name for name in self.values if name.startswith("union.")]
+        union = {name.removeprefix("union."): self.values.pop(name) for name in names}
+        if "organisation" not in union:
+            return
+        if "consent_at" not in union:
+            question = Finding("union", "union.organisation", choices=[SKIP, "consented"])
+            if self._ask(question) == SKIP:
+                return
+            union["consent_at"] = clock.now()
+        self.values["union"] = union
 
     def _drop_future_departure(self) -> None:
         """Warn about a leaving day in the future, and ignore all that the row says about leaving.
@@ -169,6 +221,7 @@ class Cells:
 
     def _add_house_number(self) -> None:
         """Join the street and its number in the order of their columns, which varies by country."""
+        # `values` was filled from left to right, so it has the order of the columns.
         parts = [text for name, text in self.values.items() if name in ("street", "house_number")]
         number = self.values.pop("house_number")
         street = self.values.get("street")
@@ -179,31 +232,38 @@ class Cells:
             self.read("street", " ".join(parts), "")
 
     def _settle_consents(self) -> None:
-        """Store a refusal of mail, but ask first if the row's cells disagree."""
-        # A no beside a yes may concern only one kind of mail, and an opt-out is hard to undo.
-        is_disputed = meanings.HARMLESS in self._consents.values()
+        """Store a refusal of mail, but ask first if the row's cells disagree.
+
+        With "Newsletter: no" and "Announcements: yes", the no may concern only one kind of mail,
+        and an opt-out is hard to undo.
+        """
+        said_yes = meanings.HARMLESS
+        has_any_yes = said_yes in self._consents.values()
         for header, reading in self._consents.items():
-            if reading != meanings.HARMLESS:
-                doubted = reading._replace(certainty="doubtful") if is_disputed else reading
-                self._settle("meaning", "refuses_mail", header, doubted)
+            if reading != said_yes:
+                refusal = reading._replace(certainty="doubtful") if has_any_yes else reading
+                self._settle("meaning", "refuses_mail", header, refusal)
 
     def _read_meaning(self, field: str, text: str, header: str) -> None:
         reading = meanings.interpret(field, header, text)
-        _, mark = meanings.read_header(field, header)
-        if field == "refuses_mail" and mark is Mark.DENIES:
+        _, polarity = meanings.read_header(field, header)
+        if field == "refuses_mail" and polarity is Polarity.OPPOSITE:
+            # Under a header such as "Newsletter", wait until the row's other consents are known.
             self._consents[header] = reading
             return
         if reading == meanings.HARMLESS:
             if WORDS["unpaid"].fullmatch(text):
-                self.fee.unpaid_years.add("")
+                self.fee.add_debt()
             return
         if field == "reason" and "left_on" in self.values and reading.certainty == "doubtful":
             # The leaving date shows that the person has left, so only the reason is unknown.
-            if mark is Mark.AFFIRMS and reading.meaning == NOTHING:
+            is_column_of_reasons = polarity is Polarity.SAME
+            if is_column_of_reasons and reading.meaning == NOTHING:
                 self.findings.append(Finding("unreadable", field, text))
             return
         meaning = self._settle("meaning", field, header, reading)
         if meaning in DEPARTURES and reading.value == meanings.ANY_DATE:
+            # A date under a header such as "Deceased" is also the leaving date.
             self.read("left_on", text, header)
 
     def _matters(self, reading: Reading) -> bool:
@@ -211,9 +271,11 @@ class Cells:
         if reading.meaning in DEPARTURES and reading.meaning != "death":
             return self.values.keys().isdisjoint(DEPARTURE_FIELDS)
         effect = EFFECTS[reading.meaning]
-        return (
-            not effect.items() <= self.values.items() if effect else reading.certainty != "certain"
-        )
+        if not effect:
+            # The likeliest meaning changes nothing, but the uploader may choose another.
+            return reading.certainty != "certain"
+        is_already_said = effect.items() <= self.values.items()
+        return not is_already_said
 
     def _settle(self, cause: str, field: str, header: str, reading: Reading, text: str = "") -> str:
         """Store and return what a cell means, after asking the uploader unless it is certain."""
@@ -221,16 +283,22 @@ class Cells:
         if reading.certainty == "doubtful" and not self._matters(reading):
             return NOTHING
         if reading.certainty != "certain":
+            # Offer every meaning once. The likeliest comes first, which makes it the default.
             choices = [*dict.fromkeys((meaning, NOTHING, MEANING_FIELDS[field], *EFFECTS))]
             subject = f"{header}: {reading.value}"
             is_open = reading.certainty == "doubtful"
             meaning = self._ask(Finding(cause, field, text, subject, choices, is_open=is_open))
+        self._store_meaning(meaning)
+        return meaning
+
+    def _store_meaning(self, meaning: str) -> None:
         if meaning == "paid":
             self.values.setdefault("paid_until", date(clock.today().year, 12, 31))
+        effect = EFFECTS[meaning]
         # The first reason for leaving is kept, unless another column says that the person is dead.
-        if meaning == "death" or "reason" not in EFFECTS[meaning].keys() & self.values.keys():
-            self.values |= EFFECTS[meaning]
-        return meaning
+        is_second_reason = "reason" in effect and "reason" in self.values
+        if meaning == "death" or not is_second_reason:
+            self.values |= effect
 
     def _store(self, field: str, value: object) -> None:
         self.values[field] = FIELDS[field].deserialize(value)
@@ -239,6 +307,7 @@ class Cells:
         self.values[field] = _parse_plain(field, text)
 
     def read_name(self, field: str, text: str) -> None:
+        """Turn "Ek, Ada" into "Ada Ek", but not "Ada Ek, Jr.". Split off any "c/o Berg"."""
         name, *care_of = WORDS["care_of"].split(text, maxsplit=1)
         if care_of:
             self.values.setdefault("care_of", care_of[0])
@@ -268,10 +337,14 @@ class Cells:
         return None
 
     def read_address(self, field: str, text: str) -> None:
-        pattern = WHOLE_ADDRESS if field == "street" else POSTAL_LINE
-        match = pattern.fullmatch(text)
+        """Read a part of an address, or split a cell such as "Storgatan 1, 222 22 Lund"."""
+        if field == "street":
+            match = WHOLE_ADDRESS.fullmatch(text)
+            names = ["street", "postal_code", "city"]
+        else:
+            match = POSTAL_LINE.fullmatch(text)
+            names = ["postal_code", "city"]
         if match:
-            names = ("street", "postal_code", "city")[-pattern.groups :]
             for name, part in zip(names, match.groups(), strict=True):
                 self._store(name, part)
         elif field == "postal_code" and not re.search(r"\d", text):
@@ -280,11 +353,13 @@ class Cells:
             self.read_plain(field, text)
 
     def read_day(self, field: str, text: str) -> None:
-        years_ahead = int(field in ("joined_on", "left_on"))
+        years_ahead = 1 if field in ("joined_on", "left_on") else 0
         day = self._days.read(text, self.findings, years_ahead)
         if field == "joined_on" and day == Day(EPOCH):
             raise ValueError("a placeholder")
         if field == "left_on":
+            # A month or year counts as its last day. If it has not ended, its first day is used,
+            # since a departure in the future would be ignored.
             self.values[field] = day.last if day.last <= clock.today() else day.first
         elif field == "union.consent_at":
             self._store(field, f"{day.first}T00:00:00Z")

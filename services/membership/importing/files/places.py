@@ -1,4 +1,15 @@
-"""Works out which unit each imported row belongs to, and which associations must be created."""
+"""Works out which unit each imported row belongs to, and which associations must be created.
+
+A row can have two cells about its place: `unit`, which usually names a branch, and `association`,
+which names a unit inside that branch. For example:
+
+    unit     association    place
+    Malmö    (empty)        the branch Malmö
+    Malmöö   (empty)        Malmö, as the default answer to a question about the misspelling
+    Malmö    Limhamn        that association in Malmö, which is created if it does not exist
+
+Nothing is written here. An association to create is only planned, which gives it a code in `new`.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
@@ -14,8 +25,8 @@ from services.membership.importing.files.unit_names import (
     Unit,
     UnitNames,
     has_initial,
-    is_misspelling,
     is_part,
+    is_same_unit_name,
     may_mean,
     names_association,
     stem_of,
@@ -50,6 +61,10 @@ class Place(NamedTuple):
     is_lost: bool = False
 
 
+UNUSABLE_ASSOCIATION = Place(None, (Finding("unreadable", "association"),), is_lost=True)
+"""The result for an association that can be neither found nor planned. It gives a warning."""
+
+
 class Places:
     """Works out which unit each row of a file belongs to. `top` is the unit imported into."""
 
@@ -68,24 +83,23 @@ class Places:
         self._answers = answers
         self._may_create = may_create
         self._default = top if top and self.names.kind_of(top) in HOME_KINDS else None
-        self._new_in: dict[str, list[str]] = defaultdict(list)
+        """The place of a row that names no unit: `top`, if members can belong to it."""
+        self._planned_by_branch: dict[str, list[str]] = defaultdict(list)
         self._places: dict[tuple[str, str], Place | Rejected] = {}
-        self._choices = [CREATE, SKIP]
+        self._creation_choices = [CREATE, SKIP]
+        """The answers to whether the new associations should be created. The first is default."""
 
-    def plan(self, cells: Counter[tuple[str, str]]) -> None:
-        """Find the unit for each pair of unit and association names that occurs in the file."""
-        names = {association for _, association in cells}
-        if len(names) > max(FEW_ASSOCIATIONS, cells.total() / 2):
-            self._choices.reverse()  # The column is probably wrong, so SKIP becomes the default.
-        stems = Counter[str]()
-        for (_, name), rows in cells.items():
-            stems[stem_of(name)] += rows
-        pairs = [pair for pair, _ in cells.most_common()]
-        for pair in sorted(pairs, key=lambda p: (has_initial(p[1]), -stems[stem_of(p[1])])):
+    def plan(self, row_counts: Counter[tuple[str, str]]) -> None:
+        """Find the place of each pair of unit and association cells that occurs in the file."""
+        names = {association for _, association in row_counts}
+        is_wrong_column = len(names) > max(FEW_ASSOCIATIONS, row_counts.total() / 2)
+        if is_wrong_column:
+            self._creation_choices = [SKIP, CREATE]
+        for unit, association in _best_spellings_first(row_counts):
             try:
-                self._places[pair] = self._resolve(*pair)
+                self._places[unit, association] = self._resolve(unit, association)
             except Rejected as rejection:
-                self._places[pair] = rejection
+                self._places[unit, association] = rejection
 
     def of(self, unit: str, association: str) -> Place:
         """Return the unit that a row names. Raises Rejected if the import may not use that unit."""
@@ -95,16 +109,18 @@ class Places:
         return place
 
     def branch_of(self, code: str | None) -> str | None:
+        """Return the branch of an association or club. Any other code is returned as it is."""
         if code in self.new:
             return self.new[code]["parent"]
-        is_local = code and self.names.kind_of(code) in LOCAL_KINDS
-        return self.names.parent_of(code) if code and is_local else code
+        if code and self.names.kind_of(code) in LOCAL_KINDS:
+            return self.names.parent_of(code)
+        return code
 
     def _resolve(self, unit: str, association: str) -> Place:
-        unit, association = (
-            "" if WORDS["nothing"].fullmatch(text) else text[:MAX_NAME_CHARACTERS]
-            for text in (restore_unit_code(plain_number(unit)), association)
-        )
+        unit = _name_in(restore_unit_code(plain_number(unit)))
+        association = _name_in(association)
+        # A branch's own file may have "Limhamns S-förening" in its only column about units. If no
+        # such unit exists, treat the cell as an association, so that it can be created.
         if not association and self.branch_of(self._default) and names_association(unit):
             with suppress(ValueError):
                 return Place(self._find(unit, self._top, "unit"))
@@ -113,7 +129,8 @@ class Places:
         base = self._look_up(unit, self._top, "unit") if unit else Place(self._default)
         if not association or base.is_lost:
             return base
-        if (branch := self.branch_of(base.unit)) is None:
+        branch = self.branch_of(base.unit)
+        if branch is None:
             return self._look_up(association, self._top, "association")
         local = self._look_up_local(association, branch)
         findings = base.findings + local.findings
@@ -131,6 +148,7 @@ class Places:
         return code
 
     def _look_up(self, text: str, top: str | None, field: str) -> Place:
+        """Find an existing unit below `top`, or ask the uploader to choose among similar ones."""
         with suppress(ValueError):
             return Place(self._find(text, top, field))
         likely, others = self.names.similar(text, top)
@@ -141,58 +159,91 @@ class Places:
         return self._choose(Finding(cause, field, subject=text, choices=choices))
 
     def _look_up_local(self, text: str, branch: str) -> Place:
+        """Find the branch's association or club with this name, or plan a new association."""
         if ERROR_VALUE.fullmatch(text):
-            return self._create(None)
+            return UNUSABLE_ASSOCIATION
         with suppress(ValueError):
             return Place(self.names.code_of(text, branch))
-        planned = {code: self.new[code]["name"] for code in self._new_in[branch]}
+        planned = {code: self.new[code]["name"] for code in self._planned_by_branch[branch]}
         for code, name in planned.items():
-            if is_misspelling(text, name, edits=0):
-                return self._create(code)
-        known = self.names.local_names(branch) | planned
-        alike = [code for code, name in known.items() if may_mean(text, name)]
-        # These may be different associations, so propose a new one: merging is easier than
-        # splitting.
-        related = [code for code, name in known.items() if is_part(text, name)]
-        if not alike and not (related and self._may_create):
-            return self._create(self._plan_association(text, branch))
-        subject = f"{text}, {self.names.name_of(branch)}"
-        choices = [
-            *dict.fromkeys([*alike, *([CREATE] if self._may_create else []), *related, SKIP])
-        ]
+            if is_same_unit_name(text, name):
+                return self._ask_to_create(code)
+
+        names = self.names.local_names(branch) | planned
+        # For "Limhamn", "Limhamm" is alike, and "Limhamn Norra" is related.
+        alike = [code for code, name in names.items() if may_mean(text, name)]
+        related = [code for code, name in names.items() if is_part(text, name)]
+        if alike or (related and self._may_create):
+            return self._ask_which_association(text, branch, alike, related)
+        return self._propose_association(text, branch)
+
+    def _ask_which_association(
+        self, text: str, branch: str, alike: list[str], related: list[str]
+    ) -> Place:
+        """Let the uploader choose between the associations with similar names and a new one."""
+        # The first choice is the default. CREATE precedes the related names, since they may be
+        # different associations, and merging two is easier than splitting one.
+        create = [CREATE] if self._may_create else []
+        choices = list(dict.fromkeys([*alike, *create, *related, SKIP]))
         cause = "similar_unit" if alike else "related_unit"
-        place = self._choose(Finding(cause, "association", "", subject, choices))
-        chosen = self._plan_association(text, branch) if place.unit == CREATE else place.unit
-        if place.unit == CREATE or chosen in self.new:
-            new = self._create(chosen)
-            return new._replace(
-                findings=place.findings + new.findings, is_guess=place.unit != CREATE
-            )
-        return place
+        subject = f"{text}, {self.names.name_of(branch)}"
+        chosen = self._choose(Finding(cause, "association", subject=subject, choices=choices))
+        answer = chosen.unit
+        if answer == CREATE:
+            place = self._propose_association(text, branch)
+        elif answer in self.new:
+            place = self._ask_to_create(answer)._replace(is_guess=True)
+        else:
+            return chosen
+        return place._replace(findings=chosen.findings + place.findings)
 
     def _choose(self, question: Finding) -> Place:
+        """Ask the question, and return a place whose `unit` is the answer, unless that is SKIP."""
         question = ask(self._answers, question)
         if question.answer == SKIP:
             return Place(None, (question,), is_lost=True)
         return Place(question.answer, (question,), is_guess=True)
 
-    def _plan_association(self, name: str, branch: str) -> str | None:
-        if "association" not in PROGRAMME.levels or len(self._new_in[branch]) >= MAX_NEW_IN_BRANCH:
-            return None
+    def _propose_association(self, name: str, branch: str) -> Place:
+        """Plan a new association in the branch, and ask whether to create it."""
+        planned = self._planned_by_branch[branch]
+        if "association" not in PROGRAMME.levels or len(planned) >= MAX_NEW_IN_BRANCH:
+            return UNUSABLE_ASSOCIATION
+        # The code is derived from the name, so every preview of the file gives the same one.
         codes = (f"{branch}-{sha256(f'{name}{n}'.encode()).hexdigest()[:8]}" for n in count())
         code = next(code for code in codes if not self.names.has(code))
         self.new[code] = {"name": name, "parent": branch}
-        self._new_in[branch].append(code)
-        return code
+        planned.append(code)
+        return self._ask_to_create(code)
 
-    def _create(self, code: str | None) -> Place:
-        """Ask whether to create the planned association. A `code` of None gives a warning."""
-        if code is None:
-            return Place(None, (Finding("unreadable", "association"),), is_lost=True)
+    def _ask_to_create(self, code: str) -> Place:
+        """Return a planned association as the place, if the uploader may and will create it."""
         name = self.new[code]["name"]
         if not self._may_create:
             return Place(None, (Finding("no_association", "association", name),), is_lost=True)
-        question = Finding("new_associations", "association", name, choices=self._choices)
+        question = Finding("new_associations", "association", name, choices=self._creation_choices)
         question = ask(self._answers, question)
-        is_created = question.answer == CREATE
-        return Place(code if is_created else None, (question,), is_lost=not is_created)
+        if question.answer == CREATE:
+            return Place(code, (question,))
+        return Place(None, (question,), is_lost=True)
+
+
+def _name_in(cell: str) -> str:
+    """Return the name in a cell, or "" for a placeholder such as "-"."""
+    return "" if WORDS["nothing"].fullmatch(cell) else cell[:MAX_NAME_CHARACTERS]
+
+
+def _best_spellings_first(row_counts: Counter[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Sort pairs of unit and association: full names before "V Hamnen", and common before rare.
+
+    The first spelling of a new association becomes its name, and later ones are matched to it.
+    """
+    rows_by_stem = Counter[str]()
+    for (_, association), rows in row_counts.items():
+        rows_by_stem[stem_of(association)] += rows
+
+    def rank(pair: tuple[str, str]) -> tuple[bool, int]:
+        _, association = pair
+        return has_initial(association), -rows_by_stem[stem_of(association)]
+
+    return sorted((pair for pair, _ in row_counts.most_common()), key=rank)

@@ -1,7 +1,15 @@
 """Removes people with a protected identity (for example, under threat) from an uploaded file.
 
+A register shows the protection either in a column of its own, or with a phrase in any cell. In this
+sheet, the rows of Bo and Cia are removed:
+
+    Name    Address               Protected
+    Ada     Storgatan 1           no
+    Bo      Nygatan 2             x
+    Cia     Protected identity
+
 The cleaned copy replaces the upload, so their rows cannot reappear if the file is read again with
-other import settings.
+other import settings. The header row is always found automatically here, whatever row is chosen.
 """
 
 import gzip
@@ -21,10 +29,10 @@ from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.importing.spreadsheets.sheets import IsHeader, Sheet
 from services.membership.importing.spreadsheets.tables import MIN_KNOWN_COLUMNS, find_header
 
-MARKING_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
-NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")
-MARKED = ("x", "1", "j", "ja", "y", "yes", "sant", "true")
-MARKING_TEXT = re.compile(
+PROTECTION_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
+NO_WORDS = ("", "-", "0", "n", "nej", "no", "falskt", "false")
+YES_WORDS = ("x", "1", "j", "ja", "y", "yes", "sant", "true")
+PROTECTION_PHRASE = re.compile(
     r"skyddade? (identitet|personuppgift|folkbokföring|adress)|sekretessmark|protected identity"
 )
 """Texts that some member registers write in place of the address of a protected identity."""
@@ -45,13 +53,19 @@ PLACEHOLDER = ["-"]
 
 def screened_copy(sheets: list[Sheet], is_header: IsHeader, encoding: str | None) -> str | None:
     """Return the sheets as JSON without protected people's rows, or None if they have none."""
-    marked = [set(_marked_rows(sheet, is_header)) for sheet in sheets]
-    if not any(marked):
+    protected = [set(_protected_rows(sheet, is_header)) for sheet in sheets]
+    if not any(protected):
         return None
-    return orjson.dumps({"encoding": encoding, "sheets": list(map(_pack, sheets, marked))}).decode()
+    return orjson.dumps(
+        {"encoding": encoding, "sheets": list(map(_pack, sheets, protected))}
+    ).decode()
 
 
 def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
+    """Return the sheets in a `screened_copy`.
+
+    The copy has decoded text and not the file's bytes, so it cannot be read in another encoding.
+    """
     copy = orjson.loads(content)
     if encoding not in (None, copy["encoding"]):
         text = "The file had protected rows, so only its text was kept. Upload it again as .xlsx."
@@ -59,30 +73,55 @@ def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
     return list(map(_unpack, copy["sheets"]))
 
 
-def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
+def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
+    """Yield the numbers of the rows to remove. Raises TableError if one of them may be a header."""
     header = find_header(sheet, is_header, None)
-    marking = set[int]()
-    is_guess = header.known_columns < MIN_KNOWN_COLUMNS
+    is_header_guessed = header.known_columns < MIN_KNOWN_COLUMNS
+    protection_columns = set[int]()
+    # Finding the usual width takes a pass over the sheet, so do it only if needed, and only once.
     usual_width = cache(lambda: max(len(header.texts), _commonest_width(sheet, header.row)))
     for number, cells in enumerate(sheet.read_rows(), start=1):
         texts = [clean(cell).lower() for cell in cells]
         line = ";".join(texts)
-        # A guessed header row may be too high up, so rows without digits may be headers too.
-        if number <= header.row or (is_guess and not marking and not re.search(r"\d", line)):
-            # A title is alone in its row, and is no header.
-            if sum(map(bool, texts)) > 1:
-                if MARKING_TEXT.search(line) and (is_guess or number < header.row):
-                    raise TableError("protected", UNCLEAR.format(row=number))
-                marking |= {n for n, text in enumerate(texts) if MARKING_HEADER.search(text)}
-        elif MARKING_TEXT.search(line) or any(
-            texts[n] not in NOT_MARKED for n in marking if n < len(texts)
-        ):
+        has_phrase = PROTECTION_PHRASE.search(line)
+        # A guessed header row may be too high up. Until a protection column is found, any row
+        # without digits may therefore be the real header.
+        may_be_real_header = (
+            is_header_guessed and not protection_columns and not re.search(r"\d", line)
+        )
+        if number <= header.row or may_be_real_header:
+            is_title = sum(map(bool, texts)) <= 1
+            if is_title:
+                continue
+            # The phrase is a column's name in a sure header row. Elsewhere it may mark a person.
+            is_sure_header = number == header.row and not is_header_guessed
+            if has_phrase and not is_sure_header:
+                raise TableError("protected", UNCLEAR.format(row=number))
+            protection_columns |= {
+                column for column, text in enumerate(texts) if PROTECTION_HEADER.search(text)
+            }
+        elif has_phrase or _has_mark(texts, protection_columns):
             yield number
-        elif marking and (shift := len(texts) - usual_width()) > 0:
-            # A delimiter inside a value, as in "Gatan 1; lgh 2", moves the mark to the right.
-            nearby = (text for n in marking for text in texts[n : n + shift + 1])
-            if any(text in MARKED for text in nearby):
+        elif protection_columns:
+            extra_cells = len(texts) - usual_width()
+            if _has_shifted_mark(texts, protection_columns, extra_cells):
                 yield number
+
+
+def _has_mark(texts: list[str], columns: set[int]) -> bool:
+    """Return whether one of these columns has anything but a no, such as "x" or a date."""
+    return any(texts[column] not in NO_WORDS for column in columns if column < len(texts))
+
+
+def _has_shifted_mark(texts: list[str], columns: set[int], extra_cells: int) -> bool:
+    """Return whether a row with too many cells has a yes just right of one of these columns.
+
+    A delimiter inside a value, as in "Gatan 1; lgh 2", moves the following cells to the right.
+    """
+    if extra_cells <= 0:
+        return False
+    nearby = (text for column in columns for text in texts[column : column + extra_cells + 1])
+    return any(text in YES_WORDS for text in nearby)
 
 
 def _commonest_width(sheet: Sheet, header_row: int) -> int:
@@ -91,16 +130,16 @@ def _commonest_width(sheet: Sheet, header_row: int) -> int:
     return widths.most_common(1)[0][0]
 
 
-def _pack(sheet: Sheet, marked: set[int]) -> dict[str, Any]:
+def _pack(sheet: Sheet, protected: set[int]) -> dict[str, Any]:
     rows = BytesIO()
     with gzip.open(rows, "wb", compresslevel=1) as file:
         for number, cells in enumerate(sheet.read_rows(), start=1):
-            file.write(orjson.dumps(PLACEHOLDER if number in marked else cells) + b"\n")
+            file.write(orjson.dumps(PLACEHOLDER if number in protected else cells) + b"\n")
     return {
         "name": sheet.name,
         "rows": b64encode(rows.getvalue()).decode(),
         "is_hidden": sheet.is_hidden,
-        "problems": list((sheet.problems | dict.fromkeys(marked, DROPPED)).items()),
+        "problems": list((sheet.problems | dict.fromkeys(protected, DROPPED)).items()),
         "hidden_columns": list(sheet.hidden_columns),
         "notes": sheet.notes,
     }

@@ -157,6 +157,7 @@ class FileReader:
 def _describe(table: Table, fields: list[str], remembered: Columns) -> dict[str, Any]:
     count = 0
     totals = []
+    # Each column's distinct values, in a dict because a set would not keep their order.
     values: dict[str, dict[str, None]] = {name: {} for name in table.columns if name}
     for row in table.rows():
         for name, text in row.cells.items():

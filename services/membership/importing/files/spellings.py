@@ -17,6 +17,7 @@ WORDS = {
         Path(__file__).with_name("words.toml").read_text("utf-8")
     ).items()
 }
+"""The named patterns in `words.toml`, such as "marked", which matches "x", "1" and "yes"."""
 
 
 def fold_words(text: str) -> str:

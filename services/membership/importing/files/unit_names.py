@@ -1,10 +1,15 @@
-"""Looks up a unit by its code or by common spellings of its name."""
+"""Looks up a unit by its code or by common spellings of its name.
+
+Names are compared by their stems. A stem is the name in lower case, without the words that only say
+what kind of unit it is, and without a final s. For example, "Lunds arbetarekommun", "Lunds kommun"
+and "Lund" all have the stem "lund". Which words are removed depends on the kind of unit.
+"""
 
 import re
 import tomllib
 import unicodedata
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
@@ -27,6 +32,8 @@ AFFIXES = {
 
 
 SHORT_FORMS = {"falu": "falun"}
+"""Place names that change in front of a suffix, as Falun does in "Falu kommun"."""
+
 CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
 
 REMARK = re.compile(r" \(.*\)$")
@@ -65,7 +72,7 @@ class UnitNames:
         """
         units = self._find(text)
         if not units:
-            alike = [self._units[code] for code in self._similar(text, within)]
+            alike = [self._units[code] for code in self._likeness_scores(text, within)]
             advice = f"Did you mean {_describe(alike)}?" if alike else "Check the list of units."
             raise ValueError(f"No unit has this code or name. {advice}")
         inside = [unit for unit in units if within is None or self._is_within(unit, within)]
@@ -98,13 +105,17 @@ class UnitNames:
         return {unit["code"]: unit["name"] for unit in units if unit["open"]}
 
     def similar(self, text: str, within: str | None) -> tuple[str | None, list[str]]:
-        """Return (likeliest code, other candidates) for a misspelt name in the unit `within`."""
-        scores = self._similar(text, within)
-        codes = list(scores)
-        sure = [code for code in codes if scores[code] >= SURE_LIKENESS]
-        sure = [code for code in codes if may_mean(text, self.name_of(code))] or sure
-        likely = sure[0] if len(sure) == 1 else self._branch_at_start(text, within)
-        return likely, [code for code in codes if code != likely]
+        """Return (likeliest code, other candidates) for a misspelt name in the unit `within`.
+
+        The likeliest is the only close match. If there is none, or several, it is the branch that
+        the text begins with, as in "Lund centrum", or else None.
+        """
+        scores = self._likeness_scores(text, within)
+        close = [code for code in scores if may_mean(text, self.name_of(code))]
+        if not close:
+            close = [code for code, score in scores.items() if score >= SURE_LIKENESS]
+        likely = close[0] if len(close) == 1 else self._branch_at_start(text, within)
+        return likely, [code for code in scores if code != likely]
 
     def _branch_at_start(self, text: str, within: str | None) -> str | None:
         """Return the code of the branch named by the text's first words, ignoring the rest."""
@@ -117,83 +128,101 @@ class UnitNames:
         return None
 
     def _find(self, text: str) -> list[Unit]:
-        coded = self._units.get(text)
-        if coded and coded["kind"] in self._kinds:
-            return [coded]
+        """Return the units that the text can mean, by the first of four readings that finds any."""
+        # 1. The code of a unit of a preferred kind, such as "1280".
+        with_code = self._units.get(text)
+        if with_code and with_code["kind"] in self._kinds:
+            return [with_code]
+        # 2. A code and a name that agree, such as "1280 Malmö" or "Malmö 1280".
         folded = _fold(text)
         if match := CODE_WITH_NAME.fullmatch(folded):
             code = (match[1] or match[4]).zfill(4)
             name = match[2] or match[3]
             if units := [unit for unit in self._named(name) if unit["code"] == code]:
                 return units
-        coded = coded or self._units.get(text.lower())
-        return self._named(folded) or ([coded] if coded else [])
+        # 3. A name. It precedes the other codes, because a district's code can be a branch's name.
+        if units := self._named(folded):
+            return units
+        # 4. Any other code, such as "skane".
+        with_code = with_code or self._units.get(text.lower())
+        return [with_code] if with_code else []
 
     def _named(self, folded: str) -> list[Unit]:
+        """Return the open units with the name's stem, narrowed by each preference in turn."""
         units = [
             unit
             for kind in ("party", "side_organisation", "district", "branch", "association", "club")
             for unit in self._by_stem.get((kind, _without_accents(_stem(folded, kind))), ())
         ]
-        units = [unit for unit in units if unit["kind"] in self._kinds] or units
+        units = _prefer(units, lambda unit: unit["kind"] in self._kinds)
         if any(unit["kind"] == "branch" for unit in units):
             units = [unit for unit in units if unit["kind"] != "district"]
         # Prefer a match with the same accents: Håbo and Habo are different branches.
-        units = [
-            unit
-            for unit in units
-            if _stem(_fold(unit["name"]), unit["kind"]) == _stem(folded, unit["kind"])
-        ] or units
-        # Prefer an exact name if a branch matches: "Lund" means the branch, not "Lunds förening".
-        # Two matching associations remain ambiguous.
+        units = _prefer(units, lambda unit: _has_same_stem(unit, folded))
         branches = [unit for unit in units if unit["kind"] == "branch"]
-        exact = [unit for unit in units if _fold(unit["name"]) == folded]
-        exact = exact or [u for u in branches if _without_accents(_fold(u["name"])) == folded]
-        return exact if branches and exact else units
+        if not branches:
+            # Two matching associations remain ambiguous.
+            return units
+        # Prefer the whole name: "Lund" means the branch, and not "Lunds förening".
+        if exact := [unit for unit in units if _fold(unit["name"]) == folded]:
+            return exact
+        unaccented = [unit for unit in branches if _without_accents(_fold(unit["name"])) == folded]
+        return unaccented or units
 
     def _is_within(self, unit: Unit, code: str) -> bool:
         parent = self._units.get(unit["parent"])
         return unit["code"] == code or (parent is not None and self._is_within(parent, code))
 
-    def _similar(self, text: str, within: str | None) -> dict[str, float]:
+    def _likeness_scores(self, text: str, within: str | None) -> dict[str, float]:
         """Return the units whose names most resemble the text, as {code: score from 0 to 100}."""
         folded = _fold(text)
         # Also try without the last word, which may be a misspelt suffix such as "kommun".
         stems = {*_stems(text), _without_accents(folded.rpartition(" ")[0]).removesuffix("s")}
-        keys = [key for key in self._by_stem if key[0] in self._kinds]
+        keys = [(kind, stem) for kind, stem in self._by_stem if kind in self._kinds]
+        known_stems = [stem for _, stem in keys]
         scores: dict[str, float] = {}
         for stem in filter(None, stems):
-            for _, score, index in process.extract(
-                stem, [key[1] for key in keys], scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS
+            for known_stem, score, index in process.extract(
+                stem, known_stems, scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS
             ):
-                if keys[index][0] == "branch" and names_association(text):
+                kind, _ = keys[index]
+                if kind == "branch" and names_association(text):
                     continue
-                for unit in self._by_stem[keys[index]]:
+                for unit in self._by_stem[kind, known_stem]:
                     if within is None or self._is_within(unit, within):
                         scores[unit["code"]] = max(score, scores.get(unit["code"], 0))
-        return dict(
-            sorted(scores.items(), key=lambda unit_score: (-unit_score[1], unit_score[0]))[
-                :MAX_SIMILAR
-            ]
-        )
+        best_codes = sorted(scores, key=lambda code: (-scores[code], code))
+        return {code: scores[code] for code in best_codes[:MAX_SIMILAR]}
+
+
+def _prefer(units: list[Unit], test: Callable[[Unit], bool]) -> list[Unit]:
+    """Return the units that pass the test, or all of them if none does."""
+    return [unit for unit in units if test(unit)] or units
+
+
+def _has_same_stem(unit: Unit, folded: str) -> bool:
+    return _stem(_fold(unit["name"]), unit["kind"]) == _stem(folded, unit["kind"])
 
 
 def names_association(text: str) -> bool:
+    """Return whether the text has a word that marks an association, such as "förening"."""
     return bool(AFFIXES["association"].search(_fold(text)))
 
 
 def stem_of(name: str) -> str:
+    """Return the stem of a name whose kind of unit is unknown: the shortest of its `_stems`."""
     return min(sorted(_stems(name)), key=len)
 
 
 def has_initial(name: str) -> bool:
+    """Return whether a word is shortened to one letter, as in "V Hamnen" for "Västra Hamnen"."""
     return any(len(word) == 1 and word.isalpha() for word in stem_of(name).split())
 
 
 def may_mean(text: str, name: str) -> bool:
     """Return whether `text` could be a misspelt, abbreviated or annotated form of `name`."""
     is_short = has_initial(text) and abbreviates(stem_of(text), stem_of(name))
-    return is_short or is_misspelling(REMARK.sub("", text), REMARK.sub("", name), edits=1)
+    return is_short or _is_misspelling(REMARK.sub("", text), REMARK.sub("", name), edits=1)
 
 
 def is_part(text: str, name: str) -> bool:
@@ -203,7 +232,12 @@ def is_part(text: str, name: str) -> bool:
     return one < other or other < one
 
 
-def is_misspelling(text: str, name: str, edits: int) -> bool:
+def is_same_unit_name(text: str, name: str) -> bool:
+    """Return whether the names have the same stem, as "Limhamn" and "Limhamns förening" do."""
+    return _is_misspelling(text, name, edits=0)
+
+
+def _is_misspelling(text: str, name: str, edits: int) -> bool:
     """Return whether the names differ by at most `edits` typing errors. Digits must be equal."""
     if re.findall(r"\d+", text) != re.findall(r"\d+", name):
         return False
@@ -216,6 +250,7 @@ def is_misspelling(text: str, name: str, edits: int) -> bool:
 
 @lru_cache(4096)
 def _stems(text: str) -> set[str]:
+    """Return the text's stems without accents, both as a branch's name and as an association's."""
     folded = _fold(text)
     return {_without_accents(_stem(folded, kind)) for kind in ("branch", "association")}
 

@@ -1,4 +1,12 @@
-"""Updates an existing member from an imported row, and publishes the same events as the API."""
+"""Updates an existing member from an imported row, and publishes the same events as the API.
+
+`find_changes` lists the fields that the row would change, and rejects a row that seems to be about
+another person or an earlier membership. `apply_row` then makes the changes with the register's own
+use cases: first a return or a correction, then a transfer and a departure, and last the details.
+
+`personal` is the member's decrypted details. The "first chair" is the member whom `samtal setup`
+registered with only a name, an e-mail address and a branch, before the first import.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,11 +17,16 @@ from infra.security import context
 from infra.validation.partial_dates import agree, first_day, includes, last_day
 from services.membership.importing.findings import Rejected
 from services.membership.importing.register_row import RegisterRow
-from services.membership.importing.rows.first_chair import is_first_row
+from services.membership.importing.rows.first_chair import is_first_chairs_row
 from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
-from services.membership.member_details.schemas import MemberPatch, personal_part, revision_of
+from services.membership.member_details.schemas import (
+    MemberPatch,
+    UnionRequest,
+    personal_part,
+    revision_of,
+)
 from services.membership.member_details.vault import PersonalData
 from services.membership.register.corrections import (
     START_FIELDS,
@@ -39,7 +52,8 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
     fields = []
     for name, value in row.fields_as_stored(personal).items():
         stored = personal.get(name) if name in PERSONAL_FIELDS else stored_value(member, name)
-        if not _adds_nothing(name, value, stored) and not (name == "name" and row.is_name_partial):
+        is_half_name = name == "name" and row.is_name_partial
+        if not _adds_nothing(name, value, stored) and not is_half_name:
             fields.append(name)
     if member.left_on and not (row.left_on or row.reason):
         fields.append("left_on")
@@ -48,24 +62,32 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
 
 def stored_value(member: Member, name: str) -> Any:
     if name == "paid_until":
-        # A payment that a merged duplicate's fee hides is still news, as the merge may be undone.
+        # If Ada has paid for 2025 and her merged duplicate for 2026, a row in which she pays for
+        # 2026 is still a change. She must keep that payment if the merge is undone.
         return member.own_paid_until or member.paid_until
     return member.joined if name == "joined_on" else getattr(member, name)
 
 
 def _adds_nothing(name: str, value: Any, stored: Any) -> bool:
+    """Return whether the row's `value` for a field says nothing that `stored` does not."""
     if name in ("joined_on", "birth_date", "paid_until"):
+        # The row's "1998" adds nothing to a stored 1998-05-03, but the reverse is a change.
         return includes(value, stored)
     if name == "name" and stored and not (stored.isupper() or stored.islower()):
         # A file in capitals cannot know that the name is written "McLeod".
         return value in (stored, stored.upper(), stored.title())
     if name == "union":
-        # Ignore the date of the consent, because the stored consent is still valid.
-        return bool(stored) and (value.organisation, value.official or stored["official"]) == (
-            stored["organisation"],
-            stored["official"],
-        )
-    return set(value) == set(stored or ()) if isinstance(value, list) else bool(value == stored)
+        return bool(stored) and _is_same_union(value, stored)
+    if isinstance(value, list):
+        return set(value) == set(stored or ())
+    return bool(value == stored)
+
+
+def _is_same_union(union: UnionRequest, stored: Mapping[str, object]) -> bool:
+    """Compare the unions. The date of the consent is ignored, as the stored one is still valid."""
+    # A row can say that the member is a union official, but its silence does not undo that.
+    official = union.official or stored["official"]
+    return union.organisation == stored["organisation"] and official == stored["official"]
 
 
 def is_rejoin(member: Member, row: RegisterRow) -> bool:
@@ -81,16 +103,20 @@ def find_changes(run: Run, member: Member, row: RegisterRow) -> list[str]:
         text = "This member was erased. Remove the row. A new join needs a new id."
         raise Rejected("removed", "id", text)
     if not run.can_access(member.unit):
-        # This only happens when the caller replays their own earlier request.
         text = "The member has moved to another unit. Remove the row."
         raise Rejected("other_unit", "unit", text)
     personal = run.vault.decrypt(member.personal)
-    if member.has_code_name or not (fields := differences(member, personal, row)):
+    if member.has_code_name:
+        return []
+    fields = differences(member, personal, row)
+    if not fields:
         return []
     if row.id not in (None, member.id):
         text = "This person is registered with another id. Correct or remove the id."
         raise Rejected("other_person", "id", text)
-    if _seems_another_person(member, personal, row) and not is_first_row(run.vault, member, row):
+    if _seems_another_person(member, personal, row) and not is_first_chairs_row(
+        run.vault, member, row
+    ):
         raise Rejected(
             "other_person",
             "personal_number" if row.personal_number else "name",
@@ -105,7 +131,15 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
     """Return whether the imported row appears to describe a different person.
 
     A matching member number is not proof, because two source registers can assign the same number
-    to different people.
+    to different people. Suppose that member 17 is Ada Ek, who joined in 2010:
+
+        the row with number 17 has                            result
+        Ada Berg, 2010                                        the same person, with a new surname
+        Ada Berg, 2015                                        another person
+        Bo Berg, 2010                                         another person
+        Ada Ek, 2010, and another personal number             the same person, with a correction
+        Ada Berg, 2010, and another personal number           another person
+        any name and year, and the same personal number       the same person
     """
     name = fold_name(row.name or "")
     stored_name = fold_name(personal["name"])
@@ -121,6 +155,7 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
 
 
 def _check_not_outdated(member: Member, row: RegisterRow) -> None:
+    """Raise Rejected if the row ignores the member's departure, or is about an old membership."""
     if is_rejoin(member, row):
         row.check_has_begun()
         if member.departure_reason == "death":
@@ -134,7 +169,7 @@ def _check_not_outdated(member: Member, row: RegisterRow) -> None:
             "use the day of their return as `joined_on`. If the departure was a mistake, void it.",
         )
     elif ended_on := member.previous_left_on:
-        is_earlier_start = last_day(row.joined_on) < ended_on
+        is_earlier_start = row.joined_on is not None and last_day(row.joined_on) < ended_on
         if is_earlier_start or (row.left_on and row.left_on <= ended_on):
             raise Rejected(
                 "earlier_membership",
@@ -170,31 +205,32 @@ def apply_row(run: Run, member: Member, row: RegisterRow) -> None:
 
 
 def _correct(run: Run, member: Member, row: RegisterRow) -> None:
-    names = ["joined_on", "source"]
+    """Correct how the latest membership began and ended, where the row differs from the record."""
+    correctable = ["joined_on", "source"]
     has_moved = member.moved_on is not None or member.unit != member.joined_unit
-    if is_first_row(run.vault, member, row):
+    if is_first_chairs_row(run.vault, member, row):
         # The row replaces what `samtal setup` registered, so later rows are ordinary changes.
         member.registered_by = context.current().caller
         if not has_moved:
-            names.append("unit")
+            correctable.append("unit")
     if member.status == "left":
         # A correction changes the member's original unit, so correct `unit` only if the member was
         # never transferred.
-        names += ["left_on", "reason"] if has_moved else ["left_on", "reason", "unit"]
-    wrong = {
+        correctable += ["left_on", "reason"] if has_moved else ["left_on", "reason", "unit"]
+    corrections = {
         name: value
         for name, value in row.member_fields.items()
-        if name in names and not _adds_nothing(name, value, stored_value(member, name))
+        if name in correctable and not _adds_nothing(name, value, stored_value(member, name))
     }
-    if not wrong:
+    if not corrections:
         return
-    start_fields = [name for name in wrong if name in START_FIELDS]
+    start_fields = [name for name in corrections if name in START_FIELDS]
     if start_fields and not run.can_access(member.joined_unit):
         text = "The token does not reach the unit that the member joined. Use one of a unit above."
         raise invalid(start_fields[0], text)
     # The row may correct the birth date too, which is written afterwards.
     personal = run.vault.decrypt(member.personal) | personal_part(row)
-    correct_membership(run.session, run.tree, member, CorrectionRequest(**wrong), personal)
+    correct_membership(run.session, run.tree, member, CorrectionRequest(**corrections), personal)
 
 
 def _move_and_leave(run: Run, member: Member, row: RegisterRow) -> None:

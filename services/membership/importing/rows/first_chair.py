@@ -31,7 +31,7 @@ SAME_SOUNDS = (
 )
 
 
-def awaits_import(member: Member) -> bool:
+def is_unmatched_first_chair(member: Member) -> bool:
     is_from_setup = member.registered_by == SETUP and member.identified_by is None
     return is_from_setup and member.status == "member"
 
@@ -45,9 +45,9 @@ def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
     return list(session.scalars(query.order_by(Member.id))) if blind_indexes else []
 
 
-def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
+def is_first_chairs_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
     """Return whether the row matches the member whom `samtal setup` created before any import."""
-    if not (awaits_import(member) and row.email and row.name) or row.left_on:
+    if not (is_unmatched_first_chair(member) and row.email and row.name) or row.left_on:
         return False
     personal = vault.decrypt(member.personal)
     has_address = row.email.casefold() == (personal.get("email") or "").casefold()

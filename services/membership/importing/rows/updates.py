@@ -1,5 +1,12 @@
-"""Compares rows with the existing members that they matched, and writes the differences."""
+"""Compares rows with the existing members that they matched, and writes the differences.
 
+The pipeline calls `compare_members` for all rows, then `write_row` for each, and `flush_renewals`
+last. Most rows of a monthly fee file are renewals, which change nothing but `paid_until`. To save
+SQL statements, those members are locked together, changed only in memory, and written together.
+Any other row is written at once, in a savepoint of its own.
+"""
+
+from collections.abc import Iterable
 from uuid import UUID
 
 from sqlalchemy import select
@@ -11,7 +18,7 @@ from infra.database.queries import among_condition
 from infra.validation.partial_dates import last_day
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.rows.changes import apply_row, find_changes, stored_value
-from services.membership.importing.rows.first_chair import awaits_import
+from services.membership.importing.rows.first_chair import is_unmatched_first_chair
 from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
 from services.membership.importing.rows.stale_cells import drop_stale_cells
 from services.membership.importing.rows.working_row import Run, WorkingRow
@@ -32,10 +39,10 @@ MEMBERSHIP_FIELDS = {"unit", "joined_on", "source", "left_on", "reason"}
 def compare_members(run: Run, rows: list[WorkingRow]) -> None:
     """Set each row's `fields` to those that it would change, or reject the row."""
     _lock_payers(run, rows)
-    replaced = read_replaced(run.session, [row.member.id for row in rows])
+    old_values = read_replaced(run.session, [row.member.id for row in rows])
     for row in rows:
-        row.has_unsent_changes = row.member.id in replaced
-        drop_stale_cells(run, row, replaced.get(row.member.id, {}))
+        row.has_unsent_changes = row.member.id in old_values
+        drop_stale_cells(run, row, old_values.get(row.member.id, {}))
         complete_departure(run, row, row.member)
         try:
             row.fields = find_changes(run, row.member, row.values)
@@ -44,7 +51,7 @@ def compare_members(run: Run, rows: list[WorkingRow]) -> None:
 
 
 def _lock_payers(run: Run, rows: list[WorkingRow]) -> None:
-    """Lock and reload the payers at once, so that a renewal needs no statement of its own."""
+    """Lock and reload, in one query, all the members for whom the rows have a new `paid_until`."""
     ids = [
         row.member.id
         for row in rows
@@ -68,6 +75,7 @@ def write_row(run: Run, row: WorkingRow) -> None:
         return
     if run.is_fees_only and member.confirmed_at and not was_confirmed:
         record(run.session, "member_confirmed", member.unit, [member.id])
+    # A payment does not restore a membership that was ended as unpaid, so tell the uploader.
     if row.values.paid_until and member.awaits_reinstatement:
         row.findings.append(Finding("awaits_reinstatement", "paid_until"))
     if row.values.is_name_partial:
@@ -79,25 +87,38 @@ def write_row(run: Run, row: WorkingRow) -> None:
 
 
 def _write_changes(run: Run, row: WorkingRow) -> None:
-    """Write the row, and after each refusal try again without the faulty cells."""
+    """Write the row, and after each refusal try again without the faulty cells.
+
+    The loop ends, because `drop_faulty_cells` either removes a cell or rejects the row.
+    """
     while row.status != "rejected":
         is_renewal = row.fields == ["paid_until"] and row.values.paid_until
         try:
-            if is_renewal and not awaits_import(row.member):
+            # The row of the chair from `samtal setup` must also mark that chair as imported.
+            if is_renewal and not is_unmatched_first_chair(row.member):
                 record_payment(run.session, row.member, last_day(row.values.paid_until))
                 row.status = "changed"
             else:
                 _write_under_lock(run, row)
         except Problem as problem:
-            suspects = MEMBERSHIP_FIELDS.union(GUARDED_FIELDS).intersection(row.fields)
-            drop_faulty_cells(row, problem, problem.errors or suspects)
+            drop_faulty_cells(row, problem, _faulty_fields(row, problem))
         else:
             return
 
 
+def _faulty_fields(row: WorkingRow, problem: Problem) -> Iterable[str]:
+    """Return the fields that the problem names, or else the changes that can be forbidden.
+
+    Those are changes to the membership, and to GUARDED_FIELDS, such as an officer's e-mail address.
+    """
+    if problem.errors:
+        return problem.errors
+    return MEMBERSHIP_FIELDS.union(GUARDED_FIELDS).intersection(row.fields)
+
+
 def _write_under_lock(run: Run, row: WorkingRow) -> None:
     member = row.member
-    mailed = set[UUID]()
+    mailed = set[UUID]()  # `with_notice` adds the member, if it will mail them about the change.
     with run.session.begin_nested():
         # Another request may have changed the member since the comparison.
         run.session.refresh(member, with_for_update=True)
@@ -109,12 +130,14 @@ def _write_under_lock(run: Run, row: WorkingRow) -> None:
             apply_row(run, member, row.values)
         if not MEMBERSHIP_FIELDS.isdisjoint(row.fields):
             # These changes came from the fee system, so they need not be sent to it.
-            delete_changes(run.session, member.id, row.fields if was_member else PLAIN_FIELDS)
+            # For a former member, that goes for all of PLAIN_FIELDS: the unit and the three dates.
+            recorded_fields = row.fields if was_member else PLAIN_FIELDS
+            delete_changes(run.session, member.id, recorded_fields)
     row.status = "ended" if was_member and member.status == "left" else "changed"
     row.is_mailed = bool(mailed)
 
 
 def flush_renewals(run: Run, rows: list[WorkingRow]) -> None:
-    """Write the renewals in one statement, which a flush would not."""
+    """Write all renewals with one UPDATE. The session's own flush would send one per member."""
     renewed = {row.member for row in rows}.intersection(run.session.dirty)
     flush_all(run.session, Member, renewed, "paid_until", "fee_recorded_on")

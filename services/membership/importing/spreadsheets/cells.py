@@ -20,7 +20,10 @@ TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
 MOJIBAKE = re.compile(
     "(?:Ã|[ÄÅ](?!\xa0))[\x80-\xbf\u0152-\u0192\u02c6\u02dc\u2013-\u2122]|Â\xa0|â€|ï»¿|√[•§∂ÖÑñ©º∏]"
 )
-"""Matches UTF-8 text that was wrongly decoded as Windows-1252, Latin-1 or Mac Roman."""
+"""Matches UTF-8 text that was wrongly decoded as Windows-1252, Latin-1 or Mac Roman.
+
+For example, "Malmö" then becomes "MalmÃ¶".
+"""
 
 LOST_LETTER = re.compile(r"\ufffd|Ã[\x80-\xbf…–„]")
 QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")

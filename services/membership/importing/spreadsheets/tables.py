@@ -142,6 +142,7 @@ def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: 
         known = [
             find_header(sheet, is_header, layout.header_row).known_columns for sheet in visible
         ]
+        # If no sheet has MIN_KNOWN_COLUMNS known headers, those with the most are the candidates.
         enough = min(max(known, default=0), MIN_KNOWN_COLUMNS)
         candidates = [sheet for sheet, count in zip(visible, known, strict=True) if count >= enough]
         problem = "has several sheets with a table" if visible else "has only hidden sheets"

@@ -70,6 +70,7 @@ def _read_xlsx(file: IO[bytes]) -> Markup:
     for _, element in iterparse(file):
         tag = element.tag.rpartition("}")[2]
         if tag == "row":
+            # "r" is the row's number, counted from 1. Without it, the row follows the previous one.
             row = int(element.get("r", row + 2)) - 1
             if element.get("hidden") in TRUE:
                 markup.hidden_rows.append(range(row, row + 1))
@@ -88,6 +89,8 @@ def _xlsx_errors(row: Element) -> Iterator[int]:
     for index, cell in enumerate(row):
         kind = cell.get("t")
         has_formula = len(cell) > 0 and cell[0].tag.endswith("}f")
+        # The kind "e" is an error. So is a formula without a stored value ("v"), unless its result
+        # is a text ("str"), which may be empty.
         if kind == "e" or (has_formula and kind != "str" and not cell.findtext("{*}v")):
             yield _column_index(cell.attrib["r"]) if "r" in cell.attrib else index
 

@@ -94,7 +94,9 @@ class Table:
             return HAS_MORE_CELLS
         if any(self.columns[len(texts) :]):
             return "The row has fewer cells than the header. Add the missing ones."
-        if texts[: len(self.columns)] == self.columns:
+        # Comparing the first cell spares most rows the numbering, which `columns` has been through.
+        starts_like_header = texts[0] == self.columns[0]
+        if starts_like_header and _number_duplicates(texts[: len(self.columns)]) == self.columns:
             return IS_HEADER
         return ""
 

@@ -161,6 +161,14 @@ def test_totals_repeated_headers_and_malformed_rows_are_flagged(
     assert problem in other.problem
 
 
+def test_repeated_header_with_two_equal_columns_is_no_record(tmp_path: Path) -> None:
+    header = "name;id;phone;phone"
+
+    table = table_from(tmp_path, f"{header}\nAda;1;2;3\n{header}\n".encode())
+
+    assert [row.number for row in table.records()] == [2]
+
+
 def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
     with pytest.raises(TableError, match="There is no encoding excel"):
         table_from(tmp_path, b"id\n1\n", encoding="excel")

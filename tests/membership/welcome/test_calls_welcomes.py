@@ -26,7 +26,7 @@ from services.membership.register.memberships import (
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members
 from services.membership.welcome.call_lists import describe_people
-from services.membership.welcome.calls import void_call
+from services.membership.welcome.calls import publish_welcomes, void_call
 from services.membership.welcome.onboarding import WelcomeCall, describe_journey
 from tests.membership.concurrency import locked
 from tests.membership.factories.calls import call_member
@@ -59,6 +59,22 @@ def test_call_within_seven_days_welcomes_unless_imported(
 ) -> None:
     call_member(database, seed_member(database, vault, joined_on=ago(days), source=source), "later")
     assert len(welcomes(database)) == count
+
+
+def test_membership_that_is_imported_history_has_no_welcome(
+    database: Database, vault: Vault
+) -> None:
+    member = seed_member(database, vault, joined_on=ago(3))
+    call_member(database, member, "reached")
+    assert len(welcomes(database)) == 1
+
+    with database.transaction() as session:
+        stored = locked(session, Member, member)
+        end_membership(session, stored, DepartureRequest(left_on=ago(0), reason="unpaid"))
+        with publish_welcomes(session, stored):
+            stored.unpublished_until = stored.left_on
+
+    assert welcomes(database) == []
 
 
 def test_welcome_is_voided_with_its_last_call(database: Database, vault: Vault) -> None:

@@ -1,6 +1,14 @@
+"""The routes and jobs for prospects, the public interest and joining forms, and applications.
+
+A route whose scope is None is public. Its requests are limited per IP address, and its responses
+never reveal whether a person is known.
+"""
+
+from collections.abc import Iterable
 from functools import partial
 from operator import attrgetter
 from typing import Annotated
+from uuid import UUID
 
 from sqlalchemy.orm import Session
 
@@ -19,12 +27,14 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.events import MailRequested
-from services.membership.joining import interest_form, personal_links, proofs
-from services.membership.joining.applications import forms, settings
-from services.membership.joining.applications.forms import check_application, delete_expired
+from services.membership.joining import interest_form, mailed_links, personal_links, proofs
+from services.membership.joining.applications import codes, decisions, settings
+from services.membership.joining.applications.decisions import check_application
+from services.membership.joining.applications.forms import delete_expired
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import (
+    ApplicationResponse,
     ApplicationsResponse,
     ApplicationStatus,
     ConfirmationRequest,
@@ -33,13 +43,8 @@ from services.membership.joining.applications.schemas import (
     JoiningRequest,
     JoiningResponse,
 )
-from services.membership.joining.interest_form import wishes_of
-from services.membership.joining.prospects import retention, schemas, use_cases
-from services.membership.joining.prospects.asks import (
-    RecruitmentContact,
-    contact_prospect,
-    void_ask,
-)
+from services.membership.joining.prospects import retention, schemas, submissions, use_cases
+from services.membership.joining.prospects.asks import RecruitmentContact, record_ask, void_ask
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.joining.prospects.queries import (
     check_prospect,
@@ -64,12 +69,33 @@ from services.membership.register.duplicates import log_comparison
 from services.membership.roles.oversight import nearest_chairs
 
 REGISTERING = "Registering a prospect"
+"""The purpose that the access log shows, since the route asks the caller for none."""
 
 DELETE_BATCH_SIZE = 500
 """Prospects deleted per transaction. Small batches avoid blocking requests."""
 
 
 MAX_BODY = 2000
+"""The size limit on a request to a public route, in bytes."""
+
+
+def _client_address() -> str:
+    """Return the request's IP address, which the daily limits count by."""
+    client = context.current().client
+    return client.address if client else ""
+
+
+def _matching_member_ids(applications: Iterable[ApplicationResponse]) -> set[UUID]:
+    """Return the members whom the list of applications shows as matches for the applicants."""
+    member_ids = set()
+    for application in applications:
+        applicant = application.applicant
+        if applicant is None:
+            continue
+        if applicant.known:
+            member_ids.add(applicant.known.member_id)
+        member_ids.update(likely_member.member_id for likely_member in applicant.likely)
+    return member_ids
 
 
 class JoiningEntrypoints(EntrypointsBase):
@@ -96,14 +122,15 @@ class JoiningEntrypoints(EntrypointsBase):
         may_reuse = "membership:read" in self.caller.scopes
         created = use_cases.register_prospect(session, tree, body, vault, may_reuse=may_reuse)
         prospect = created.value
-        # Log this as an access. Members are left out of the prospect list, so the caller can
-        # infer whether this person is a member.
-        same = [*find_members_by_contact(session, tree, prospect)]
+        # The list of prospects hides anybody who has a member's e-mail address or phone number. By
+        # registering Anna's number and then reading the list, a caller learns that she is a member.
+        # So the registration goes into her access log.
+        revealed_ids = [*find_members_by_contact(session, tree, prospect)]
         if prospect.id != body.id:
             # The response reveals which existing prospect has these contact details.
-            same.append(prospect.id)
+            revealed_ids.append(prospect.id)
         who = self.caller.subject
-        log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
+        log_access(session, who=who, members=revealed_ids, purpose=REGISTERING, what="duplicate")
         return created
 
     @http("GET", "/prospects", "membership:read", in_stable_api=True)
@@ -112,17 +139,19 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> Page[schemas.ListedProspect]:
         """List the prospects to contact in a unit and its sub-units, oldest consent first."""
         view = self.member_view(session, headers.purpose, query.scope)
-        read = partial(list_prospects_to_contact, session, tree)
-        page = list_in_union(view.vault, query, read, attrgetter("personal"))
+        read_page = partial(list_prospects_to_contact, session, tree)
+        # The query can ask for a trade union. That is encrypted, so it is filtered after reading.
+        page = list_in_union(view.vault, query, read_page, encrypted=attrgetter("personal"))
         ids = [prospect.id for prospect in page.items]
         view.log(ids, "list")
-        wishes = wishes_of(session, ids)
-        # A client chooses a prospect's id, and could name a member in another unit.
+        wishes = submissions.wishes_of(session, ids)
+        # Opt-outs are stored by person id. A client chooses a prospect's id, and could otherwise
+        # read the opt-out of a member in another unit, by giving a prospect that member's id.
         opt_outs = view.opt_outs(without_members(session, ids))
         items = []
         for prospect in page.items:
             contact = UNSET
-            if view.vault is not None:
+            if view.vault is not None:  # The caller has stated a purpose.
                 contact = contact_of(view.vault.decrypt(prospect.personal or b""))
             items.append(
                 from_attributes(
@@ -163,9 +192,9 @@ class JoiningEntrypoints(EntrypointsBase):
         if provided_fields(body).keys() & PERSONAL_FIELDS:
             log(members=[prospect.id], what="patch")
         if body.email or body.phone:
-            # Prospects with a member's contact details are not listed, which reveals the member.
-            same = find_members_by_contact(session, self.unit_tree(session), prospect)
-            log(members=same, what="duplicate")
+            # As in `register_prospect`, the caller can now tell whether a member has these details.
+            revealed_ids = find_members_by_contact(session, self.unit_tree(session), prospect)
+            log(members=revealed_ids, what="duplicate")
         revision = prospect_revision(prospect)
         return from_attributes(
             schemas.ChangedProspect,
@@ -189,7 +218,7 @@ class JoiningEntrypoints(EntrypointsBase):
         body: schemas.AskRequest,
     ) -> Created[RecruitmentContact]:
         """Record that a prospect was asked to join."""
-        return contact_prospect(session, prospect, body)
+        return record_ask(session, prospect, body)
 
     @http(
         "POST",
@@ -217,30 +246,27 @@ class JoiningEntrypoints(EntrypointsBase):
         (status 429). After five sign-ups in a day with one e-mail address, further requests are
         stored but sign nobody up.
         """
-        client = context.current().client
-        interest_form.register_interest(
-            session, tree, body, vault, client.address if client else ""
-        )
+        interest_form.register_interest(session, tree, body, vault, _client_address())
         is_confirmed = proofs.is_valid_proof(vault, body.proof, body.email)
         return proofs.FormResponse(is_confirmed=is_confirmed)
 
     @http("POST", "/interest/confirm", None, max_body=MAX_BODY)
     def confirm_subscription(
-        self, session: Session, vault: Vault, body: interest_form.SubscriptionRequest
+        self, session: Session, vault: Vault, body: mailed_links.SubscriptionRequest
     ) -> proofs.ConfirmationResponse:
         """Confirm a request for invitations and mailings, using the link that was mailed for it."""
-        confirmed = interest_form.confirm_subscription(session, vault, body)
+        confirmed = mailed_links.confirm_subscription(session, vault, body)
         return proofs.ConfirmationResponse(confirmed=confirmed)
 
     @http("POST", "/interest/invited", None, max_body=MAX_BODY)
     def sign_up_invited(
-        self, session: Session, vault: Vault, body: interest_form.InvitedSignupRequest
+        self, session: Session, vault: Vault, body: mailed_links.InvitedSignupRequest
     ) -> interest_form.InterestResponse:
         """Sign a prospect up for an open activity, using the link in their invitation.
 
         A repeated request replaces the sign-up. Each link allows five requests a day (status 429).
         """
-        interest_form.sign_up_invited(session, vault, body)
+        mailed_links.sign_up_invited(session, vault, body)
         return interest_form.InterestResponse()
 
     @http("POST", "/interest/withdraw", None, max_body=MAX_BODY)
@@ -248,7 +274,7 @@ class JoiningEntrypoints(EntrypointsBase):
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
         """Withdraw a request to be contacted. `token` is the token sent in that request."""
-        interest_form.withdraw_interest(session, body.token)
+        submissions.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
     @http(
@@ -266,7 +292,7 @@ class JoiningEntrypoints(EntrypointsBase):
         The prospect is also erased and removed from the recruitment statistics, unless an officer
         has registered the same person.
         """
-        interest_form.discard_requests(session, prospect)
+        submissions.discard_submissions(session, prospect)
         return interest_form.InterestResponse()
 
     @http("GET", "/me/link", "me")
@@ -286,17 +312,17 @@ class JoiningEntrypoints(EntrypointsBase):
 
         A valid `proof` replaces the code. The mail then tells the result, and nobody is signed in.
         """
-        client = context.current().client
-        tree = self.unit_tree(session, lock=body.proof is not None)
-        return admissions.apply_to_join(
-            session, tree, vault, body, client.address if client else ""
-        )
+        # With a proof, this request can create a member, whose unit must not close meanwhile.
+        may_join_at_once = body.proof is not None
+        tree = self.unit_tree(session, lock=may_join_at_once)
+        return admissions.apply_to_join(session, tree, vault, body, _client_address())
 
     @http("POST", "/joining/preview", None, max_body=MAX_BODY)
     def preview_joining_form(self, vault: Vault, body: proofs.MailedLinkRequest) -> JoiningPreview:
         """Show what the link in a mail with a code for joining would confirm, without doing so."""
+        # Raise the error after the commit, so that a wrong guess at the code is counted.
         with self.database.transaction() as session:
-            preview = forms.preview_form(session, self.unit_tree(session), vault, body)
+            preview = codes.preview_form(session, self.unit_tree(session), vault, body)
         if preview is None:
             raise wrong_code()
         return preview
@@ -309,17 +335,17 @@ class JoiningEntrypoints(EntrypointsBase):
         """
         # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
-            accepted = forms.try_joining_code(session, vault, body)
+            accepted = codes.try_joining_code(session, vault, body)
             application = accepted and get_row(session, Application, accepted.form_id)
         if not (accepted and application):
             raise wrong_code()
-        if accepted.confirmed:
+        if not accepted.is_repeat:
             with self.database.transaction() as session:
                 tree = self.unit_tree(session, lock=True)
                 application = admissions.confirm_form(
                     session, tree, vault, application.id, body.token
                 )
-        return from_attributes(ConfirmedApplication, application, confirmed=accepted.confirmed)
+        return from_attributes(ConfirmedApplication, application, confirmed=accepted.person)
 
     @http("GET", "/joining/fee", None)
     def get_joining_fee(self, session: Session) -> settings.JoiningFee:
@@ -358,19 +384,10 @@ class JoiningEntrypoints(EntrypointsBase):
         response = list_waiting(session, tree, view.vault, query)
         view.log([application.id for application in response.items], "list")
         if purpose := headers.purpose:
-            applicants = [
-                application.applicant for application in response.items if application.applicant
-            ]
-            ids = {
-                one.member_id
-                for applicant in applicants
-                for one in (applicant.known, *applicant.likely)
-                if one
-            }
             log_comparison(
                 session,
                 who=view.who,
-                members=ids,
+                members=_matching_member_ids(response.items),
                 unit=self.caller.unit,
                 purpose=purpose,
                 what="duplicate",
@@ -409,7 +426,7 @@ class JoiningEntrypoints(EntrypointsBase):
         body: EmptyRequest,
     ) -> ApplicationStatus:
         """Decline an application, and tell the applicant by mail. The form is deleted in a week."""
-        forms.decline(session, application)
+        decisions.decline(session, application)
         return from_attributes(ApplicationStatus, application)
 
     @internal_rpc(IDENTIFY_JOINER, "membership:identify")
@@ -417,7 +434,7 @@ class JoiningEntrypoints(EntrypointsBase):
         """Return the member who has just joined with this joining form's token, for sign-in."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
-            return Joiner(member_id=forms.redeem_sign_in_token(session, body.token))
+            return Joiner(member_id=codes.redeem_sign_in_token(session, body.token))
 
     @timer(interval=3600, eager=True)
     def delete_old_prospects(self) -> bool:
@@ -425,6 +442,7 @@ class JoiningEntrypoints(EntrypointsBase):
         before = clock.today() - RETENTION.prospects
         with self.database.transaction() as session:
             deleted = retention.delete_old_prospects(session, before, DELETE_BATCH_SIZE)
+        # After a full batch, the job runs again at once.
         return deleted == DELETE_BATCH_SIZE
 
     @timer(interval=600, eager=True)

@@ -48,7 +48,8 @@ def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
 
 def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
     """Return the id of the current member whose recruiting link has the token `via`, or None."""
-    # Links from before a key rotation are accepted, because a forged link reveals nothing.
+    # Links from before a key rotation are accepted. The old key may have leaked, but a forged link
+    # only credits a recruiter, and reveals nothing.
     for candidate_vault in (vault, *vault.earlier()):
         with suppress(InvalidUnwrap, ValueError):
             member_id = UUID(

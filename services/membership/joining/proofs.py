@@ -51,10 +51,19 @@ class MailedLinkRequest:
 
 
 class AcceptedCode(NamedTuple):
-    """The form that a mailed code confirms. `confirmed` is None if the request is a repeat."""
+    """The form that a mailed code confirms, and the person and proof to return to the browser."""
 
     form_id: UUID
-    confirmed: ConfirmedPerson | None
+    person: ConfirmedPerson | None
+
+    @classmethod
+    def repeated(cls, form_id: UUID) -> "AcceptedCode":
+        """The result for a form that an earlier request confirmed. It gets no second proof."""
+        return cls(form_id, person=None)
+
+    @property
+    def is_repeat(self) -> bool:
+        return self.person is None
 
 
 def create_proof(vault: Vault, name: str, email: str) -> ConfirmedPerson:

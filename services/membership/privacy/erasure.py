@@ -20,7 +20,7 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.security import context
 from services.membership.importing.erasure import erase_files, erase_import_rows
-from services.membership.joining.applications.forms import erase_applications
+from services.membership.joining.applications.erasure import erase_applications
 from services.membership.joining.petitions.signers import erase_signatures
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.queries import prospect_ids_of, without_members

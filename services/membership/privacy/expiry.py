@@ -20,7 +20,7 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security import context
 from services.membership.importing.erasure import in_running_import_condition
-from services.membership.joining.applications.forms import same_sender_condition
+from services.membership.joining.applications.erasure import same_sender_condition
 from services.membership.joining.applications.models import Application
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.identities import is_trusted_in, lock_identities

@@ -30,11 +30,8 @@ from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
-from services.membership.joining.applications.forms import (
-    has_too_many_new_memberships,
-    invalidate_codes,
-    submit_form,
-)
+from services.membership.joining.applications.codes import invalidate_codes
+from services.membership.joining.applications.forms import has_too_many_new_memberships, submit_form
 from services.membership.joining.applications.matching import (
     find_member,
     find_similar_names,
@@ -45,8 +42,8 @@ from services.membership.joining.applications.schemas import JoiningRequest, Joi
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.personal_links import find_recruiter
 from services.membership.joining.proofs import is_valid_proof
+from services.membership.joining.prospects.linking import link_prospects
 from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.contact_flags import remove_bounces_of_address
 from services.membership.member_details.identities import Erased, caller_unit, lock_identities
 from services.membership.member_details.member import PERSONAL_FIELDS, Member

@@ -25,8 +25,8 @@ from infra.programme.tree import Tree
 from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
 from infra.validation.schema import from_attributes
+from services.membership.joining.prospects.linking import reassign_prospect
 from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import merge_bounces
 from services.membership.member_details.events import MemberMerged

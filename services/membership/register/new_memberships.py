@@ -29,14 +29,14 @@ from infra.programme.tree import Tree, check_open_unit
 from infra.security import context
 from infra.validation.partial_dates import first_day, last_day
 from infra.validation.schema import from_attributes
-from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.use_cases import (
+from services.membership.joining.prospects.linking import (
     ClaimedProspects,
     claim_prospect,
     inherit_recruiters,
     lock_prospects,
     mark_joined,
 )
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.events import MemberJoined
 from services.membership.member_details.fee_status import check_paid_until
 from services.membership.member_details.formats import birth_date_of

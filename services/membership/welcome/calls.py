@@ -1,4 +1,13 @@
-"""Records phone calls to members, and publishes an event when a new member is called in time."""
+"""Records phone calls to members, and publishes an event when a new member is called in time.
+
+Two rules apply to the welcome call. The party has kept its promise once it has tried to call before
+the deadline, even without a reply, and `MemberWelcomed` reports that. But the member stays on the
+call list until somebody has talked to them (TALKED_ANSWERS).
+
+For example, Anna joins on 1 May, and must be called within seven days. A call without a reply on
+3 May publishes `MemberWelcomed`, and she is called again from 5 May. If the first call is voided,
+and no other was in time, `WelcomeVoided` takes the event back.
+"""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -6,7 +15,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from functools import cache
-from typing import Annotated
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import (
@@ -36,6 +45,7 @@ from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.fields import ChoiceField, NewId, UnitCode
+from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import current_actor_columns
@@ -60,8 +70,14 @@ TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
 """The call outcomes that complete a welcome call. After any other, the member is called again."""
 
 
-_OBLIGATION = PROGRAMME.obligations.get(WELCOME_CALL)
-WELCOME_WITHIN = timedelta(days=_OBLIGATION.within_days or 0 if _OBLIGATION else 0)
+def _welcome_deadline() -> timedelta:
+    obligation = PROGRAMME.obligations.get(WELCOME_CALL)
+    if obligation is None or obligation.within_days is None:
+        return timedelta(0)
+    return timedelta(days=obligation.within_days)
+
+
+WELCOME_WITHIN = _welcome_deadline()
 """How soon after joining a member must be phoned, or zero if the party promises no such call."""
 
 
@@ -81,6 +97,7 @@ class MemberCall(ActorMixin, Replayable):
     called_on: Mapped[date]
     answer: Mapped[str] = mapped_column(String(20))
     call_again_on: Mapped[date | None] = mapped_column(index=True)
+    # None if the party promised no welcome call at the time.
     within_days: Mapped[int | None]
     recorded_at: Mapped[datetime] = mapped_column(UtcDateTime)
     voided: Mapped[bool] = mapped_column(server_default=false())
@@ -207,38 +224,55 @@ def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
     yield
     session.flush()
     after = Counter(welcome for member in members for welcome in _welcomes(session, member))
-    voided = [WelcomeVoided(**vars(welcome)) for welcome in (before - after).elements()]
-    outbox.append(session, *voided, *(after - before).elements())
+    lost = (before - after).elements()
+    gained = (after - before).elements()
+    voided = [WelcomeVoided(**vars(welcome)) for welcome in lost]
+    outbox.append(session, *voided, *gained)
+
+
+class _Membership(NamedTuple):
+    """A member's latest membership or an earlier one, with the unit in which it began."""
+
+    unit: str
+    joined: PartialDate | None
+    source: str
+    left_on: date | None
 
 
 def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
-    calls = select(MemberCall.called_on, MemberCall.within_days).filter_by(member_id=member.id)
-    rows = session.execute(calls.where(~MemberCall.voided))
-    deadlines = [(day, within_days) for day, within_days in rows if within_days]
-    if not deadlines:
+    """Return an event for each of the member's memberships that had a call before its deadline."""
+    query = select(MemberCall.called_on, MemberCall.within_days).filter_by(member_id=member.id)
+    rows = session.execute(query.where(~MemberCall.voided))
+    calls = [(called_on, within_days) for called_on, within_days in rows if within_days]
+    if not calls:
         return []
-    query = select(PastMembership).where(PastMembership.member_id == member.id)
-    memberships = [
-        (member.joined_unit, member.joined, member.source, member.left_on),
-        *(
-            (
-                past_membership.unit,
-                past_membership.joined,
-                past_membership.source,
-                past_membership.left_on,
-            )
-            for past_membership in session.scalars(query)
-        ),
-    ]
-    return [
-        MemberWelcomed(member_id=member.id, unit=unit, joined_on=joined_on)
-        for unit, joined_on, source, left_on in memberships
-        if source != "import"
-        and isinstance(joined_on, date)
-        and not member.imported_since(joined_on)
-        and member.is_published(left_on)
-        and any(0 <= (day - joined_on).days <= within_days for day, within_days in deadlines)
-    ]
+    welcomes = []
+    for membership in _memberships(session, member):
+        joined_on = membership.joined
+        if not isinstance(joined_on, date):
+            # At most the month or year of joining is known, so there is no deadline.
+            continue
+        if _began_outside_samtal(member, membership):
+            continue
+        if any(0 <= (day - joined_on).days <= within_days for day, within_days in calls):
+            welcome = MemberWelcomed(member_id=member.id, unit=membership.unit, joined_on=joined_on)
+            welcomes.append(welcome)
+    return welcomes
+
+
+def _memberships(session: Session, member: Member) -> list[_Membership]:
+    latest = _Membership(member.joined_unit, member.joined, member.source, member.left_on)
+    past_rows = session.scalars(select(PastMembership).filter_by(member_id=member.id))
+    earlier = [_Membership(past.unit, past.joined, past.source, past.left_on) for past in past_rows]
+    return [latest, *earlier]
+
+
+def _began_outside_samtal(member: Member, membership: _Membership) -> bool:
+    """Return whether the membership came from another register, so that no welcome is counted."""
+    began_before_import = member.imported_since(membership.joined) is not None
+    # A membership that had already ended when it was imported has no events at all.
+    is_imported_history = not member.is_published(membership.left_on)
+    return membership.source == "import" or began_before_import or is_imported_history
 
 
 def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, MemberCall]:
@@ -274,7 +308,10 @@ def talked_condition() -> ColumnElement[bool]:
 
 @cache
 def latest_call_condition() -> ColumnElement[bool]:
-    """SQL condition: the phone call is the latest to the member since they joined or last paid."""
+    """SQL condition: the phone call is the latest to the member since they joined or last paid.
+
+    The query must select from both MemberCall and the call's Member.
+    """
     other = aliased(MemberCall)
     # For NOT EXISTS, PostgreSQL would read every call that was ever recorded.
     later_calls = select(func.count()).where(
@@ -287,5 +324,6 @@ def latest_call_condition() -> ColumnElement[bool]:
         ~MemberCall.voided,
         later_calls.correlate(MemberCall).scalar_subquery() == 0,
         MemberCall.called_on >= Member.joined_on,
+        # The call stores the member's `paid_until`, so a later payment makes the two differ.
         MemberCall.paid_until.is_not_distinct_from(Member.paid_until),
     )

@@ -127,10 +127,10 @@ def officers_to_ask(
     nearest: dict[str, str] = {}
     for held_role in held:
         details = visible_details(session, vault, held_role.member_id)
-        if (
-            any(details.values())
-            and nearest.setdefault(held_role.role, held_role.unit) == held_role.unit
-        ):
+        if not any(details.values()):
+            continue
+        nearest.setdefault(held_role.role, held_role.unit)
+        if held_role.unit == nearest[held_role.role]:
             name = tree.check_known(held_role.unit).name
             officer = OwnContact(relation="officer", role=held_role.role, unit_name=name, **details)
             officers.setdefault(held_role.member_id, officer)

@@ -31,7 +31,6 @@ from services.membership.register.lists.search import (
 from services.membership.roles.held_roles import list_roles
 from services.membership.roles.schemas import EndRequest, RolesQuery
 from services.membership.welcome import call_lists, mentorships
-from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import (
     MemberCall,
     MemberCallRequest,
@@ -50,6 +49,7 @@ from services.membership.welcome.onboarding import (
     apply_obligations,
     describe_journey,
 )
+from services.membership.welcome.people_to_call import FoundPeople, PersonToCall, describe_people
 from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path
 
 
@@ -61,7 +61,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         tree: Tree,
         query: call_lists.CallListQuery,
         headers: OptionalPurpose,
-    ) -> Page[call_lists.PersonToCall]:
+    ) -> Page[PersonToCall]:
         """List who is due a call, such as a welcome call, in and below a unit, by urgency."""
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
         page = call_lists.list_people(session, tree, query)
@@ -89,7 +89,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         vault: Vault,
         body: PersonSearchRequest,
         headers: RequiredPurpose,
-    ) -> call_lists.FoundPeople:
+    ) -> FoundPeople:
         """Search all members and prospects, and return the details needed to phone them.
 
         The results have the format of `GET /call-list`. Each is recorded in the access log.
@@ -100,7 +100,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         members = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
         ids = [prospect.id for prospect in prospects[:MAX_FOUND]]
         ids += [member.id for member in members[:MAX_FOUND]]
-        return call_lists.FoundPeople(
+        return FoundPeople(
             items=describe_people(view, tree, unit, ids, "search"),
             truncated=len(prospects) + len(members) > len(ids),
         )
@@ -108,18 +108,19 @@ class WelcomeEntrypoints(EntrypointsBase):
     @http("GET", "/members/<uuid:member_id>/mentors", "membership:read")
     def get_possible_mentors(
         self, session: Session, tree: Tree, member: Member, headers: OptionalPurpose
-    ) -> call_lists.MentorsResponse:
+    ) -> mentorships.MentorsResponse:
         """List who can be a member's mentor: the mentors of their unit and the units above it."""
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
         can_access = partial(self.caller.can_access, tree)
         units = [unit for unit in tree.path(member.unit) if can_access(unit)]
-        rows = call_lists.list_mentors(session, units)
+        rows = mentorships.list_mentors(session, units)
         rows = [row for row in rows if row.member_id != member.id]
         contacts = view.contacts([row.member_id for row in rows], can_access)
         mentors = [
-            from_attributes(call_lists.Mentor, row, contact=contacts[row.member_id]) for row in rows
+            from_attributes(mentorships.Mentor, row, contact=contacts[row.member_id])
+            for row in rows
         ]
-        return call_lists.MentorsResponse(mentors=mentors)
+        return mentorships.MentorsResponse(mentors=mentors)
 
     @http(
         "POST",

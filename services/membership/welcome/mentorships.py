@@ -5,7 +5,18 @@ from dataclasses import dataclass, field
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, Select, String, delete, exists, func, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    ForeignKey,
+    Row,
+    Select,
+    String,
+    delete,
+    exists,
+    func,
+    or_,
+    select,
+)
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid
@@ -25,6 +36,7 @@ from services.membership.events import MailRequested, MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
 from services.membership.roles.models import HeldRole, Period
 
 
@@ -178,6 +190,34 @@ def end_mentorship(session: Session, mentorship: Mentorship, ended_on: date) -> 
     return Updated(mentorship, has_changed=has_changed)
 
 
+@dataclass(frozen=True, kw_only=True)
+class Mentor:
+    """A member who is a mentor in `unit`. `mentees` is the number of people they now mentor."""
+
+    member_id: UUID
+    unit: UnitCode
+    mentees: int
+    contact: ContactResponse = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorsResponse:
+    mentors: list[Mentor]
+
+
+def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
+    """Return the mentors of these units, those with the fewest mentees first."""
+    mentee_conditions = Mentorship.mentor_id == HeldRole.member_id, Mentorship.ended_on.is_(None)
+    mentees = select(func.count()).where(*mentee_conditions).scalar_subquery().label("mentees")
+    query = (
+        select(HeldRole.member_id, func.min(HeldRole.unit).label("unit"), mentees)
+        .where(HeldRole.role == "mentor", HeldRole.ended_on.is_(None))
+        .where(HeldRole.unit.in_(units))
+        .group_by(HeldRole.member_id)
+    )
+    return session.execute(query.order_by(mentees, HeldRole.member_id)).all()
+
+
 def end_mentorships(session: Session, mentorships: Sequence[Mentorship], on: date) -> None:
     """End open mentorships on the given day.
 
@@ -260,7 +300,8 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
         is_between = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
         if is_between or (has_mentor and mentorship.mentee_id == from_id):
             ending.append(mentorship)
-            # This lets `resume_mentorships` reopen it if the merge is voided.
+            # Despite its name, this column also holds the day of a merge. It lets
+            # `resume_mentorships` reopen the mentorship if the merge is voided.
             mentorship.ended_by_departure = clock.today()
     end_mentorships(session, ending, clock.today())
     for mentorship in mentorships:

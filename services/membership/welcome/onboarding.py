@@ -1,6 +1,19 @@
-"""Tracks a new member's onboarding: welcome call, courses, first activity and voluntary task."""
+"""Tracks a new member's onboarding: welcome call, courses, first activity and voluntary task.
 
-from collections import Counter, defaultdict
+The API calls this progress a "journey". Calls and tasks are in this service's own tables, but
+courses and attendance belong to other services, whose events keep three tables here current:
+
+- `OwedTraining` copies the training service's obligations, such as "offer Anna member education by
+  1 September". `ObligationData` is an obligation in an event, and `Obligation` is one in memory.
+- `CompletedTraining` counts each member's completed courses, and attended activities, per day.
+- `Journey` has one row per member, with the earliest dates in those two tables.
+
+The counts are needed because events can be voided. For example, Anna attends activities on 3 May
+and 10 May, so her first activity is on 3 May. Voiding that attendance makes the day's count zero,
+and her first activity is then on 10 May.
+"""
+
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import date
@@ -27,13 +40,19 @@ STEPS = {"digital_introduction": "introduction", "member_education": "education"
 """Maps each kind of training to its step in a new member's onboarding."""
 
 
+ACTIVITY = "activity"
+"""The `kind` under which `CompletedTraining` counts attendance at activities."""
+
 NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12
 """For how many months after joining a member is listed as waiting for an offer of training."""
 
 
 NO_DUE_DAY = date(9999, 12, 31)
+"""Stands in for a missing deadline, so that it sorts last."""
+
 SECONDS_PER_MONTH = 2_629_800
+"""An average month. Both SQLite and PostgreSQL can compare dates as seconds."""
 
 
 class Obligation(NamedTuple):
@@ -100,8 +119,9 @@ class CompletedTraining(Base):
 COMPLETION_COLUMNS = {
     "digital_introduction": Journey.introduction_completed_on,
     "member_education": Journey.education_completed_on,
-    "activity": Journey.first_activity_on,
+    ACTIVITY: Journey.first_activity_on,
 }
+"""Maps each `kind` in `CompletedTraining` to the journey's column for its first day."""
 
 
 def new_member_condition() -> ColumnElement[bool]:
@@ -124,10 +144,11 @@ def unknown_past_condition() -> ColumnElement[bool]:
     An imported register does not say who was called, took a course or came to an activity.
     """
     imported_condition = Member.imported_on.is_not(None) | (Member.source == "import")
+    # A member with the source `import` can lack `imported_on`. Then assume the latest day, today.
     entered_on = func.coalesce(Member.imported_on, clock.today())
-    seconds = extract("epoch", entered_on) - extract("epoch", Member.joined_on)
-    new_condition = seconds <= NEW_MEMBER_MONTHS * SECONDS_PER_MONTH
-    return (Member.joined_precision == "unknown") | (imported_condition & ~new_condition)
+    seconds_as_member = extract("epoch", entered_on) - extract("epoch", Member.joined_on)
+    long_before_condition = seconds_as_member > NEW_MEMBER_MONTHS * SECONDS_PER_MONTH
+    return (Member.joined_precision == "unknown") | (imported_condition & long_before_condition)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -266,15 +287,19 @@ def _welcome_call(session: Session, member: Member) -> WelcomeCall:
 
 
 def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | None:
+    """Return the dates of one course, or None if it has none or the programme lacks it."""
+    column_name = COMPLETION_COLUMNS[kind].key
     step = Step(
         due_on=obligation.due_on if obligation else None,
         offered_on=obligation.offered_on if obligation else None,
-        completed_on=getattr(journey, COMPLETION_COLUMNS[kind].key),
+        completed_on=getattr(journey, column_name),
     )
-    return step if kind in PROGRAMME.obligations and any(vars(step).values()) else None
+    has_any_date = step.due_on or step.offered_on or step.completed_on
+    return step if kind in PROGRAMME.obligations and has_any_date else None
 
 
 def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
+    """Copy the obligations that the training service has opened, met or reopened."""
     obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
     removed = _removed_members(session, {obligation.member_id for obligation in obligations})
     store_owed_training(
@@ -304,6 +329,11 @@ def _count_completions(
     current_ids: Mapping[UUID, UUID],
     change: int,
 ) -> None:
+    """Add `change` times each count, and then recompute the members' first days.
+
+    `counts` is keyed by the member id in the events, the kind and the day. `current_ids` maps that
+    id to the member who remains after any merges.
+    """
     removed = _removed_members(session, set(current_ids.values()))
     rows: list[dict[str, Any]] = []
     for (recorded_for, kind, day), count in counts.items():
@@ -314,7 +344,8 @@ def _count_completions(
     _lock_journeys(session, {row["member_id"] for row in rows})
     increment_all(session, CompletedTraining, rows, "count")
     for kind in COMPLETION_COLUMNS:
-        _store_first_days(session, {row["member_id"] for row in rows if row["kind"] == kind}, kind)
+        members = {row["member_id"] for row in rows if row["kind"] == kind}
+        _store_first_days(session, members, kind)
 
 
 def _store_first_days(session: Session, members: Collection[UUID], kind: str) -> None:
@@ -334,7 +365,7 @@ def apply_attendance(
     """
     current_ids = _current_ids(session, {event.data.member_id for event in events})
     counts = Counter(
-        (event.data.member_id, "activity", event.data.held_on)
+        (event.data.member_id, ACTIVITY, event.data.held_on)
         for event in events
         if event.data.member_id in current_ids
     )
@@ -344,6 +375,7 @@ def apply_attendance(
 def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
     """Map member ids to their ids after merges, and block further merges until the commit."""
     query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
+    # FOR KEY SHARE is the weakest row lock. A merge, which locks FOR UPDATE, must wait for it.
     rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
     targets = {row.merged_into for row in rows if row.merged_into}
     survivors = _current_ids(session, targets) if targets else {}
@@ -353,7 +385,8 @@ def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID
 def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
     """Store each member's latest training obligation of each kind.
 
-    This also updates the member's next deadline for a training offer.
+    Events can arrive out of order, so an obligation replaces only an older one. This also updates
+    the member's next deadline for a training offer.
     """
     members = {obligation.member_id for obligation in obligations}
     _lock_journeys(session, members)
@@ -367,16 +400,20 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
     rows = [obligation._asdict() for obligation in changed.values()]
     columns = [name for name in Obligation._fields if name not in ("member_id", "kind")]
     upsert_all(session, OwedTraining, rows, overwrite=columns)
-    due_days: dict[UUID, list[date]] = defaultdict(list)
-    for obligation in owed.values():
-        days = due_days[obligation.member_id]
+    _store_next_deadlines(session, owed.values())
+
+
+def _store_next_deadlines(session: Session, obligations: Collection[Obligation]) -> None:
+    """Store each member's earliest deadline for an offer, or None if every offer has been made."""
+    deadlines: dict[UUID, list[date]] = {obligation.member_id: [] for obligation in obligations}
+    for obligation in obligations:
         if obligation.offered_on is None and obligation.due_on is not None:
-            days.append(obligation.due_on)
-    next_days = [
-        {"member_id": member, "next_due_on": min(days, default=None)}
-        for member, days in due_days.items()
+            deadlines[obligation.member_id].append(obligation.due_on)
+    rows = [
+        {"member_id": member_id, "next_due_on": min(days, default=None)}
+        for member_id, days in deadlines.items()
     ]
-    upsert_all(session, Journey, next_days, overwrite=["next_due_on"])
+    upsert_all(session, Journey, rows, overwrite=["next_due_on"])
 
 
 def export_journey(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
@@ -428,9 +465,9 @@ def _move_completions(
 
 def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
     """Lock the members' onboarding progress rows until the commit, creating any missing rows."""
-    upsert_all(
-        session, Journey, [{"member_id": member} for member in members], overwrite=["member_id"]
-    )
+    rows = [{"member_id": member} for member in members]
+    # Overwriting the key with itself changes nothing, but locks an existing row.
+    upsert_all(session, Journey, rows, overwrite=["member_id"])
 
 
 def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:

@@ -1,8 +1,14 @@
-"""Counts how many people took each step from prospect to active member. See `docs/goals.md`."""
+"""Counts how many people took each step from prospect to active member. See `docs/goals.md`.
+
+For example, 40 people joined Malmö in 2026. Within a year of joining, somebody talked to 30 of them
+in a call, 12 took member education, 8 came to an activity, and 3 got a task or any other role.
+
+The numbers are computed from the register on each request. Erasing a member deletes the records of
+their steps, so those steps are first added to the anonymous counts in `ErasedStep`.
+"""
 
 from dataclasses import dataclass
 from datetime import date
-from itertools import compress
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -29,7 +35,7 @@ from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
-from services.membership.welcome.onboarding import CompletedTraining
+from services.membership.welcome.onboarding import ACTIVITY, CompletedTraining
 
 YEAR_IN_DIGITS = 10_000
 """Adding this number to a date in the integer form YYYYMMDD adds one year."""
@@ -81,7 +87,10 @@ class ErasedStep(Base):
 
 
 def keep_step_counts(session: Session, member_id: UUID) -> None:
-    """Count the steps of a member who is about to be erased, so that the totals stay the same."""
+    """Count the steps of a member who is about to be erased, so that the totals stay the same.
+
+    Joining needs no such count, because an erased member's row keeps its unit and join date.
+    """
     days = union_all(
         select(Member.joined_on).filter_by(id=member_id),
         select(PastMembership.joined_on).filter_by(member_id=member_id),
@@ -89,14 +98,18 @@ def keep_step_counts(session: Session, member_id: UUID) -> None:
     tree = load_tree(session)
     for year in {day.year for day in session.scalars(days)}:
         memberships = _new_memberships(tree, ROOT, year)
-        steps = _step_conditions(memberships)
-        query = select(memberships.c.unit, *steps.values())
-        for unit, *taken in session.execute(
-            query.where(memberships.c.id == member_id, ~memberships.c.imported)
-        ).all():
+        step_columns = [
+            step_condition.label(step)
+            for step, step_condition in _step_conditions(memberships).items()
+        ]
+        query = select(memberships.c.unit, *step_columns).where(
+            memberships.c.id == member_id, ~memberships.c.imported
+        )
+        for membership in session.execute(query).mappings().all():
+            taken_steps = [column.name for column in step_columns if membership[column.name]]
             rows = [
-                {"year": year, "unit": unit, "step": step, "count": 1}
-                for step in compress(steps, taken)
+                {"year": year, "unit": membership["unit"], "step": step, "count": 1}
+                for step in taken_steps
             ]
             increment_all(session, ErasedStep, rows, "count")
 
@@ -124,14 +137,19 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
 
 
 def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
-    """Select the memberships that began in the unit that year, at most one for each person.
+    """Select (id, unit, joined_on, imported) of the memberships that began in the unit that year.
 
-    As in the recruitment goal, somebody who left and rejoined in the same year is not new.
+    As in the recruitment goal, a membership is not new if the person's previous one ended in the
+    same year. For example, Bo joins in February, leaves in May and rejoins in October. Only the
+    membership from February counts, so each person is selected at most once.
+
+    A person's latest membership is in `Member`, and the earlier ones are in `PastMembership`, so
+    the rule is applied to each of these tables.
     """
     first = date(year, 1, 1)
     last = date(year, 12, 31)
     counted_condition = (Member.status != "merged") & ~Member.has_code_name
-    latest = select(
+    latest_memberships = select(
         Member.id, Member.joined_unit.label("unit"), Member.joined_on, _imported_condition(Member)
     ).where(
         counted_condition,
@@ -140,54 +158,74 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
         or_(Member.previous_left_on.is_(None), Member.previous_left_on < first),
     )
     past = PastMembership
-    earlier = aliased(PastMembership)
-    left_condition = exists().where(
-        earlier.member_id == past.member_id, earlier.number < past.number, earlier.left_on >= first
+    previous = aliased(PastMembership)
+    # `number` puts one person's memberships in order.
+    left_same_year_condition = exists().where(
+        previous.member_id == past.member_id,
+        previous.number < past.number,
+        previous.left_on >= first,
     )
-    ended = (
+    past_memberships = (
         select(past.member_id, past.unit, past.joined_on, _imported_condition(past))
         .join(Member, Member.id == past.member_id)
         .where(counted_condition, subtree_condition(past.unit, tree, unit))
-        .where(past.joined_on.between(first, last), ~left_condition)
+        .where(past.joined_on.between(first, last), ~left_same_year_condition)
     )
-    return union_all(latest, ended).subquery()
+    return union_all(latest_memberships, past_memberships).subquery()
 
 
 def _imported_condition(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
-    """SQL condition: the membership was imported, so Samtal never saw the member being welcomed."""
-    from_file_condition = Member.imported_on.is_not(None) & (
+    """SQL condition: the membership was imported, so Samtal never saw the member being welcomed.
+
+    A membership without an exact join date is treated as imported, since its first year is unknown.
+    """
+    began_before_import_condition = Member.imported_on.is_not(None) & (
         membership.joined_on <= Member.imported_on
     )
     inexact_condition = membership.joined_precision != "day"
-    return or_(membership.source == "import", from_file_condition, inexact_condition).label(
-        "imported"
+    imported_condition = or_(
+        membership.source == "import", began_before_import_condition, inexact_condition
     )
+    return imported_condition.label("imported")
 
 
 def _step_conditions(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
-    def in_first_year_condition(
-        member_id: Any, day: Any, *conditions: ColumnElement[bool]
-    ) -> ColumnElement[bool]:
-        in_time_condition = _digits(day) < _digits(memberships.c.joined_on) + YEAR_IN_DIGITS
-        return exists().where(
-            member_id == memberships.c.id,
-            day >= memberships.c.joined_on,
-            in_time_condition,
-            *conditions,
-        )
-
-    call = MemberCall
-    done = CompletedTraining
-    task = HeldRole
-    completion = (done.member_id, done.completed_on, done.count > 0)
+    """Map each step after joining to the SQL condition that the new member took it in time."""
+    call_conditions = _first_year_conditions(
+        memberships, MemberCall.member_id, MemberCall.called_on
+    )
+    role_conditions = _first_year_conditions(memberships, HeldRole.member_id, HeldRole.started_on)
     return {
-        "welcomed": in_first_year_condition(
-            call.member_id, call.called_on, ~call.voided, call.answer.in_(TALKED_ANSWERS)
+        "welcomed": exists().where(
+            *call_conditions, ~MemberCall.voided, MemberCall.answer.in_(TALKED_ANSWERS)
         ),
-        "educated": in_first_year_condition(*completion, done.kind == "member_education"),
-        "attended": in_first_year_condition(*completion, done.kind == "activity"),
-        "took_task": in_first_year_condition(task.member_id, task.started_on, ~task.voided),
+        "educated": _completed_condition(memberships, "member_education"),
+        "attended": _completed_condition(memberships, ACTIVITY),
+        "took_task": exists().where(*role_conditions, ~HeldRole.voided),
     }
+
+
+def _completed_condition(memberships: Subquery, kind: str) -> ColumnElement[bool]:
+    """SQL condition: the new member took a course of this kind, or came to an ACTIVITY, in time."""
+    first_year_conditions = _first_year_conditions(
+        memberships, CompletedTraining.member_id, CompletedTraining.completed_on
+    )
+    # A voided completion leaves a row with the count zero.
+    return exists().where(
+        *first_year_conditions, CompletedTraining.count > 0, CompletedTraining.kind == kind
+    )
+
+
+def _first_year_conditions(
+    memberships: Subquery, member_id_column: Any, day_column: Any
+) -> list[ColumnElement[bool]]:
+    """SQL conditions: a row is about the new member, and is dated within a year of joining."""
+    joined_on = memberships.c.joined_on
+    return [
+        member_id_column == memberships.c.id,
+        day_column >= joined_on,
+        _digits(day_column) < _digits(joined_on) + YEAR_IN_DIGITS,
+    ]
 
 
 def _count_other_prospects(session: Session, tree: Tree, unit: str, year: int) -> int:

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from infra.database import Created, Database, Updated
-from services.membership.joining.prospects.asks import RecruitmentContact, contact_prospect
+from services.membership.joining.prospects.asks import RecruitmentContact, record_ask
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import get_prospect
 from services.membership.joining.prospects.schemas import AskRequest, ProspectRequest
@@ -57,7 +57,7 @@ def ask_prospect(
 ) -> Created[RecruitmentContact]:
     """Record that the prospect was asked to join."""
     with database.transaction() as session:
-        return contact_prospect(
+        return record_ask(
             session, get_prospect(session, prospect_id, lock=True), ask_request(asked_on, **changes)
         )
 

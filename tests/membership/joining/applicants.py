@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.mail_requests import SpecialMail
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
-from services.membership.joining.applications import forms
+from services.membership.joining.applications import codes
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import mail_to
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
@@ -58,7 +58,7 @@ class Form:
         request = ConfirmationRequest(
             token=token, email=email, code=code or self.code, form_id=form_id
         )
-        accepted = forms.try_joining_code(self.session, self.vault, request)
+        accepted = codes.try_joining_code(self.session, self.vault, request)
         if accepted is None:
             return None
         return admissions.confirm_form(

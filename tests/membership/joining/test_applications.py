@@ -20,7 +20,7 @@ from infra.validation.schema import schema_of
 from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.matching import match_members
 from services.membership.importing.rows.working_row import Run, WorkingRow
-from services.membership.joining.applications import forms
+from services.membership.joining.applications import codes, decisions, forms
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import ConfirmationRequest
@@ -109,8 +109,8 @@ def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: 
     assert [vault.decrypt(member.personal)["city"] for member in members(session)] == ["Lund"]
     for sent_form in (form, strangers):
         with pytest.raises(Invalid):
-            forms.redeem_sign_in_token(session, sent_form.request.token)
-    assert forms.redeem_sign_in_token(session, OTHER_TOKEN) == form.row.id
+            codes.redeem_sign_in_token(session, sent_form.request.token)
+    assert codes.redeem_sign_in_token(session, OTHER_TOKEN) == form.row.id
 
 
 def test_code_confirms_no_form_with_another_address(session: Session, vault: Vault) -> None:
@@ -308,12 +308,12 @@ def test_old_code_or_another_spellings_code_confirms_nothing(
 def test_token_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
     form = Form(session, vault)
     with pytest.raises(Invalid):
-        forms.redeem_sign_in_token(session, form.request.token)
+        codes.redeem_sign_in_token(session, form.request.token)
     form.confirm()
-    assert forms.redeem_sign_in_token(session, form.request.token) == form.row.id
+    assert codes.redeem_sign_in_token(session, form.request.token) == form.row.id
     form.confirm()
     with pytest.raises(Invalid):
-        forms.redeem_sign_in_token(session, form.request.token)
+        codes.redeem_sign_in_token(session, form.request.token)
 
 
 @pytest.mark.parametrize("case", ["member", "approved", "confirmed", "new_address", "late"])
@@ -334,7 +334,7 @@ def test_token_signs_in_only_the_new_unconfirmed_member(
     if case == "late":
         form.row.sent_at -= timedelta(minutes=36)
     with pytest.raises(Invalid):
-        forms.redeem_sign_in_token(session, form.request.token)
+        codes.redeem_sign_in_token(session, form.request.token)
 
 
 def test_former_member_rejoins_with_old_record_after_approval(
@@ -456,7 +456,7 @@ def test_declined_applicant_is_told_once_and_cannot_be_approved(
     form = Form(session, vault)
     form.confirm()
     for _ in range(2):
-        forms.decline(session, form.row)
+        decisions.decline(session, form.row)
     assert requested_mails(session, "joining_declined") == 1
     assert form.mail().code is None
     with pytest.raises(Conflict):

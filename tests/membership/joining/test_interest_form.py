@@ -17,21 +17,22 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.membership.joining.interest_form import (
-    MAX_DAILY_SIGNUPS_PER_MAILBOX,
-    MAX_PROSPECTS_PER_NUMBER,
+    MAX_DAILY_USES_PER_MAILBOX,
+    MAX_PROSPECTS_PER_CONTACT,
     InterestRequest,
-    InvitedSignupRequest,
-    discard_requests,
     register_interest,
+)
+from services.membership.joining.mailed_links import InvitedSignupRequest, sign_up_invited
+from services.membership.joining.personal_links import get_link
+from services.membership.joining.prospects.linking import claim_prospect, lock_prospects
+from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.joining.prospects.retention import delete_old_prospects
+from services.membership.joining.prospects.submissions import (
+    discard_submissions,
     reused_prospects,
-    sign_up_invited,
     wishes_of,
     withdraw_interest,
 )
-from services.membership.joining.personal_links import get_link
-from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
-from services.membership.joining.prospects.retention import delete_old_prospects
-from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
 from services.membership.member_details import attempts
 from services.membership.member_details.vault import EmailData, Vault
 from services.membership.organisation.units import lock_tree
@@ -84,7 +85,7 @@ class Form:
 
     def discard(self, prospect_id: UUID) -> None:
         with self.database.transaction() as session:
-            discard_requests(session, session.get_one(Prospect, prospect_id))
+            discard_submissions(session, session.get_one(Prospect, prospect_id))
 
     def wishes(self) -> dict[UUID, list[str]]:
         """Return the wishes that each open prospect chose on the form, keyed by prospect id."""
@@ -203,7 +204,7 @@ def test_invitation_ends_with_address_or_interest(form: Form, column: str) -> No
 def test_used_invitation_does_not_prevent_withdrawal(form: Form) -> None:
     own = form.send(email=ADDRESS)
     (prospect_id,) = form.wishes()
-    for _ in range(MAX_DAILY_SIGNUPS_PER_MAILBOX):
+    for _ in range(MAX_DAILY_USES_PER_MAILBOX):
         form.accept(prospect_id)
     with pytest.raises(TooManyRequests):
         form.accept(prospect_id)
@@ -249,7 +250,7 @@ def test_genuine_request_is_kept_when_phone_number_is_spammed(
 ) -> None:
     flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
     form.send(**contact)
-    assert form.counted() == MAX_PROSPECTS_PER_NUMBER
+    assert form.counted() == MAX_PROSPECTS_PER_CONTACT
 
     for request in flood:
         form.withdraw(request)
@@ -282,7 +283,7 @@ def test_confirmations_do_not_reveal_that_number_is_known(form: Form, addresses:
 
 @pytest.mark.parametrize("email", ["kim@example.org", None])
 def test_stranger_who_fills_a_number_gets_no_confirmation(form: Form, email: str | None) -> None:
-    for number in range(MAX_PROSPECTS_PER_NUMBER):
+    for number in range(MAX_PROSPECTS_PER_CONTACT):
         form.send(email=f"stranger{number}@example.org")
     form.send(email=email, activity_id=uuid4())
 
@@ -367,7 +368,7 @@ def test_prospect_with_strangers_request_counts_as_reused(form: Form) -> None:
             return reused_prospects(session, ids)
 
     form.send()
-    for number in range(MAX_PROSPECTS_PER_NUMBER):
+    for number in range(MAX_PROSPECTS_PER_CONTACT):
         form.send(name="Kim Öst" + "a" * number)
     assert reused() == set()
     form.send(name="Nyfiken Ledare")

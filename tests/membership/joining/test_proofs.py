@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.localisation import clock
-from services.membership.joining.applications import forms
+from services.membership.joining.applications import codes, erasure, forms
 from services.membership.joining.applications.schemas import ConfirmationRequest
-from services.membership.joining.interest_form import SubscriptionRequest, confirm_subscription
+from services.membership.joining.mailed_links import SubscriptionRequest, confirm_subscription
 from services.membership.joining.petitions import signing
 from services.membership.joining.petitions.schemas import SignatureCodeRequest
 from services.membership.joining.proofs import (
@@ -86,9 +86,9 @@ def test_signing_code_yields_one_proof_for_the_mailed_spelling(
     request = SignatureCodeRequest(token=token, code=code)
     first = signing.try_signature_code(session, vault, request)
     assert first
-    assert first.confirmed
-    assert is_valid_proof(vault, first.confirmed.proof, "straße@example.se")
-    assert not is_valid_proof(vault, first.confirmed.proof, "strasse@example.se")
+    assert first.person
+    assert is_valid_proof(vault, first.person.proof, "straße@example.se")
+    assert not is_valid_proof(vault, first.person.proof, "strasse@example.se")
     signing.confirm_form(session, drive.tree, vault, first.form_id, token)
     assert signing.try_signature_code(session, vault, request) == (first.form_id, None)
 
@@ -99,12 +99,12 @@ def test_joining_code_yields_one_proof_for_the_mailed_spelling(
     code = Form(session, vault, email="straße@example.se").code
     form = Form(session, vault, email="strasse@example.se")
     request = ConfirmationRequest(token=form.request.token, email=form.request.email, code=code)
-    first = forms.try_joining_code(session, vault, request)
+    first = codes.try_joining_code(session, vault, request)
     assert first
-    assert first.confirmed
-    assert first.confirmed.email == "straße@example.se"
+    assert first.person
+    assert first.person.email == "straße@example.se"
     assert form.confirm(code) == "joined"
-    assert forms.try_joining_code(session, vault, request) == (form.row.id, None)
+    assert codes.try_joining_code(session, vault, request) == (form.row.id, None)
 
 
 def test_proof_signs_at_once_and_mails_a_receipt(
@@ -150,7 +150,7 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
     assert vars(form.response) == vars(again) == {"is_confirmed": True, "is_over_limit": False}
     assert form.confirm() is None
     with pytest.raises(Invalid):
-        forms.redeem_sign_in_token(session, form.request.token)
+        codes.redeem_sign_in_token(session, form.request.token)
     with pytest.raises(Conflict):
         admissions.apply_to_join(session, form.tree, vault, replace(form.request, city="Lund"), "")
     assert len(members(session)) == 1
@@ -175,7 +175,7 @@ def test_erasure_finds_the_form_that_was_kept_for_the_mail(
     [member] = members(session)
     update_member(session, member, MemberPatch(name="Siv Öberg"), vault)
     assert form.row.personal
-    forms.erase_applications(session, vault, member)
+    erasure.erase_applications(session, vault, member)
     assert form.row.personal is None
 
 
@@ -206,7 +206,7 @@ def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault)
     form = Form(session, vault)
     other = Form(session, vault, name="Bo Öberg")
     link = MailedLinkRequest(form_id=form.row.id, code=form.code)
-    preview = forms.preview_form(session, form.tree, vault, link)
+    preview = codes.preview_form(session, form.tree, vault, link)
     assert preview
     assert preview.name == ASA["name"]
     assert preview.unit == "1280"
@@ -218,7 +218,7 @@ def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault)
 
     assert [member.id for member in members(session)] == [form.row.id]
     assert form.confirm() is None
-    assert forms.preview_form(session, form.tree, vault, link) is None
+    assert codes.preview_form(session, form.tree, vault, link) is None
 
 
 @pytest.mark.parametrize("guesses", [4, 5])
@@ -226,7 +226,7 @@ def test_previews_share_the_five_attempts(session: Session, vault: Vault, guesse
     form = Form(session, vault)
     wrong = MailedLinkRequest(form_id=form.row.id, code=code_other_than(form.code))
     for _ in range(guesses):
-        assert forms.preview_form(session, form.tree, vault, wrong) is None
+        assert codes.preview_form(session, form.tree, vault, wrong) is None
     status = form.confirm(token=uuid4().hex, form_id=form.row.id)
     assert status == ("joined" if guesses == 4 else None)
 

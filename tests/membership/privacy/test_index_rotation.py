@@ -17,7 +17,7 @@ from infra.security.encryption import Cipher
 from services.membership.importing import queries, schemas
 from services.membership.importing.models import ImportRow
 from services.membership.joining import personal_links
-from services.membership.joining.prospects.mail_list import has_withdrawn
+from services.membership.joining.prospects.mail_list import has_withdrawn_consent
 from services.membership.member_details.identities import Erased, NameWord
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
@@ -165,9 +165,9 @@ def test_prospects_unsubscribe_before_and_after(database: Database, old: Vault) 
         apply_withdrawals(session, old, [early])
     new = rotate(database)
     with database.transaction() as session:
-        assert [has_withdrawn(session, new, email) for email in emails] == [True, False]
+        assert [has_withdrawn_consent(session, new, email) for email in emails] == [True, False]
         apply_withdrawals(session, Vaults(Cipher([NEW, OLD])).open_in(session), [late])
-        assert has_withdrawn(session, new, emails[1])
+        assert has_withdrawn_consent(session, new, emails[1])
 
 
 def test_old_key_makes_only_recruiting_links(database: Database, old: Vault) -> None:

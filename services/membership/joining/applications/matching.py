@@ -47,8 +47,13 @@ def find_member(
 
     Only members in `visible_unit` are considered. None stands for the whole party.
 
-    The result's `relation` is never `member` for a record entered by an unrelated unit's officer,
-    because a fake record could otherwise stop the applicant from joining.
+    The result's `relation` is the first of these that fits somebody:
+
+    - `member`: a current member with the same name, so the applicant has already joined. A record
+      that an officer in Lund entered does not count for an application to Malmö, because a fake
+      record could otherwise stop a person from joining anywhere (`blocks_registration`).
+    - `former_member`: a former member with the same name.
+    - `same_address`: anybody else with the e-mail address, such as a relative.
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
@@ -76,36 +81,44 @@ def find_member(
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
     """Lock and return the prospect records that describe the applicant, earliest first.
 
-    A record matches by e-mail address. It also matches if it has the applicant's first name and the
-    applicant holds the token of the interest form that created it. That form must be the record's
-    only source, because anybody who knows a prospect's details can add a form to their record.
+    A prospect matches by e-mail address. But Eva may have left only her phone number in the
+    interest form. Her browser then sends that form's token when she joins, so a prospect also
+    matches by the token together with the first name.
     """
     email_index = blind_index_of_email(vault, details)
-    same_email_condition = Prospect.email_index == email_index
-    if token := details["interest_token"]:
-        same_token_condition = InterestToken.digest == bytes.fromhex(token)
-        sent = select(InterestToken.prospect_id).where(same_token_condition)
-        other_tokens_condition = exists().where(
-            InterestToken.prospect_id == Prospect.id, ~same_token_condition
-        )
-        same_email_condition |= (
-            Prospect.id.in_(sent) & ~other_tokens_condition & ~Prospect.confirmed
-        )
-    query = (
-        select(Prospect)
-        .where(same_email_condition, Prospect.personal.is_not(None))
-        .order_by(Prospect.id)
-    )
-    first_name = fold_name(details["name"]).split()[:1]
+    candidate_condition = Prospect.email_index == email_index
+    if details["interest_token"]:
+        candidate_condition |= _only_source_condition(bytes.fromhex(details["interest_token"]))
+    query = select(Prospect).where(candidate_condition, Prospect.personal.is_not(None))
+    candidates = session.scalars(query.order_by(Prospect.id).with_for_update()).all()
     prospects = [
         prospect
-        for prospect in session.scalars(query.with_for_update()).all()
+        for prospect in candidates
         if prospect.email_index == email_index
-        or fold_name(_name(vault, prospect.personal)).split()[:1] == first_name
+        or _have_same_first_name(_name(vault, prospect.personal), details["name"])
     ]
     own_ids = without_members(session, [prospect.id for prospect in prospects])
     own = (prospect for prospect in prospects if prospect.id in own_ids)
     return sorted(own, key=lambda prospect: (prospect.registered_on, prospect.consent_at))
+
+
+def _only_source_condition(token_digest: bytes) -> ColumnElement[bool]:
+    """SQL condition: the interest form with this token is all that has registered the prospect.
+
+    It is not enough that the form belongs to the prospect. Bo could send a form with Eva's details,
+    which would be added to her record, and then use his token to take that record over.
+    """
+    same_token_condition = InterestToken.digest == token_digest
+    prospect_of_form = select(InterestToken.prospect_id).where(same_token_condition)
+    other_forms_condition = exists().where(
+        InterestToken.prospect_id == Prospect.id, ~same_token_condition
+    )
+    # `confirmed` means that an officer or a petition signature has also registered the person.
+    return Prospect.id.in_(prospect_of_form) & ~other_forms_condition & ~Prospect.confirmed
+
+
+def _have_same_first_name(name: str, other_name: str) -> bool:
+    return fold_name(name).split()[:1] == fold_name(other_name).split()[:1]
 
 
 def find_likely_members(
@@ -117,6 +130,7 @@ def find_likely_members(
     if phone := details_of(vault, application)["phone"]:
         sharing = _members_of(tree, unit).where(Member.phone_index == vault.index("phone", phone))
         members = session.scalars(sharing.limit(MAX_SHARING + 1)).all()
+        # A number that more members share is probably an office's, and identifies nobody.
         if len(members) <= MAX_SHARING:
             for member in members:
                 likely.setdefault(member.id, []).append("phone")
@@ -155,34 +169,44 @@ def _shared_name_condition(tree: Tree, vault: Vault, name: str, branch: str) -> 
     Members outside `branch` need two such words. This keeps the number of members to decrypt small.
     """
     blind_indexes = {vault.index("name_word", word[:LONG_PREFIX]) for word in words_of_name(name)}
-    one = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes))
-    two = one.group_by(NameWord.member_id).having(func.count() > 1)
-    return Member.id.in_(one) & (subtree_condition(Member.unit, tree, branch) | Member.id.in_(two))
+    with_one_word = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes))
+    with_two_words = with_one_word.group_by(NameWord.member_id).having(func.count() > 1)
+    in_branch_condition = subtree_condition(Member.unit, tree, branch)
+    return Member.id.in_(with_one_word) & (in_branch_condition | Member.id.in_(with_two_words))
 
 
 def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> list[Reason]:
-    """Return the reasons to think that the applicant is the member whose data is `known`.
-
-    If the full birth dates are equal, one shared name is enough, since people change surnames.
-    """
+    """Return the reasons to think that the applicant is the member whose data is `known`."""
+    # `born` is a full date, a month or a year, or None if unknown.
     born = birth_date_of(known.get("birth_date"), known.get("personal_number"))
+    # A birth date that contradicts the applicant's rules the member out. An unknown one never does.
     if not includes(born, details["birth_date"]):
         return []
-    typed = details["name"]
-    stored = known["name"]
-    is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
-    shares_word = words_of_name(typed) & words_of_name(stored)
-    street = typed_words(details["street"] or "")
-    postal_code = _compact(details["postal_code"])
-    is_neighbour = (street and street == typed_words(known.get("street") or "")) or (
-        postal_code and postal_code == _compact(known.get("postal_code"))
+    applicants_name = details["name"]
+    members_name = known["name"]
+    is_namesake = _is_part_of(applicants_name, members_name) or _is_part_of(
+        members_name, applicants_name
     )
-    evidence: dict[Reason, object] = {
-        "name_and_birth_date": shares_word if isinstance(born, date) else born and is_namesake,
-        "name_and_address": is_namesake and is_neighbour,
-        "name_and_branch": is_namesake and is_in_branch,
-    }
-    return [reason for reason, holds in evidence.items() if holds]
+    reasons: list[Reason] = []
+    if isinstance(born, date):
+        # With the same full birth date, one shared name is enough, since people change surnames.
+        if words_of_name(applicants_name) & words_of_name(members_name):
+            reasons.append("name_and_birth_date")
+    elif born and is_namesake:
+        reasons.append("name_and_birth_date")
+    if is_namesake and _has_same_street_or_postal_code(details, known):
+        reasons.append("name_and_address")
+    if is_namesake and is_in_branch:
+        reasons.append("name_and_branch")
+    return reasons
+
+
+def _has_same_street_or_postal_code(details: Details, known: PersonalData) -> bool:
+    street = typed_words(details["street"] or "")
+    if street and street == typed_words(known.get("street") or ""):
+        return True
+    postal_code = _compact(details["postal_code"])
+    return bool(postal_code) and postal_code == _compact(known.get("postal_code"))
 
 
 def _compact(postal_code: str | None) -> str:
@@ -190,7 +214,11 @@ def _compact(postal_code: str | None) -> str:
 
 
 def _is_part_of(name: str, full_name: str) -> bool:
-    """Return whether `name` has at least two words, and all of them occur in `full_name`."""
+    """Return whether `name` has at least two words, and all of them occur in `full_name`.
+
+    For example, "Annakarin Berg" is part of "Anna-Karin Maria Berg". `typed_words` only splits a
+    text into words, whereas `words_of_name` adds other spellings, such as without the hyphen.
+    """
     words = typed_words(name)
     return len(words) > 1 and words <= words_of_name(full_name)
 

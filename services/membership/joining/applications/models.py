@@ -76,6 +76,11 @@ class Application(MailedCode):
     def before_lock(cls, session: Session) -> None:
         lock_identities(session)
 
+    @property
+    def is_mailed(self) -> bool:
+        """Whether a mail was sent about the form. None is sent over the mailbox's daily limit."""
+        return self.mailbox_index is not None
+
     def set_status(self, status: Status) -> None:
         self.status = status
         self.expires_at = clock.now() + RETENTION_BY_STATUS[status]

@@ -16,7 +16,7 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.joining.applications.forms import same_sender_condition
+from services.membership.joining.applications.erasure import same_sender_condition
 from services.membership.joining.applications.matching import find_likely_members, find_member
 from services.membership.joining.applications.models import Application, details_of
 from services.membership.joining.applications.schemas import (
@@ -37,16 +37,21 @@ class MailKind(Enum):
     CODE = auto()
     """The form awaits its code. Somebody who is a member already is told that instead."""
     RESULT = auto()
-    """A proof confirmed the form, so the browser was not told what became of it."""
+    """The form was confirmed by a proof instead of a code.
+
+    A proof can be left on a shared device, so the page does not show the result. The mail says
+    that the applicant was a member already, or must wait for a registrar.
+    """
     DECLINED = auto()
+    """A registrar has declined the application."""
 
 
 def _mail_kind(session: Session, application: Application) -> MailKind:
     """Return the mail that an application needs now. Raises NotFound if it needs none."""
     if application.status == "unconfirmed":
-        if session.scalar(
-            select(Application.open_condition()).where(Application.id == application.id)
-        ):
+        # A code is open until it expires, or has been guessed at too often.
+        code_is_open = select(Application.open_condition()).where(Application.id == application.id)
+        if session.scalar(code_is_open):
             return MailKind.CODE
     elif application.used_proof:
         return MailKind.RESULT
@@ -56,7 +61,18 @@ def _mail_kind(session: Session, application: Application) -> MailKind:
 
 
 def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> SpecialMail:
-    """Return an applicant's e-mail address, and their confirmation code or their form's result."""
+    """Return an applicant's e-mail address, and their confirmation code or their form's result.
+
+    The mail service decides about a joining mail by the first of these that fits:
+
+    - `has_joined`: this form has made them a member, so the mail is dropped.
+    - `code` is set: enter this code.
+    - `is_waiting`: a registrar will decide.
+    - Otherwise: you were a member already.
+
+    `is_shared` means that the register has the e-mail address under another name. The mail about
+    a declined application has its own text, and needs only the recipient.
+    """
     application = get_row(session, Application, application_id)
     kind = _mail_kind(session, application)
     details = details_of(vault, application)
@@ -76,6 +92,7 @@ def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) ->
         recipient=recipient,
         code=application.code(vault.index) if has_code else None,
         is_shared=relation == "same_address",
+        # A new member gets the id of their application.
         has_joined=session.get(Member, application.id) is not None,
         is_waiting=kind is MailKind.RESULT and application.status != "joined",
     )
@@ -131,8 +148,11 @@ def export_applications(
 ) -> list[Mapping[str, object]]:
     """Return the joining forms that a person has sent, for their personal data export.
 
-    Forms match by id, or by e-mail address and first name where `is_trusted_in` allows it. Unless
-    the person exports their own data (`is_own`), only forms in the caller's units are returned.
+    A form matches if the member joined by it, and so has its id, or if it has the person's e-mail
+    address and first name. An officer could enter a stranger's e-mail address and name in order to
+    read their forms. So if a unit's officer entered them, they match only forms within that unit.
+
+    Unless the person exports their own data (`is_own`), the caller's units limit the search too.
     """
     tree = load_tree(session)
     callers_unit = None if is_own else caller_unit()

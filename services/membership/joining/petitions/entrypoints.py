@@ -141,6 +141,8 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> PictureResponse:
         """Upload or replace the picture of an open petition."""
         petition.check_open(tree)
+        # Converting the image is slow, so the route holds no lock (`writes=False`). Before it
+        # stores the picture, `upload_picture` reads the title again, which a takedown replaces.
         title = select(Petition.title).filter_by(id=petition.id)
         return upload_picture(self.database, petition.picture_owner, body, title)
 
@@ -186,7 +188,7 @@ class PetitionEntrypoints(EntrypointsBase):
         signature = get_row(session, Signature, signature_id)
         petition = self.get_reachable(session, Petition, signature.petition_id)
         signers.withdraw_signature(session, signature)
-        record(session, "signature_removed", petition.unit, [None])
+        record(session, "signature_removed", petition.unit, member_ids=[None])
         return EmptyRequest()
 
     @http("POST", "/signatures", None, max_body=MAX_BODY)
@@ -227,11 +229,11 @@ class PetitionEntrypoints(EntrypointsBase):
             accepted = signing.try_signature_code(session, vault, body)
         if accepted is None:
             raise wrong_code()
-        if accepted.confirmed:
+        if not accepted.is_repeat:
             with self.database.transaction() as session:
                 tree = self.unit_tree(session, lock=True)
                 signing.confirm_form(session, tree, vault, accepted.form_id, body.token)
-        return ConfirmationResponse(confirmed=accepted.confirmed)
+        return ConfirmationResponse(confirmed=accepted.person)
 
     @http("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
     def get_own_signature(

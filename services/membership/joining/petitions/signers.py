@@ -19,7 +19,7 @@ from infra.programme.tree import ROOT
 from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
-from services.membership.joining.applications.forms import same_sender_condition
+from services.membership.joining.applications.erasure import same_sender_condition
 from services.membership.joining.petitions.models import (
     SIGNED_CONDITION,
     Petition,
@@ -64,6 +64,7 @@ def find_by_link(session: Session, token: str) -> Signature | None:
 def describe_own(session: Session, vault: Vault, signature: Signature | None) -> OwnSignature:
     if signature is None:
         raise NotFound("There is no such signature. It is unconfirmed, withdrawn or deleted.")
+    # The access log stores a signature's id in the same column as a member's id.
     readings = session.scalars(select(Access.at).filter_by(member_id=signature.id))
     read_on = sorted({clock.day_of(read_at) for read_at in readings})
     details = vault.decrypt_as(SignerData, signature.personal)
@@ -89,6 +90,7 @@ def withdraw_signature(session: Session, signature: Signature) -> None:
 def delete_expired_signatures(session: Session) -> bool:
     """Delete a batch of expired signatures, confirmed or not. Returns whether more may remain."""
     cutoff = clock.today() - RETENTION.signatures
+    # A closed unit's `valid_from` is the day on which it closed.
     closed_units = select(Unit.code).where(~Unit.open, Unit.valid_from < cutoff)
     over = select(Petition.id).where((Petition.last_day < cutoff) | Petition.unit.in_(closed_units))
     stale_condition = ~SIGNED_CONDITION & (Signature.sent_at < clock.now() - LIFETIME)
@@ -149,7 +151,8 @@ def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -
     `kept` has the ids of the signatures that still existed at `known_until`. All other signatures
     made by then are deleted, and their number is returned.
     """
-    # Delete expired signatures first, because they must remain in the counts.
+    # `kept` also lacks the signatures that have expired. Those must stay in the counts, so delete
+    # them first, before the loop below would subtract them as withdrawn.
     while delete_expired_signatures(session):
         pass
     known = session.scalars(

@@ -1,6 +1,15 @@
 """Signing a petition, which the signer confirms with a code that is mailed to them.
 
-Responses and rate limits never reveal whether an e-mail address has already signed.
+1. `sign_petition` stores a form, which is a `Signature` row without `signed_on`, and mails a code.
+2. `try_signature_code` checks the code, which the signer types, or sends by following a link.
+3. `confirm_form` turns the form into a signature, and counts it.
+
+A signer is a name together with a mailbox (`signer_index`), so Eva and Bo can both sign from
+family@example.org. If Eva signs again, her new form only updates her signature, and is deleted.
+She gets the same responses as the first time, so that nobody can find out who has signed.
+
+Besides the code, there are two tokens. The page makes up a `token`, by which it finds its own form
+again. Every mail has the signer's `link_token`, with which they can see or withdraw the signature.
 """
 
 import secrets
@@ -75,8 +84,13 @@ def sign_petition(
     if created.is_new and form.is_mailed:
         if has_proof:
             form = confirm_form(session, tree, vault, form.id, request.token)
-        outbox.append(session, MailRequested(kind="signature_code", to_ids=[form.id]))
+        _mail_code_or_receipt(session, form)
     return has_proof and form.signed_on is not None
+
+
+def _mail_code_or_receipt(session: Session, form: Signature) -> None:
+    """Have the signer mailed. The mail has a code, or is a receipt if the form is confirmed."""
+    outbox.append(session, MailRequested(kind="signature_code", to_ids=[form.id]))
 
 
 def _store_form(
@@ -94,10 +108,7 @@ def _store_form(
         link_token=_link_token(session, vault, signer_index),
     )
     if stored := _find_form(session, request.token):
-        is_same = details.items() <= vault.decrypt_as(SignerData, stored.personal).items()
-        if not is_same or stored.petition_id != petition.id:
-            message = "The token belongs to another form. Send a new token."
-            raise Conflict("token_in_use", message, {"token": [message]})
+        _check_same_form(vault, stored, petition, details)
         return Created(stored, is_new=False)
     petition.check_open(tree)
     if request.revision != petition.revision:
@@ -120,6 +131,18 @@ def _store_form(
     )
     session.add(signature)
     return Created(signature, is_new=True)
+
+
+def _check_same_form(
+    vault: Vault, stored: Signature, petition: Petition, details: SignerData
+) -> None:
+    """Raise Conflict unless a request with the token of the form `stored` repeats that form."""
+    stored_details = dict(vault.decrypt_as(SignerData, stored.personal))
+    # The stored details also have `notice_version` and `via`, which are not compared.
+    is_same = all(stored_details.get(name) == value for name, value in details.items())
+    if not is_same or stored.petition_id != petition.id:
+        message = "The token belongs to another form. Send a new token."
+        raise Conflict("token_in_use", message, {"token": [message]})
 
 
 def _count_mail_if_under_limit(session: Session, vault: Vault, mailbox: str, client: str) -> bool:
@@ -150,20 +173,26 @@ def try_signature_code(
 ) -> AcceptedCode | None:
     """Check a mailed code, and return the form that it confirms, or None.
 
-    A link confirms only its own form, and a typed code only the form that this browser sent. The
-    caller must commit even if the code is wrong, so that the failed attempt is counted.
+    A link confirms the form that it names. A typed code confirms the form that this browser sent,
+    even if it was mailed for another form with the same e-mail address. For example, Eva and Bo
+    share an e-mail address and each send a form, and Eva types the code from the mail for Bo's.
+    Then `browser_form` is Eva's, which is confirmed, and `form_with_code` is Bo's.
+
+    The caller must commit even if the code is wrong, so that the failed attempt is counted.
     """
     browser_form = _find_form(session, request.token)
     if browser_form and browser_form.signed_on:
-        return AcceptedCode(browser_form.id, confirmed=None)
+        return AcceptedCode.repeated(browser_form.id)
     form_with_code = _find_form_with_code(session, vault, request, browser_form)
     if form_with_code is None:
         return None
     form = browser_form or form_with_code
     if form_with_code.signer_index != form.signer_index:
-        # A code works once, and `confirm_form` deletes only the forms that have the signer's name.
+        # A code must work only once. `confirm_form` ends Eva's codes by deleting her other forms,
+        # but Bo's form remains, so end its code by using up its attempts.
         form_with_code.attempts = MAX_ATTEMPTS
     name = vault.decrypt_as(SignerData, form.personal)["name"]
+    # The proof is for the exact spelling of the e-mail address to which the code was mailed.
     email = vault.decrypt_as(SignerData, form_with_code.personal)["email"]
     return AcceptedCode(form.id, create_proof(vault, name, email))
 
@@ -171,6 +200,7 @@ def try_signature_code(
 def _find_form_with_code(
     session: Session, vault: Vault, request: SignatureCodeRequest, browser_form: Signature | None
 ) -> Signature | None:
+    """Return the form for which the request's code was mailed, or None if the code is wrong."""
     linked_id = request.form_id
     code = request.code
     if linked_id:
@@ -222,27 +252,19 @@ def confirm_form(
     If this name has signed from this mailbox, only the details are updated. Raises Conflict if
     MAX_SIGNERS_PER_MAILBOX other people have signed from the mailbox.
     """
-    # Take this lock first, because an erasure locks prospects and signatures in the other order.
-    lock_identities(session)
-    # A concurrent repeat of the request may have merged the form into an earlier signature.
-    same_form_condition = (Signature.id == form_id) | (Signature.token_digest == digest(token))
-    of_form = select(Signature.petition_id).where(same_form_condition)
-    petition = session.scalar(select(Petition).where(Petition.id.in_(of_form)).with_for_update())
-    form = session.scalar(select(Signature).where(same_form_condition))
-    if petition is None or form is None or form.petition_id != petition.id:
-        raise wrong_code()
+    petition, form = _lock_petition_of_form(session, form_id, token)
     if form.signed_on:
         return form
     petition.check_open(tree)
     details = vault.decrypt_as(SignerData, form.personal)
     via = details.pop("via")
     same_signer_condition = Signature.signer_index == form.signer_index
-    signature = (
-        session.scalar(select(Signature).where(same_signer_condition, SIGNED_CONDITION)) or form
-    )
-    if signature is form:
+    signature = session.scalar(select(Signature).where(same_signer_condition, SIGNED_CONDITION))
+    if signature is None:
         _turn_into_signature(session, petition, form)
-    # After a link, the token of the tab that sent the form must not show that it was confirmed.
+        signature = form
+    # From now on, only the confirming browser's token finds the signature. A stranger may have sent
+    # the form in Eva's name, and must not learn from the old token that she followed the link.
     signature.token_digest = digest(token)
     signature.email_index = form.email_index
     signature.personal = vault.encrypt(details)
@@ -265,6 +287,25 @@ def confirm_form(
     return signature
 
 
+def _lock_petition_of_form(
+    session: Session, form_id: UUID, token: str
+) -> tuple[Petition, Signature]:
+    """Lock the form's petition, and return it with the form as it is after the lock.
+
+    If the signer clicked twice and had signed before, the first request may have deleted the form,
+    and moved its token to the earlier signature. The token then finds that signature instead.
+    """
+    # Take this lock first, because an erasure locks prospects and signatures in the other order.
+    lock_identities(session)
+    same_form_condition = (Signature.id == form_id) | (Signature.token_digest == digest(token))
+    of_form = select(Signature.petition_id).where(same_form_condition)
+    petition = session.scalar(select(Petition).where(Petition.id.in_(of_form)).with_for_update())
+    form = session.scalar(select(Signature).where(same_form_condition))
+    if petition is None or form is None or form.petition_id != petition.id:
+        raise wrong_code()
+    return petition, form
+
+
 def _turn_into_signature(session: Session, petition: Petition, form: Signature) -> None:
     signed = select(func.count()).where(
         Signature.mailbox_index == form.mailbox_index, SIGNED_CONDITION
@@ -279,8 +320,9 @@ def _turn_into_signature(session: Session, petition: Petition, form: Signature) 
     form.counted_in = petition.unit
     count_signature(session, petition, form, 1)
     if not form.is_mailed:
-        # The code came in the mail for another form, whose link may be another signer's.
-        outbox.append(session, MailRequested(kind="signature_code", to_ids=[form.id]))
+        # The mailbox was over its limit, so the signer used the code from another form's mail,
+        # perhaps a relative's. Send a receipt, so that they get their own withdrawal link.
+        _mail_code_or_receipt(session, form)
 
 
 def count_signature(session: Session, petition: Petition, row: Signature, change: int) -> None:

@@ -1,4 +1,8 @@
-"""Records when a member asked a prospect to join, and the prospect's answer."""
+"""Records when a member asked a prospect to join, and the prospect's answer.
+
+Each such call or talk is an "ask", and is stored as a `RecruitmentContact` row. The prospect's own
+row summarises the asks: their number, the first and last day, and the latest answer.
+"""
 
 from collections.abc import Collection, Sequence
 from datetime import date, datetime
@@ -41,7 +45,7 @@ class RecruitmentContact(ActorMixin, Replayable):
 ASK_ORDER = (RecruitmentContact.asked_on, RecruitmentContact.recorded_at)
 
 
-def contact_prospect(
+def record_ask(
     session: Session, prospect: Prospect, request: AskRequest
 ) -> Created[RecruitmentContact]:
     """Record that a prospect was asked to join.
@@ -83,30 +87,49 @@ def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> N
         )
     ask.voided = True
     session.flush()
-    asks = _asks(session, [prospect.id])
+    _summarise_asks(prospect, _asks(session, [prospect.id]))
+    _recompute_status(prospect, voided=ask)
+    outbox.append(session, from_attributes(ProspectAskVoided, ask))
+
+
+def _summarise_asks(prospect: Prospect, asks: Sequence[RecruitmentContact]) -> None:
     prospect.asks = len(asks)
     prospect.asked_on = asks[0].asked_on if asks else None
     prospect.last_asked_on = asks[-1].asked_on if asks else None
     prospect.answer = asks[-1].answer if asks else None
-    consent_on = prospect.consent_at and clock.day_of(prospect.consent_at)
+    # `heard_on` is the day of the latest consent or ask, from which the retention period runs.
+    consent_on = clock.day_of(prospect.consent_at) if prospect.consent_at else None
     days = (prospect.registered_on, consent_on, prospect.last_asked_on)
-    prospect.heard_on = max(filter(None, days))
-    if ask.answer == "declined" and prospect.declined_on == ask.asked_on:
+    prospect.heard_on = max(day for day in days if day is not None)
+
+
+def _recompute_status(prospect: Prospect, voided: RecruitmentContact) -> None:
+    """Set the status that the prospect would have had without the voided ask.
+
+    For example, Eva answered "later" on 3 May and "declined" on 10 May. Voiding the second ask
+    makes her `asked` again, whereas voiding the first leaves her `declined`.
+    """
+    is_refusal_voided = voided.answer == "declined" and prospect.declined_on == voided.asked_on
+    if is_refusal_voided:
         prospect.declined_on = None
+    # The latest of the remaining asks may be a refusal too.
     if prospect.declined_on is None and prospect.answer == "declined":
         prospect.declined_on = prospect.last_asked_on
-    if prospect.declined_on is None:
-        prospect.status = "asked" if asks else "registered"
-    else:
+    if prospect.declined_on is not None:
         prospect.status = "declined"
-    outbox.append(session, from_attributes(ProspectAskVoided, ask))
+    elif prospect.asks > 0:
+        prospect.status = "asked"
+    else:
+        prospect.status = "registered"
 
 
 def latest_asks(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, RecruitmentContact]:
+    # The asks come oldest first, so a later ask replaces an earlier one.
     return {ask.prospect_id: ask for ask in _asks(session, prospect_ids)}
 
 
 def _asks(session: Session, prospect_ids: Collection[UUID]) -> Sequence[RecruitmentContact]:
+    """Return the prospects' asks that are not voided, oldest first."""
     query = select(RecruitmentContact).where(
         RecruitmentContact.prospect_id.in_(prospect_ids), ~RecruitmentContact.voided
     )

@@ -55,3 +55,42 @@ class ProspectErased(MembershipEvent, subject="prospect/{prospect_id}"):
     """
 
     prospect_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectSignedUp(MembershipEvent, subject="prospect/{prospect_id}"):
+    """A person signed up for an activity on the public page. The sign-up is unverified.
+
+    If a prospect signs up for the same activity twice, the later sign-up has the greater
+    `signup_id`. `series` is true if the sign-up includes the later dates of a repeating activity,
+    and left out otherwise.
+    """
+
+    prospect_id: UUID
+    activity_id: UUID
+    signup_id: UUID
+    series: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectSignupWithdrawn(MembershipEvent, subject="prospect/{prospect_id}"):
+    """A sign-up from the public page was withdrawn, and the person stays a prospect."""
+
+    prospect_id: UUID
+    activity_id: UUID
+    signup_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectWithdrawn(MembershipEvent, subject="prospect/{prospect_id}"):
+    """Everything that a prospect submitted on public forms was withdrawn or discarded as spam.
+
+    The person no longer counts as a prospect, and their activity sign-ups no longer apply.
+    `asked_on` is the day the person was first invited to join the party.
+    """
+
+    prospect_id: UUID
+    unit: UnitCode
+    source: Source
+    registered_on: date
+    asked_on: date | None = None

@@ -69,7 +69,7 @@ def withdraw_consent(session: Session, prospect: Prospect) -> None:
         delete_prospect(session, prospect_id)
 
 
-def has_withdrawn(session: Session, vault: Vault, email: str | None) -> bool:
+def has_withdrawn_consent(session: Session, vault: Vault, email: str | None) -> bool:
     same_mailbox_condition = FormAttempt.blind_index == blind_index_of_mailbox(vault, email)
     query = select(exists().where(same_mailbox_condition, FormAttempt.expires_at > clock.now()))
     return bool(session.scalar(query))

@@ -1,3 +1,16 @@
+"""The tables of prospects, and of the public interest forms that they have sent.
+
+A prospect starts as `registered`, is `asked` after the first call, and ends as `joined` or
+`declined`. Erasing a prospect clears the personal data, but keeps the row for the statistics.
+
+Two different things are called confirmed here:
+
+- `Prospect.confirmed`: a prospect from the interest form was also registered in another way, by an
+  officer or by a petition signature with a mailed code. Withdrawing the form then keeps them.
+- `InterestToken.confirmed_at`: the person followed the mailed link that confirms their wish for
+  mailings. That allows mailings, and changes nothing in the prospect's own row.
+"""
+
 from datetime import date, datetime
 from typing import TypedDict
 from uuid import UUID
@@ -32,7 +45,8 @@ WISHES = ("know_more", "come", "join")
 """The choices on the public page, weakest first: learn more, come along, or join."""
 
 
-PUBLIC_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
+UNENCRYPTED_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
+"""The fields of a registration that are stored in columns of the same names."""
 
 
 class BirthYearData(TypedDict):
@@ -90,6 +104,7 @@ class Prospect(Base):
     interests: Mapped[list[str]] = mapped_column(JSON)
     conversation_id: Mapped[UUID | None]
     activity_id: Mapped[UUID | None]
+    # How many times the prospect was asked to join, including calls that nobody answered.
     asks: Mapped[int]
     asked_on: Mapped[date | None]
     last_asked_on: Mapped[date | None]
@@ -102,6 +117,7 @@ class Prospect(Base):
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
     has_unverified_email: Mapped[bool] = mapped_column(default=False, server_default=false())
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
+    # A hash of the request that registered the prospect, by which a replay is recognised.
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     phone_index: Mapped[bytes | None] = mapped_column(LargeBinary)
@@ -109,7 +125,7 @@ class Prospect(Base):
 
     @hybrid_property
     def from_public_form(self) -> bool:
-        """Whether the prospect has submitted the public interest form."""
+        """Whether the prospect has an interest form that is not withdrawn. Each form has a wish."""
         return self.wish is not None
 
     @from_public_form.inplace.expression
@@ -166,6 +182,7 @@ class Prospect(Base):
         return True
 
 
+# The row is the submission itself. It is named after the token, whose hash is its primary key.
 class InterestToken(Base):
     """One submission of the public interest form.
 

@@ -109,7 +109,8 @@ def shared_contact_details_condition(*conditions: ColumnElement[bool]) -> Column
     """SQL condition: some member has the prospect's e-mail or phone.
 
     The member must also satisfy the given conditions. One shared detail is enough, so that an
-    expelled member is never asked to join. As a side effect, a member's relative can match too.
+    expelled member who has a new phone number is still recognised, and is not asked to join. As a
+    side effect, a member's relative can match too.
     """
     # Use two subqueries, so that each can use its own index.
     return or_(
@@ -140,5 +141,6 @@ def _known_member_condition() -> ColumnElement[bool]:
     return shared_contact_details_condition(
         home.code == Member.unit,
         parent.code == home.parent,
+        # The member's unit and the units above it, such as an association, its branch and district.
         Prospect.unit.in_((home.code, parent.code, parent.parent, ROOT)),
     )

@@ -1,16 +1,20 @@
-"""Registers and corrects prospects, and links them to the members they become."""
+"""Registers prospects, and corrects their details.
 
-from collections.abc import Collection
+A prospect is registered in one of three ways: by an officer or another system, by signing a
+petition and agreeing to be contacted, or by the public interest form. In the first two, a second
+registration of the same person in the unit updates the existing prospect. The interest form never
+does that, because anybody can type another person's e-mail address or phone number into it.
+"""
+
 from datetime import UTC, date
 from hashlib import sha256
 from typing import cast
-from uuid import UUID
 
 import orjson
-from sqlalchemy import delete, exists, or_, select, update
+from sqlalchemy import or_, select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, invalid
+from infra.core.errors import Conflict
 from infra.database import AdvisoryLock, Created, advisory_lock
 from infra.database.idempotent_create import create_one, sent_values
 from infra.domain.date_checks import check_not_future
@@ -19,32 +23,21 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.events import MailRequested
-from services.membership.joining.prospects.events import ProspectLinked, ProspectRegistered
+from services.membership.joining.prospects.events import ProspectRegistered
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
-    PUBLIC_FIELDS,
-    WITHDRAWN,
+    UNENCRYPTED_FIELDS,
     InterestToken,
     Prospect,
     ProspectData,
 )
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
-from services.membership.member_details.contact_flags import copy_bounces
 from services.membership.member_details.formats import fold_name
-from services.membership.member_details.identities import ProspectNameWord, replace_prospect_name
-from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import UnitAccessCheck
+from services.membership.member_details.identities import replace_prospect_name
 from services.membership.member_details.schemas import changed_fields, union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
-
-ClaimedProspects = dict[UUID, UUID | None]
-"""Maps each prospect id to its member id, or None if the prospect has not joined."""
-
-CLEARED_ON_JOINING = dict.fromkeys(
-    ("declined_on", "personal", "email_index", "phone_index", "mailbox_index", "invited_by")
-)
 
 
 def register_prospect(
@@ -52,34 +45,28 @@ def register_prospect(
     tree: Tree,
     request: ProspectRequest,
     vault: Vault,
-    wish: str | None = None,
     *,
+    public_form_wish: str | None = None,
     may_reuse: bool = True,
     recruiter: str | None = None,
     notice_version: int | None = None,
     language: str | None = None,
 ) -> Created[Prospect]:
-    """Register a prospect (somebody interested in joining).
+    """Register a prospect, or with `may_reuse` renew the unit's prospect for the same person.
 
-    With `may_reuse`, the record is reused if the unit is already following up the same person.
-
-    `wish` is what the person asked for on the public form, and is otherwise None. Requests from
-    that form never reuse a prospect, because anyone can enter another person's phone number in it.
-    `language` is that of the page that the person used, and becomes the language of their mail.
+    Only the interest form passes `public_form_wish`, which is what the person asked for, such as
+    "join". `language` is that of the page that the person used, and becomes that of their mail.
     """
+    is_from_public_form = public_form_wish is not None
     requested = _new_prospect(request, vault, language)
-    requested.wish = wish
+    requested.wish = public_form_wish
     requested.invited_by = recruiter
-    requested.has_unverified_email = requested.from_public_form
+    requested.has_unverified_email = is_from_public_form
     requested.notice_version = notice_version
-    if may_reuse and not requested.from_public_form and session.get(Prospect, request.id) is None:
-        same_person = find_same_person(session, vault, requested)
-        if same_person is not None:
-            _check_registration(session, tree, request)
-            renew_registration(vault, same_person, requested)
-            if request.name is not None:
-                replace_prospect_name(session, vault, same_person.id, request.name)
-            return Created(same_person, is_new=False)
+    if may_reuse and not is_from_public_form:
+        renewed = _renew_same_person(session, tree, vault, request, requested)
+        if renewed is not None:
+            return Created(renewed, is_new=False)
     created = create_one(
         session,
         requested,
@@ -93,6 +80,23 @@ def register_prospect(
         event = from_attributes(ProspectRegistered, prospect, prospect_id=prospect.id)
         outbox.append(session, event)
     return created
+
+
+def _renew_same_person(
+    session: Session, tree: Tree, vault: Vault, request: ProspectRequest, requested: Prospect
+) -> Prospect | None:
+    """Update and return the unit's existing prospect for this person, if there is one."""
+    if session.get(Prospect, request.id) is not None:
+        # The id is taken, so `create_one` decides whether this is a replay or a conflict.
+        return None
+    same_person = find_same_person(session, vault, requested)
+    if same_person is None:
+        return None
+    _check_registration(session, tree, request)
+    renew_registration(vault, same_person, requested)
+    if request.name is not None:
+        replace_prospect_name(session, vault, same_person.id, request.name)
+    return same_person
 
 
 def _check_registration(session: Session, tree: Tree, request: ProspectRequest) -> None:
@@ -109,22 +113,21 @@ def _check_registration(session: Session, tree: Tree, request: ProspectRequest) 
 
 def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) -> Prospect:
     registered_on = clock.day_of(request.consent_at)
-    public = {name: getattr(request, name) for name in PUBLIC_FIELDS}
+    unencrypted = {name: getattr(request, name) for name in UNENCRYPTED_FIELDS}
     personal = _personal_part(request)
     if language:
         personal["language"] = language
+    filled_in = {name: value for name, value in personal.items() if value}
     prospect = Prospect(
         id=request.id,
-        **public,
+        **unencrypted,
         status="registered",
         registered_on=registered_on,
         heard_on=registered_on,
         consent_at=request.consent_at.astimezone(UTC),
         asks=0,
-        digest=vault.digest(
-            "prospect",
-            sent_values(request) | {name: value for name, value in personal.items() if value},
-        ),
+        # A hash of the whole request, by which a replay is recognised.
+        digest=vault.digest("prospect", sent_values(request) | filled_in),
     )
     _set_personal(vault, prospect, personal)
     return prospect
@@ -162,18 +165,19 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
 
     Relatives can share contact details, so a prospect with a different first name is not a match.
     """
-    blind_indexes = {"email_index": requested.email_index, "phone_index": requested.phone_index}
-    same = [
-        getattr(Prospect, name) == blind_index
-        for name, blind_index in blind_indexes.items()
-        if blind_index is not None
-    ]
-    if not same:
+    contact_conditions = []
+    if requested.email_index is not None:
+        contact_conditions.append(Prospect.email_index == requested.email_index)
+    if requested.phone_index is not None:
+        contact_conditions.append(Prospect.phone_index == requested.phone_index)
+    if not contact_conditions:
         return None
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
     query = select(Prospect).where(
-        Prospect.unit == requested.unit, Prospect.status.in_(OPEN_STATUSES), or_(*same)
+        Prospect.unit == requested.unit,
+        Prospect.status.in_(OPEN_STATUSES),
+        or_(*contact_conditions),
     )
     first_name = _first_name(vault, requested)
     for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
@@ -186,9 +190,12 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     """Merge a repeat registration into the existing prospect. New details replace old ones."""
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
     prospect.personal = vault.encrypt(_personal(vault, prospect) | cast("ProspectData", new))
-    prospect.confirmed |= prospect.from_public_form
-    # A match by phone number says nothing about the e-mail address that the public form gave.
-    prospect.has_unverified_email &= requested.email_index is None
+    if prospect.from_public_form:
+        # The interest form is no longer the only source, so withdrawing it will keep the prospect.
+        prospect.confirmed = True
+    if requested.email_index is not None:
+        # The e-mail address now comes from an officer or a confirmed signature, and not the form.
+        prospect.has_unverified_email = False
     prospect.email_index = requested.email_index or prospect.email_index
     prospect.phone_index = requested.phone_index or prospect.phone_index
     prospect.mailbox_index = requested.mailbox_index or prospect.mailbox_index
@@ -233,7 +240,8 @@ def change_prospect(
     provided = changed_fields(changes)
     prospect.interests = provided.pop("interests", prospect.interests)
     stored = _personal(vault, prospect)
-    if (personal := stored | cast("ProspectData", provided)) == stored:
+    personal = stored | cast("ProspectData", provided)
+    if personal == stored:
         return
     former_email_index = prospect.email_index
     _set_personal(vault, prospect, personal)
@@ -243,93 +251,12 @@ def change_prospect(
 
 
 def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
-    """Reset the confirmations of a replaced e-mail address, and request a new one if needed."""
-    requests = update(InterestToken).filter_by(prospect_id=prospect.id, wants_mail=True)
-    reset = requests.values(confirmed_at=None, confirmed_notice_version=None)
-    wants_mail = session.scalars(reset.returning(InterestToken.digest)).all()
-    if wants_mail and prospect.has_unverified_email:
+    """Reset the consent to mailings, which only the owner of the old e-mail address gave.
+
+    A prospect whose mailings depend on that consent is mailed a new link for confirming it.
+    """
+    wanting_mail = update(InterestToken).filter_by(prospect_id=prospect.id, wants_mail=True)
+    reset = wanting_mail.values(confirmed_at=None, confirmed_notice_version=None)
+    reset_submissions = session.scalars(reset.returning(InterestToken.digest)).all()
+    if reset_submissions and prospect.has_unverified_email:
         outbox.append(session, MailRequested(kind="subscription", to_ids=[prospect.id]))
-
-
-def lock_prospects(
-    session: Session, ids: set[UUID | None], can_access: UnitAccessCheck
-) -> ClaimedProspects:
-    """Lock the prospects with these ids, and return those that the caller may access."""
-    # Lock in id order, to avoid a deadlock between two batches.
-    query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
-    ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
-    # Skip a prospect who was given a member's id, or joining would take that member's choices.
-    claimable_condition = Prospect.joined_on.is_not(None) | ~exists().where(
-        Member.id == Prospect.id
-    )
-    rows = session.execute(
-        ordered.where(Prospect.status != WITHDRAWN, claimable_condition).with_for_update()
-    )
-    # If the prospect became a member who was later erased, the member id is gone. Use the
-    # prospect's id as a placeholder, so that no other member can claim the prospect.
-    return {
-        row.id: row.member_id or (row.id if row.joined_on else None)
-        for row in rows
-        if can_access(row.unit)
-    }
-
-
-def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID, member_id: UUID) -> None:
-    """Reserve the prospect for this member by updating the `claimed` dict.
-
-    Raises Invalid if the prospect is unknown or is already linked to a different member.
-    """
-    if prospect_id not in claimed:
-        raise invalid("prospect_id", "There is no such prospect.")
-    if claimed[prospect_id] not in (None, member_id):
-        raise invalid("prospect_id", "The prospect has become another member.")
-    claimed[prospect_id] = member_id
-
-
-def inherit_recruiters(session: Session, members: Collection[Member]) -> None:
-    """Copy each new member's recruiter from their prospect record, if they have none yet."""
-    by_prospect = {
-        new_member.prospect_id: new_member for new_member in members if new_member.prospect_id
-    }
-    query = select(Prospect.id, Prospect.invited_by).where(Prospect.id.in_(by_prospect))
-    for prospect_id, recruiter in session.execute(query):
-        member = by_prospect[prospect_id]
-        member.invited_by = member.invited_by or recruiter
-
-
-def mark_joined(session: Session, members: Collection[UUID]) -> None:
-    """Mark the prospect records of these new members as joined, and erase their personal data.
-
-    This also applies to a prospect who had earlier declined to join, or had been deleted.
-    """
-    joins = session.execute(select(Member.prospect_id, Member.id).where(Member.id.in_(members)))
-    _hand_over_to_members(session, {old: new for old, new in joins if old is not None})
-    session.execute(
-        update(Prospect)
-        .where(Member.id.in_(members), Member.prospect_id == Prospect.id)
-        .values(status="joined", member_id=Member.id, joined_on=Member.joined_on)
-        .values(CLEARED_ON_JOINING)
-        .execution_options(synchronize_session=False)
-    )
-
-
-def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
-    """Mark as joined a new member's prospect records beyond the first. The caller locks them."""
-    _hand_over_to_members(session, {prospect.id: member.id for prospect in prospects})
-    for prospect in prospects:
-        prospect.status = "joined"
-        prospect.member_id = member.id
-        prospect.joined_on = member.joined_on
-        for name, value in CLEARED_ON_JOINING.items():
-            setattr(prospect, name, value)
-        outbox.append(session, ProspectLinked(prospect_id=prospect.id, member_id=member.id))
-
-
-def _hand_over_to_members(session: Session, member_of_prospect: dict[UUID, UUID]) -> None:
-    copy_bounces(session, member_of_prospect)
-    for model in (InterestToken, ProspectNameWord):
-        session.execute(delete(model).where(model.prospect_id.in_(member_of_prospect)))
-
-
-def reassign_prospect(session: Session, from_id: UUID, into_id: UUID) -> None:
-    session.execute(update(Prospect).where(Prospect.member_id == from_id).values(member_id=into_id))

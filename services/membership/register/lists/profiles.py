@@ -35,8 +35,8 @@ from services.membership.member_details.views import MemberView, PersonalRespons
 from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.roles.events import Role
 from services.membership.roles.models import HeldRole
-from services.membership.welcome.call_lists import PersonToCall, describe_people
 from services.membership.welcome.mentorships import Mentorship
+from services.membership.welcome.people_to_call import PersonToCall, describe_people
 
 MAX_NAMES = 500
 

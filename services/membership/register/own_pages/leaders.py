@@ -22,7 +22,7 @@ from infra.programme.vocabulary import ELECTED_OFFICE
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
-from services.membership.joining.interest_form import reused_prospects
+from services.membership.joining.prospects.submissions import reused_prospects
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
 from services.membership.member_details.vault import Vault

@@ -10,15 +10,12 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound
 from infra.localisation import clock
-from services.membership.joining.interest_form import (
-    MAX_DAILY_SIGNUPS_PER_MAILBOX,
-    SubscriptionRequest,
-    confirm_subscription,
-    withdraw_interest,
-)
+from services.membership.joining.interest_form import MAX_DAILY_USES_PER_MAILBOX
+from services.membership.joining.mailed_links import SubscriptionRequest, confirm_subscription
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectsQuery
+from services.membership.joining.prospects.submissions import withdraw_interest
 from services.membership.joining.prospects.use_cases import change_prospect, register_prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
@@ -153,10 +150,10 @@ def test_mailbox_gets_one_copy_in_any_spelling(session: Session, vault: Vault) -
 
 
 def test_form_lists_a_mailbox_five_times_a_day(session: Session, vault: Vault) -> None:
-    for number in range(MAX_DAILY_SIGNUPS_PER_MAILBOX):
+    for number in range(MAX_DAILY_USES_PER_MAILBOX):
         show_interest(session, vault, email=f"asa+{number}@example.se")
     show_interest(session, vault, unit="1280")
-    assert requested_mails(session, "subscription") == MAX_DAILY_SIGNUPS_PER_MAILBOX
+    assert requested_mails(session, "subscription") == MAX_DAILY_USES_PER_MAILBOX
     confirm_all(session, vault)
     assert listed(session, "1280") == []
 

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
 from infra.database import Database
-from services.membership.joining.prospects.asks import contact_prospect
+from services.membership.joining.prospects.asks import record_ask
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import get_prospect, list_prospects_to_contact
 from services.membership.joining.prospects.retention import delete_old_prospects, delete_same_person
@@ -76,7 +76,7 @@ def test_prospect_cannot_be_contacted_while_joining(
         )
 
     def ask(session: Session) -> None:
-        contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
+        record_ask(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
 
     refused = run_overlapping(small_postgresql, join, ask).exception()
 
@@ -90,7 +90,7 @@ def test_concurrent_recruitment_contacts_are_both_counted(
     prospect = create_prospect(small_postgresql, vault, unit="0003")
 
     def ask(session: Session) -> None:
-        contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
+        record_ask(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
 
     run_overlapping(small_postgresql, ask, ask).result()
 
@@ -116,7 +116,7 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
     ]
     with small_postgresql.transaction() as session:
         tree = locked_tree(session)
-        contact_prospect(
+        record_ask(
             session, get_prospect(session, found[0].id, lock=True), ask_request(date(2024, 3, 11))
         )
         join_all(session, tree, requests, vault)

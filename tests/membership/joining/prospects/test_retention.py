@@ -12,6 +12,7 @@ from infra.domain.organisation.units import load_tree
 from infra.formats import json
 from infra.localisation import clock
 from services.membership.joining.interest_form import InterestRequest, register_interest
+from services.membership.joining.prospects.linking import reassign_prospect
 from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.joining.prospects.retention import (
     delete_old_prospects,
@@ -19,7 +20,6 @@ from services.membership.joining.prospects.retention import (
     erase_prospects,
     export_prospects,
 )
-from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.welcome.prospect_to_active import PathSteps, describe_path

@@ -29,7 +29,7 @@ from services.membership.register.correspondence.contact_updates import (
     clear_confirmed_bounces,
 )
 from services.membership.register.merges import merge_members
-from services.membership.welcome.call_lists import describe_people
+from services.membership.welcome.people_to_call import describe_people
 from tests.membership.concurrency import locked
 from tests.membership.factories.calls import lists
 from tests.membership.factories.mail import (

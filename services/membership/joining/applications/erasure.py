@@ -1,0 +1,59 @@
+"""Finds the public forms that a person has sent, and erases their joining forms."""
+
+from sqlalchemy import ColumnElement, false, update
+from sqlalchemy.orm import Session
+
+from infra.database.queries import subtree_condition
+from infra.domain.mailed_codes import MAX_ATTEMPTS
+from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from services.membership.joining.applications.models import (
+    Application,
+)
+from services.membership.joining.petitions.models import Signature
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.identities import (
+    blind_index_of_first_name,
+    caller_unit,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+
+
+def same_sender_condition(
+    vault: Vault, person: Member | Prospect, form: type[Application | Signature] = Application
+) -> ColumnElement[bool]:
+    """SQL condition: the form has the person's e-mail address and first name."""
+    if person.email_index is None:
+        return false()
+    name = vault.decrypt(person.personal or b"").get("name") or ""
+    same_name_condition = form.first_name_index == blind_index_of_first_name(vault, name)
+    return (form.email_index == person.email_index) & same_name_condition
+
+
+def erase_applications(session: Session, vault: Vault, person: Member | Prospect) -> None:
+    """Erase the personal data in the joining forms that have the person's e-mail and first name.
+
+    The name must match because relatives share e-mail addresses. Forms outside the caller's units
+    are kept. An officer could otherwise cancel anybody's application by registering a fake member
+    with the applicant's details, and then erasing that member.
+    """
+    # A new member gets the id of their form. A form that used a proof keeps its details after the
+    # person has joined, so find it by that id too, in case their name or e-mail has changed since.
+    joined_by_condition = (Application.id == person.id) & Application.used_proof
+    forms = update(Application).where(same_sender_condition(vault, person) | joined_by_condition)
+    if callers_unit := caller_unit():
+        forms = forms.where(subtree_condition(Application.unit, load_tree(session), callers_unit))
+    # The rows stay for a day, because the daily limits count them. Registrars do not see an
+    # unconfirmed form, and nobody can confirm a form whose attempts at the code are used up.
+    session.execute(
+        forms.values(
+            personal=None,
+            email_index=None,
+            first_name_index=None,
+            status="unconfirmed",
+            attempts=MAX_ATTEMPTS,
+            expires_at=clock.now() + RETENTION.forms,
+        )
+    )

@@ -288,22 +288,27 @@ def erase_mentorships(session: Session, member_id: UUID) -> None:
 def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Move all mentorships from the member `from_id` to the member `into_id`.
 
-    An open mentorship between these two members is ended. If both members have a mentor, the
+    An open mentorship between these two members is ended. If both members still have a mentor, the
     mentorship of `from_id` is also ended.
     """
     query = select(Mentorship).where(or_(involved_condition(from_id), involved_condition(into_id)))
     mentorships = session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
     open_ones = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
-    has_mentor = any(mentorship.mentee_id == into_id for mentorship in open_ones)
+    has_other_mentor = any(
+        mentorship.mentee_id == into_id and mentorship.mentor_id != from_id
+        for mentorship in open_ones
+    )
     ending = []
     for mentorship in open_ones:
         is_between = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
-        if is_between or (has_mentor and mentorship.mentee_id == from_id):
+        if is_between or (has_other_mentor and mentorship.mentee_id == from_id):
             ending.append(mentorship)
             # Despite its name, this column also holds the day of a merge. It lets
             # `resume_mentorships` reopen the mentorship if the merge is voided.
             mentorship.ended_by_departure = clock.today()
     end_mentorships(session, ending, clock.today())
+    # Store the ends first, because the database allows a mentee only one open mentorship.
+    session.flush()
     for mentorship in mentorships:
         if mentorship.mentor_id == from_id:
             mentorship.mentor_id = into_id

@@ -286,6 +286,21 @@ def test_merge_does_not_give_mentee_second_mentor(database: Database, vault: Vau
     assert [name for name, _ in published_events(database)] == ["mentorship_ended"]
 
 
+def test_merging_mentor_into_mentee_keeps_the_mentors_own_mentor(
+    database: Database, vault: Vault
+) -> None:
+    mentor = seed_mentor(database, vault)
+    gone = seed_mentor(database, vault)
+    target = seed_member(database, vault)
+    create_mentorship(database, mentorship_request(mentor, gone))
+    create_mentorship(database, mentorship_request(gone, target))
+
+    with database.transaction() as session:
+        reassign_mentorships(session, gone, target)
+
+    assert open_with(database, target) == [(mentor, target)]
+
+
 def test_merging_mentor_and_mentee_ends_their_mentorship(database: Database, vault: Vault) -> None:
     gone = seed_mentor(database, vault)
     target = seed_member(database, vault)

@@ -18,6 +18,8 @@ from tests.support.process import PROJECT
 HOOK = {"url": "https://atlas.invalid/hooks", "events": ["training"]}
 HEADER = {"name": "Authorization", "value": "Bearer only-for-atlas"}
 LEFT = "membership.member_left.v1"
+OPERATOR_HOOK = {**HOOK, "events": [LEFT]}
+"""A webhook for an event that says why a member left, which only the operator may ask for."""
 WRITES = [
     ("POST", "", HOOK),
     ("PUT", "", HOOK),
@@ -62,18 +64,36 @@ def test_internal_events_are_neither_granted_nor_sent(embedded: System, path: st
         assert embedded.call("POST", "access", path, {**HOOK, "events": [name]}).status_code == 422
 
 
-def test_chair_cannot_get_or_redirect_operator_events(
-    embedded: System, chair: Member, path: str
-) -> None:
-    reserved = {**HOOK, "events": [LEFT]}
-    assert chair.call("POST", "access", path, reserved).status_code == 403
+def test_chair_cannot_subscribe_a_webhook_to_operator_events(chair: Member, path: str) -> None:
+    assert chair.call("POST", "access", path, OPERATOR_HOOK).status_code == 403
     ok(chair.call("POST", "access", path, HOOK))
-    assert chair.call("PUT", "access", path, reserved).status_code == 403
-    assert ok(embedded.call("PUT", "access", path, reserved))["has_operator_events"]
-    for method, end, body in WRITES[1:4]:
-        assert chair.call(method, "access", path + end, body).status_code == 403
-    ok(chair.call("POST", "access", f"{path}/replay", {}))
-    ok(chair.call("DELETE", "access", path))
+    assert chair.call("PUT", "access", path, OPERATOR_HOOK).status_code == 403
+
+
+@pytest.fixture
+def operator_path(embedded: System, chair: Member, path: str) -> str:
+    """The path of a webhook that the chair created, and the operator gave operator-only events."""
+    ok(chair.call("POST", "access", path, HOOK))
+    assert ok(embedded.call("PUT", "access", path, OPERATOR_HOOK))["has_operator_events"]
+    return path
+
+
+def test_chair_cannot_change_take_over_or_rewind_a_webhook_with_operator_events(
+    chair: Member, operator_path: str
+) -> None:
+    change = chair.call("PUT", "access", operator_path, HOOK)
+    assert change.status_code == 403
+    takeover = chair.call("POST", "access", f"{operator_path}/secret", {"overlap_seconds": 0})
+    assert takeover.status_code == 403
+    rewind = chair.call("POST", "access", f"{operator_path}/replay", {"after": 0})
+    assert rewind.status_code == 403
+
+
+def test_chair_can_resume_and_remove_a_webhook_with_operator_events(
+    chair: Member, operator_path: str
+) -> None:
+    ok(chair.call("POST", "access", f"{operator_path}/replay", {}))
+    ok(chair.call("DELETE", "access", operator_path))
 
 
 def test_changes_need_passkey_and_party_wide_token(

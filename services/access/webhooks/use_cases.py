@@ -183,8 +183,13 @@ def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -
         statement = statement.filter_by(source=request.source)
     if request.after is not None:
         statement = statement.values(position=request.after, start_position=request.after)
-    if not session.scalars(statement.returning(FeedPosition.source)).all():
+    sources = session.scalars(statement.returning(FeedPosition.source)).all()
+    if not sources:
         raise invalid("source", "The webhook gets no events from this service. Name another.")
+    # Each feed numbers its own events. Moving all feeds to training's position 500 could skip
+    # membership's events, such as an erasure. Only 0, the beginning, means the same in all feeds.
+    if len(sources) > 1 and request.after not in (None, 0):
+        raise invalid("source", "The webhook gets events from several services. Name one of them.")
 
 
 def remove(session: Session, caller: Caller, name: str) -> None:

@@ -123,6 +123,18 @@ def test_change_keeps_positions_and_never_shows_secret(embedded: System, path: s
     assert secret not in changed.text + embedded.call("GET", "access", "/webhooks").text
 
 
+def test_position_needs_a_source_if_the_webhook_follows_several(
+    embedded: System, path: str
+) -> None:
+    ok(embedded.call("POST", "access", path, {**HOOK, "events": ["membership", "training"]}))
+    refusal = embedded.call("POST", "access", f"{path}/replay", {"after": 900_000})
+    assert refusal.status_code == 422
+    body = {"after": 900_000, "source": "training"}
+    feeds = ok(embedded.call("POST", "access", f"{path}/replay", body))["feeds"]
+    assert [feed["source"] for feed in feeds if feed["position"] == 900_000] == ["training"]
+    ok(embedded.call("POST", "access", f"{path}/replay", {"after": 0}))
+
+
 def test_revoked_connection_leaves_no_webhook(embedded: System, path: str) -> None:
     ok(embedded.call("POST", "access", path, HOOK))
     ok(embedded.call("DELETE", "access", path.removesuffix("/webhook")))

@@ -120,6 +120,19 @@ def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
     ]
 
 
+def test_owner_who_lifts_a_final_suspension_is_reported_to_the_other_chairs(
+    session: Session,
+) -> None:
+    owner = Chair(session)
+    other = Chair(session)
+    owner.connect()
+    owner.step_down()
+    pass_grace_period(session)
+    owner.elect()
+    replace_secret(session, owner.caller, "fees")
+    assert notices(session)[-1] == ("secret_replaced", {other.id})
+
+
 @pytest.mark.parametrize("starts_first", [True, False])
 def test_reelection_leaves_no_suspension_in_either_order(
     session: Session, starts_first: bool

@@ -1,3 +1,10 @@
+"""The routes with which a party chair or the operator manages connections, and the token route.
+
+A route that grants access first calls `require_current_roles`, which waits for membership's latest
+role events. Otherwise a chair who has just been removed could still create a secret. A route that
+only takes access away skips the wait, so that it also works while membership is down.
+"""
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -95,9 +102,14 @@ class ConnectionEntrypoints(AccessBase):
     @timer(interval=5, eager=True)
     def sync_suspensions(self) -> bool:
         """Finalise suspensions, and suspend what lost its owner through a change of programme."""
+        # A suspension becomes final after a minute, and no event marks that moment. Nor is there
+        # an event when the operator edits the programme so that an owner's role is no longer a
+        # chair's. This job catches both.
         with self.database.transaction() as session:
-            session.info[UNCHANGED] = not owners.sync_suspensions(session)
-        return False
+            has_changed = owners.sync_suspensions(session)
+            # A transaction that changed nothing must not make the background loops poll faster.
+            session.info[UNCHANGED] = not has_changed
+        return False  # There is no next batch.
 
     def read_gauges(self) -> None:
         super().read_gauges()

@@ -1,3 +1,10 @@
+"""Creates, changes and revokes connections. Webhooks share the checks and the rules of ownership.
+
+The caller is a party chair or the operator. A connected system is never the caller, because it
+cannot be given the scope `access:settings`. A chair who sees a new secret becomes the connection's
+owner, and `members/owners.py` suspends the connection when that chair loses the role.
+"""
+
 from collections.abc import Iterable
 from dataclasses import dataclass
 from uuid import UUID, uuid4
@@ -41,7 +48,8 @@ def check_manager(session: Session, caller: Caller) -> None:
     check_caller(session, caller)
 
 
-def is_operator(caller: Caller) -> bool:
+def has_operator_rights(caller: Caller) -> bool:
+    """Return whether the token has the scope `ops`, which no role grants."""
     return "ops" in caller.scopes
 
 
@@ -62,7 +70,7 @@ def create_connection(
 
     A request can be repeated only if it supplies the secret. Otherwise the name is in use.
     """
-    check_may_change(session, caller, request.scopes)
+    lock_and_authorise(session, caller, request.scopes)
     _check_supplied_secret(caller, request.secret)
     secret = request.secret or new_token()
     values = {
@@ -95,7 +103,7 @@ def grants_more(tree: Tree, connection: Connection, request: ConnectionPatch) ->
 def change_connection(
     session: Session, caller: Caller, name: str, request: ConnectionPatch
 ) -> Connection:
-    check_may_change(session, caller, request.scopes or ())
+    lock_and_authorise(session, caller, request.scopes or ())
     _check_supplied_secret(caller, request.secret)
     connection = _get_changeable(session, caller, name)
     scopes = connection.scopes if request.scopes is None else _join(request.scopes)
@@ -111,22 +119,28 @@ def change_connection(
 
 def replace_secret(session: Session, caller: Caller, name: str) -> str:
     """Give a connection a new client secret, and return it. The caller becomes the owner."""
-    check_may_change(session, caller, ())
+    lock_and_authorise(session, caller, ())
     secret = new_token()
     _set_secret(session, caller, _get_changeable(session, caller, name), secret)
     return secret
 
 
 def revoke_connection(session: Session, caller: Caller, name: str) -> None:
-    check_may_change(session, caller, ())
+    """Delete a connection. A chair may revoke even one that only the operator may change."""
+    lock_and_authorise(session, caller, ())
     session.delete(get_connection(session, name))
     record_change(session, caller, name, "revoked")
     revoke_connection_tokens(session, name)
 
 
 def revoke_connection_tokens(session: Session, name: str) -> None:
-    """Publish that a system's tokens are revoked. First change its row so that it gets no more."""
-    # Writing the row waits for a request that is signing a token, whose token is then revoked too.
+    """Publish that the tokens which a system has got so far are revoked.
+
+    Call this after deleting or suspending the connection, or replacing its secret, so that the
+    system cannot get another token.
+    """
+    # A request that is signing a token has locked the connection's row. The flush waits for that
+    # request, so `revoked_at` is later than its token, which is therefore revoked too.
     session.flush()
     outbox.append(session, ConnectionTokensRevoked(name=name, revoked_at=clock.now()))
 
@@ -141,20 +155,19 @@ def get_connection(session: Session, name: str) -> Connection:
 def take_over(session: Session, caller: Caller, owned: Owned, name: str, change: Change) -> None:
     """Make the caller, who sees the new secret, the owner of a connection or webhook.
 
-    This lifts a suspension, and publishes `change`. If a chair becomes the new owner, the other
-    chairs are mailed.
+    This lifts a suspension, and publishes `change`. The other chairs are mailed if a chair becomes
+    the owner or lifts a final suspension, but not if the owner merely replaces a working secret.
     """
     owner_id = member_id_of(caller)
-    is_news = owner_id is not None and (owner_id != owned.owner_id or owned.is_suspension_final)
+    is_chair = owner_id is not None
+    is_takeover = owner_id != owned.owner_id or owned.is_suspension_final
     owned.owner_id = owner_id
     owned.suspended_at = None
     owned.is_suspension_final = False
-    others = (
-        [chair_id for chair_id in list_chair_ids(session) if chair_id != owner_id]
-        if is_news
-        else []
-    )
-    publish_change(session, name, change, owner_id, others)
+    chairs_to_mail = []
+    if is_chair and is_takeover:
+        chairs_to_mail = [chair_id for chair_id in list_chair_ids(session) if chair_id != owner_id]
+    publish_change(session, name, change, owner_id, chairs_to_mail)
 
 
 def record_change(session: Session, caller: Caller, name: str, change: Change) -> None:
@@ -172,8 +185,13 @@ def publish_change(
     outbox.append(session, event)
 
 
-def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) -> None:
-    # Lock first, so that a role that ends meanwhile either refuses or suspends the change.
+def lock_and_authorise(session: Session, caller: Caller, scopes: Iterable[str]) -> None:
+    """Lock all connections, and raise Forbidden unless the caller may manage one with `scopes`.
+
+    The code that suspends a former chair's connections takes the same lock. If the caller's role
+    is ending just now, either that code runs first and this request is refused, or it runs
+    afterwards and suspends what this request has created.
+    """
     advisory_lock(session, AdvisoryLock.CONNECTIONS)
     check_manager(session, caller)
     _check_may_grant(caller, scopes)
@@ -199,7 +217,8 @@ def _check_supplied_secret(caller: Caller, secret: str | None) -> None:
 
 
 def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:
-    if not is_operator(caller) and (reserved := sorted(set(scopes) & set(OPERATOR_SCOPES))):
+    reserved = sorted(set(scopes) & set(OPERATOR_SCOPES))
+    if reserved and not has_operator_rights(caller):
         text = f"Only the operator manages a connection with {reserved[0]}. Ask them."
         raise Forbidden(text, missing_scope="ops")
 

@@ -1,8 +1,17 @@
-"""Delivers events to webhooks in order, and retries failures with backoff."""
+"""Delivers events to webhooks in order, and retries failures with backoff.
+
+A webhook has one FeedPosition row for each service whose feed it follows. Every second, `run`
+starts a thread for each row that is due. The thread reads the feed from the row's position, and
+takes three steps for each event:
+
+1. It leases the row, so that no other replica sends the same event.
+2. It sends the event, outside any transaction.
+3. It records the new position, or the failure and when to retry, and releases the lease.
+"""
 
 from collections.abc import Collection, Mapping
 from contextvars import copy_context
-from datetime import timedelta
+from datetime import datetime, timedelta
 from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, NamedTuple
@@ -10,7 +19,7 @@ from typing import Any, NamedTuple
 import orjson
 import structlog
 from cryptography.fernet import InvalidToken
-from sqlalchemy import ColumnElement, and_, or_, select, update
+from sqlalchemy import ColumnElement, Update, and_, or_, select, update
 
 from infra.core.concurrency import time_limit
 from infra.core.ids import new_id
@@ -47,8 +56,20 @@ log = structlog.get_logger(__name__)
 
 
 class Key(NamedTuple):
+    """The primary key of a FeedPosition: a webhook's name, and the service whose feed it reads."""
+
     webhook: str
     source: str
+
+
+class Lease(NamedTuple):
+    """This replica's reservation of a FeedPosition, with the state that it found."""
+
+    key: Key
+    position: int
+    until: datetime
+    earlier_failures: int
+    webhook: Webhook
 
 
 class Deliverer:
@@ -66,6 +87,7 @@ class Deliverer:
         self._feeds = feeds
         self.allowed = allowed
         self._outage = outages.database(database.service)
+        """Logs a database outage once. The main loop reports as `self`, a thread as its Key."""
         self.stopping = Event()
 
     def run(self) -> None:
@@ -86,18 +108,23 @@ class Deliverer:
         Returns False if there were no new events, or if the page was not delivered completely.
         """
         with self._database.read_only() as session:
-            feed = session.get(FeedPosition, key)
+            progress = session.get(FeedPosition, key)
             webhook = session.get(Webhook, key.webhook)
-        if feed is None or webhook is None:
+        if progress is None or webhook is None:
             # The webhook was removed concurrently.
             return False
-        entries = self.read(key.source, feed.position, feed.epoch).entries
+        position = progress.position
+        entries = self.read(key.source, position, progress.epoch).entries
         for entry in entries:
             # Advance to the last entry even if it is unwanted, so the page is not read again.
-            if _is_wanted(webhook, feed, entry) or entry is entries[-1]:
-                if self.stopping.is_set() or not self._advance(feed, entry):
-                    return False
-                feed.position = entry.position
+            if not _is_wanted(webhook, progress, entry) and entry is not entries[-1]:
+                continue
+            if self.stopping.is_set():
+                return False
+            lease = self._take_lease(key, position)
+            if lease is None or not self._advance(lease, progress, entry):
+                return False
+            position = entry.position
         return bool(entries)
 
     def send_test(self, webhook: Webhook) -> int:
@@ -111,7 +138,8 @@ class Deliverer:
             "time": clock.rfc3339(clock.now()),
             "data": {"webhook": webhook.name},
         }
-        entry = Entry(0, event_id, TEST_EVENT, orjson.dumps(event), "")
+        body = orjson.dumps(event)
+        entry = Entry(position=0, event_id=event_id, name=TEST_EVENT, body=body, epoch="")
         with time_limit(TEST_SECONDS):
             return send(webhook.url, self._secrets(webhook), entry, self.allowed)
 
@@ -145,61 +173,71 @@ class Deliverer:
         else:
             self._outage.succeeded(key)
 
-    def _advance(self, feed: FeedPosition, entry: Entry) -> bool:
-        """Advance the feed position to `entry`, sending it first if the webhook wants it.
-
-        Returns False if sending failed, or if the position had already moved or was not due.
-        """
-        lease = clock.now() + LEASE
-        row = update(FeedPosition).filter_by(webhook=feed.webhook, source=feed.source)
-        leasing = (
-            row.filter_by(position=feed.position).where(_due_condition()).values(leased_until=lease)
+    def _take_lease(self, key: Key, position: int) -> Lease | None:
+        """Lease a FeedPosition. Returns None if it has moved from `position`, or is not due."""
+        until = clock.now() + LEASE
+        statement = (
+            _update_row(key)
+            .filter_by(position=position)
+            .where(_due_condition())
+            .values(leased_until=until)
+            .returning(FeedPosition.failures)
         )
         with self._database.transaction() as session:
-            failures = session.scalar(leasing.returning(FeedPosition.failures))
-            if failures is None:
-                return False
-            # The webhook can change in the middle of a page.
-            webhook = session.get_one(Webhook, feed.webhook)
-        values: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
-        event_type = type_of(feed.source, entry.name)
-        failure = None
-        about = {"webhook": feed.webhook, "source": feed.source}
-        trace = trace_fields(
-            orjson.loads(entry.body).get("correlationid"),
-            type=event_type,
-            event_id=str(entry.event_id),
-            position=entry.position,
-        )
-        try:
-            if _is_wanted(webhook, feed, entry):
+            earlier_failures = session.scalar(statement)
+            if earlier_failures is None:
+                return None
+            # Read the webhook again, because it can be changed in the middle of a page.
+            webhook = session.get_one(Webhook, key.webhook)
+        return Lease(key, position, until, earlier_failures, webhook)
+
+    def _advance(self, lease: Lease, progress: FeedPosition, entry: Entry) -> bool:
+        """Send `entry` if the webhook wants it, and move past it. Returns False on a failure."""
+        webhook = lease.webhook
+        columns: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
+        if _is_wanted(webhook, progress, entry):
+            try:
                 status = send(webhook.url, self._secrets(webhook), entry, self.allowed)
-                values["delivered_at"] = clock.now()
-                if trace:
-                    log.info("webhook_delivered", **about, status=status, **trace)
-        except SendFailed as error:
-            failure = error
-            values = _schedule_retry(failures + 1, error)
-        leased = row.filter_by(leased_until=lease)
-        recording = leased.filter_by(position=feed.position).values(**values)
+            except SendFailed as error:
+                self._record_failure(lease, entry, error)
+                return False
+            columns["delivered_at"] = clock.now()
+            _log_delivery(lease.key, entry, status)
+        self._record_and_release(lease, columns)
+        return True
+
+    def _record_failure(self, lease: Lease, entry: Entry, error: SendFailed) -> None:
+        """Schedule a retry or stop the delivery. Logs the failure even if the database is down."""
+        failures = lease.earlier_failures + 1
+        retry_at = _next_retry(failures, error)
+        # Truncate the error to fit the column, because it can contain a long host name.
+        columns = {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}
         is_recorded = False
         try:
-            with self._database.transaction() as session:
-                is_recorded = session.scalar(recording.returning(FeedPosition.source)) is not None
-                session.execute(leased.values(leased_until=None))
+            is_recorded = self._record_and_release(lease, columns)
         finally:
-            if failure is not None:
-                log.warning(
-                    "webhook_failed",
-                    **about,
-                    status=failure.status,
-                    **trace,
-                    failures=values["failures"],
-                    # A replay may have moved the position meanwhile, and then delivery goes on.
-                    exhausted=is_recorded and values["retry_at"] is None,
-                    error=str(failure),
-                )
-        return not values["failures"]
+            log.warning(
+                "webhook_failed",
+                **lease.key._asdict(),
+                status=error.status,
+                **_identify_in_log(lease.key, entry),
+                failures=failures,
+                exhausted=is_recorded and retry_at is None,
+                error=str(error),
+            )
+
+    def _record_and_release(self, lease: Lease, columns: Mapping[str, Any]) -> bool:
+        """Write `columns` to the leased row, release it, and return whether they were written.
+
+        They are not written if another replica has taken over an expired lease, or if a chair's
+        replay has moved the position meanwhile. Delivery then goes on from the row as it is.
+        """
+        update_leased = _update_row(lease.key).filter_by(leased_until=lease.until)
+        update_unmoved = update_leased.filter_by(position=lease.position).values(**columns)
+        with self._database.transaction() as session:
+            is_recorded = session.scalar(update_unmoved.returning(FeedPosition.source)) is not None
+            session.execute(update_leased.values(leased_until=None))
+        return is_recorded
 
     def _secrets(self, webhook: Webhook) -> signing_secrets.SigningSecrets:
         try:
@@ -208,19 +246,31 @@ class Deliverer:
             raise SendFailed("no data key decrypts its secret") from error
 
 
-def _is_wanted(webhook: Webhook, feed: FeedPosition, entry: Entry) -> bool:
-    """Return whether the webhook subscribes to the event, and had begun when it happened."""
-    if not webhook.subscribes_to(type_of(feed.source, entry.name)):
+def _update_row(key: Key) -> Update:
+    return update(FeedPosition).filter_by(webhook=key.webhook, source=key.source)
+
+
+def _is_wanted(webhook: Webhook, progress: FeedPosition, entry: Entry) -> bool:
+    """Return whether the webhook subscribes to the event, and the event is not from before that.
+
+    The position normally tells. Suppose, however, that a webhook starts at position 500, and the
+    service is then restored from a backup that ends at 450. Its next event gets position 451, and
+    only its time shows that it is newer than the webhook.
+    """
+    if not webhook.subscribes_to(type_of(progress.source, entry.name)):
         return False
-    if entry.position > feed.start_position:
+    if entry.position > progress.start_position:
         return True
-    # A restored feed can be read from its beginning, and can give new events old positions.
-    if entry.has_only_day:
-        return entry.time.date() >= clock.day_of(feed.started_at)
-    return entry.time >= feed.started_at
+    if entry.has_only_day:  # An anonymous event hides its time of day.
+        return entry.time.date() >= clock.day_of(progress.started_at)
+    return entry.time >= progress.started_at
 
 
 def _due_condition() -> ColumnElement[bool]:
+    """SQL condition: a FeedPosition is not suspended, waiting for a retry, stopped or leased.
+
+    A stopped delivery has failures but no `retry_at`, so it is never due.
+    """
     now = clock.now()
     return and_(
         FeedPosition.webhook.in_(select(Webhook.name).filter_by(suspended_at=None)),
@@ -229,12 +279,26 @@ def _due_condition() -> ColumnElement[bool]:
     )
 
 
-def _schedule_retry(failures: int, error: SendFailed) -> dict[str, Any]:
-    """Return the column values that record a failed delivery and when, if ever, to retry it."""
-    is_stopped = error.status == HTTPStatus.GONE or failures > len(RETRY_DELAYS_SECONDS)
-    retry_at = None
-    if not is_stopped:
-        asked = min(error.retry_after_seconds, MAX_RETRY_AFTER_SECONDS)
-        retry_at = clock.now() + timedelta(seconds=max(asked, RETRY_DELAYS_SECONDS[failures - 1]))
-    # Truncate the error to fit the column, because it can contain a long host name.
-    return {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}
+def _next_retry(failures: int, error: SendFailed) -> datetime | None:
+    """Return when to retry after this many failures in a row, or None to stop delivering."""
+    if error.status == HTTPStatus.GONE or failures > len(RETRY_DELAYS_SECONDS):
+        return None
+    asked_seconds = min(error.retry_after_seconds, MAX_RETRY_AFTER_SECONDS)
+    return clock.now() + timedelta(seconds=max(asked_seconds, RETRY_DELAYS_SECONDS[failures - 1]))
+
+
+def _log_delivery(key: Key, entry: Entry, status: int) -> None:
+    """Log a delivery, except of an anonymous event, whose time the log line would reveal."""
+    event_fields = _identify_in_log(key, entry)
+    if event_fields:
+        log.info("webhook_delivered", **key._asdict(), status=status, **event_fields)
+
+
+def _identify_in_log(key: Key, entry: Entry) -> dict[str, object]:
+    """Return the log fields that identify an event. An anonymous event gets none."""
+    return trace_fields(
+        orjson.loads(entry.body).get("correlationid"),
+        type=type_of(key.source, entry.name),
+        event_id=str(entry.event_id),
+        position=entry.position,
+    )

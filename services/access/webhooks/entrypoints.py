@@ -1,4 +1,9 @@
-from dataclasses import replace
+"""The routes that manage webhooks, and the provider that runs their deliverer.
+
+Only a party chair or the operator may use the routes. The use cases check that, and also the
+caller's recent authentication, when they lock the webhook.
+"""
+
 from ipaddress import ip_network
 from typing import Any
 
@@ -8,7 +13,6 @@ from sqlalchemy.orm import Session
 from infra.config.secrets import derive_webhook_keys
 from infra.core.errors import ConfigError, Unavailable, invalid
 from infra.events.feed import END_OF_FEED
-from infra.events.feed_table import Page
 from infra.security.encryption import Cipher
 from infra.service import http
 from infra.service.dependencies import Provider
@@ -22,12 +26,14 @@ from services.access.webhooks.deliverer import Deliverer
 from services.access.webhooks.models import Webhook
 from services.access.webhooks.sender import SendFailed
 from services.access.webhooks.url_policy import HostNotFound, UrlRefused, parse, resolve
+from services.access.webhooks.use_cases import FeedStart
 
 
 class DelivererProvider(Provider):
     """Runs the thread that posts events to webhooks, for as long as the service runs."""
 
     runner = SubscriptionRunner()
+    """The service's shared event consumer, whose clients for reading the feeds are reused here."""
 
     def setup(self) -> None:
         secrets = self.resources.settings.secrets
@@ -66,28 +72,35 @@ class WebhookEntrypoints(AccessBase):
     @http("POST", "/connections/<name>/webhook", "access:settings")
     def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
         """Create a webhook that posts events to the system `name`. Needs recent authentication."""
-        starts = self._check_webhook(body)
+        self._check_may_grant(body)
+        starts = self._read_feed_ends(body.events)
         if body.from_start:
-            starts = {source: replace(page, head=0) for source, page in starts.items()}
+            starts = {source: FeedStart(end.epoch, position=0) for source, end in starts.items()}
+        cipher = self.deliverer.cipher
         with self.database.transaction() as session:
-            webhook, secret = use_cases.create(session, self.caller, self.deliverer.cipher, name)
-            use_cases.configure(session, self.caller, self.deliverer.cipher, webhook, body, starts)
+            secret = use_cases.create(session, self.caller, cipher, name, body, starts)
         return schemas.WebhookSecret(secret=secret)
 
     @http("PUT", "/connections/<name>/webhook", "access:settings")
     def change_webhook(self, name: str, body: schemas.WebhookChange) -> schemas.WebhookResponse:
         """Change a webhook, keeping its backlog. Needs recent authentication."""
         with self.database.transaction() as session:
-            is_granting = use_cases.grants_more(use_cases.lock(session, self.caller, name), body)
-        # Narrowing must work while the roles are out of date, or another service is down.
-        starts = self._check_webhook(body) if is_granting else {}
+            webhook = use_cases.get_for_change(session, self.caller, name)
+            is_granting = use_cases.grants_more(webhook, body)
+        # These steps call other services, so they run between the transactions. A change that only
+        # removes events skips them, because it must work even while those services are down.
+        starts = {}
+        if is_granting:
+            self._check_may_grant(body)
+            starts = self._read_feed_ends(body.events)
         with self.database.transaction() as session:
-            webhook = use_cases.lock(session, self.caller, name)
+            webhook = use_cases.get_for_change(session, self.caller, name)
+            # The lock was released, so the skipped steps may have become necessary.
             if not is_granting and use_cases.grants_more(webhook, body):
                 raise Unavailable("Somebody else has just changed the webhook. Try again.")
             use_cases.check_may_follow(self.caller, webhook.events)
             use_cases.check_may_redirect(self.caller, webhook, body)
-            use_cases.configure(session, self.caller, self.deliverer.cipher, webhook, body, starts)
+            use_cases.change(session, self.caller, self.deliverer.cipher, webhook, body, starts)
             return use_cases.describe(session, self.deliverer.cipher, webhook)
 
     @http("DELETE", "/connections/<name>/webhook", "access:settings")
@@ -117,8 +130,9 @@ class WebhookEntrypoints(AccessBase):
         self, session: Session, name: str, body: schemas.ReplayRequest
     ) -> schemas.WebhookResponse:
         """Resume a failed or stopped delivery now. Needs recent authentication."""
-        webhook = use_cases.lock(session, self.caller, name)
+        webhook = use_cases.get_for_change(session, self.caller, name)
         use_cases.check_not_suspended(webhook)
+        # Any chair may resume a webhook, but moving its position resends or skips events.
         if body.after is not None:
             use_cases.check_may_follow(self.caller, webhook.events)
         use_cases.replay(session, webhook, body)
@@ -133,16 +147,17 @@ class WebhookEntrypoints(AccessBase):
     )
     def send_test_event(self, name: str, body: EmptyRequest) -> schemas.WebhookTestResult:
         """Send a signed test event to a webhook, once. Needs recent authentication."""
+        # `get_for_change` requires the recent authentication, although `@http` does not.
         with self.database.transaction() as session:
-            webhook = use_cases.lock(session, self.caller, name)
+            webhook = use_cases.get_for_change(session, self.caller, name)
         use_cases.check_not_suspended(webhook)
         try:
             return schemas.WebhookTestResult(status=self.deliverer.send_test(webhook), error=None)
         except SendFailed as error:
             return schemas.WebhookTestResult(status=error.status, error=str(error))
 
-    def _check_webhook(self, request: schemas.WebhookChange) -> dict[str, Page]:
-        """Validate a webhook request, and return the end of each event feed that it follows."""
+    def _check_may_grant(self, request: schemas.WebhookChange) -> None:
+        """Check the caller and the URL, and that this service's copy of the roles is current."""
         with self.database.read_only() as session:
             check_manager(session, self.caller)
         use_cases.check_may_follow(self.caller, request.events)
@@ -154,10 +169,14 @@ class WebhookEntrypoints(AccessBase):
         except UrlRefused as error:
             raise invalid("url", f"The address is refused: {error}.") from error
         self.require_current_roles()
-        pages = {}
-        for source in sorted({event.partition(".")[0] for event in request.events}):
+
+    def _read_feed_ends(self, events: list[str]) -> dict[str, FeedStart]:
+        """Ask each service that publishes one of `events` where its feed now ends."""
+        ends = {}
+        for source in sorted(use_cases.sources_of(events)):
             try:
-                pages[source] = self.deliverer.read(source, END_OF_FEED)
+                page = self.deliverer.read(source, END_OF_FEED)
             except OSError:
                 raise Unavailable(f"{source} does not answer. Try again in a moment.") from None
-        return pages
+            ends[source] = FeedStart(page.epoch, position=page.head)
+        return ends

@@ -1,12 +1,19 @@
+"""Creates and changes webhooks, and decides who may do so. `deliverer.py` sends the events.
+
+A connection has at most one webhook. The webhook has a URL, a list of event types or whole
+services, and one FeedPosition for each service whose feed it follows. Its encrypted `secret` holds
+the signing secrets, and optionally a secret header, such as an API key that the receiver requires.
+"""
+
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
+from typing import NamedTuple
 
 from cryptography.fernet import InvalidToken
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
-from infra.events.feed_table import Page
 from infra.localisation import clock
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
@@ -14,9 +21,9 @@ from infra.security.encryption import Cipher
 from infra.validation.schema import UNSET, from_attributes
 from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
-    check_may_change,
     get_connection,
-    is_operator,
+    has_operator_rights,
+    lock_and_authorise,
     member_id_of,
     record_change,
     take_over,
@@ -25,8 +32,16 @@ from services.access.webhooks import schemas, signing_secrets
 from services.access.webhooks.models import NO_FAILURE, OPERATOR_EVENTS, FeedPosition, Webhook
 
 
+class FeedStart(NamedTuple):
+    """The place in a service's feed after which a webhook begins to get events."""
+
+    epoch: str
+    position: int
+
+
 def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
-    if _has_operator_events(events) and not is_operator(caller):
+    """Raise Forbidden if a chair asks for events that reveal why a member left the party."""
+    if _has_operator_events(events) and not has_operator_rights(caller):
         raise Forbidden(
             "Only the operator manages a webhook for events on leaving. Ask them.",
             missing_scope="ops",
@@ -42,13 +57,15 @@ def check_party_wide(connection: Connection) -> None:
 
 
 def check_may_redirect(caller: Caller, webhook: Webhook, request: schemas.WebhookChange) -> None:
-    """Raise Conflict if a chair would send an active webhook that is not theirs to another URL.
+    """Raise Conflict if a chair would send the events of somebody else's webhook elsewhere.
 
-    They would go on receiving its events after losing their role. A suspension that is not final
-    counts as active, because the owner's re-election lifts it.
+    Suppose that Bo points Anna's webhook at his own server, and then loses his role. Only its
+    owner's role keeps a webhook running, so Bo would still get the events. A webhook whose
+    suspension is final may be redirected, because it sends nothing until somebody takes it over.
     """
-    is_owner_or_operator = member_id_of(caller) in (None, webhook.owner_id)
-    if _redirects(webhook, request) and not (is_owner_or_operator or webhook.is_suspension_final):
+    chair_id = member_id_of(caller)
+    is_other_chair = chair_id is not None and chair_id != webhook.owner_id
+    if is_other_chair and _redirects(webhook, request) and not webhook.is_suspension_final:
         raise Conflict(
             "webhook_has_other_owner",
             "Only its owner can change the URL or header. First take it over with a new secret.",
@@ -56,13 +73,17 @@ def check_may_redirect(caller: Caller, webhook: Webhook, request: schemas.Webhoo
 
 
 def grants_more(webhook: Webhook, request: schemas.WebhookChange) -> bool:
+    """Return whether a change sends events to a new receiver, or sends more types of event."""
     added = set(request.events).difference(webhook.events)
-    return _redirects(webhook, request) or not all(map(webhook.subscribes_to, added))
+    adds_events = not all(map(webhook.subscribes_to, added))
+    return _redirects(webhook, request) or adds_events
 
 
 def _redirects(webhook: Webhook, request: schemas.WebhookChange) -> bool:
-    # At a shared service, the key decides whose account gets the events.
-    return request.url != webhook.url or bool(request.header)
+    # A new header can also mean a new receiver. A hosted product may have one URL for all its
+    # customers, and choose the account by the API key in the header.
+    sets_header = request.header is not UNSET and request.header is not None
+    return request.url != webhook.url or sets_header
 
 
 def check_not_suspended(webhook: Webhook) -> None:
@@ -70,9 +91,16 @@ def check_not_suspended(webhook: Webhook) -> None:
         raise Conflict("webhook_suspended", "The webhook is suspended. Give it a new secret.")
 
 
-def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple[Webhook, str]:
-    """Return a new, unsaved webhook and its signing secret. Pass the webhook to `configure`."""
-    check_may_change(session, caller, ())
+def create(
+    session: Session,
+    caller: Caller,
+    cipher: Cipher,
+    name: str,
+    request: schemas.WebhookChange,
+    starts: Mapping[str, FeedStart],
+) -> str:
+    """Give the connection `name` a webhook that the caller owns, and return its signing secret."""
+    lock_and_authorise(session, caller, ())
     check_party_wide(get_connection(session, name))
     if session.get(Webhook, name) is not None:
         raise Conflict(
@@ -81,46 +109,66 @@ def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple
     stored = signing_secrets.generate()
     webhook = Webhook(name=name, secret=cipher.encrypt(stored))
     take_over(session, caller, webhook, name, "changed")
-    return webhook, stored["secret"]
+    _set_header(cipher, webhook, request)
+    _save_url_and_events(session, webhook, request)
+    _follow_feeds(session, webhook, starts)
+    return stored["secret"]
 
 
-def configure(
+def change(
     session: Session,
     caller: Caller,
     cipher: Cipher,
     webhook: Webhook,
     request: schemas.WebhookChange,
-    starts: Mapping[str, Page],
+    starts: Mapping[str, FeedStart],
 ) -> None:
-    """Set a webhook's URL, event types and header, and retry its failed deliveries now.
-
-    `starts` maps each newly added service to the last page of its event feed. Only events after
-    that page are delivered.
-    """
-    events = sorted(set(request.events))
+    """Set a webhook's URL, event types and header, and retry its failed deliveries now."""
     has_new_header = _set_header(cipher, webhook, request)
-    if has_new_header or (webhook.url, webhook.events) != (request.url, events):
-        # A new webhook is not in the session yet, and `create` has recorded it.
-        if webhook in session:
-            record_change(session, caller, webhook.name, "changed")
-        webhook.url = request.url
-        webhook.events = events
-        session.add(webhook)
-        session.flush()
-    feeds = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
-    for source in feeds.keys() - {event.partition(".")[0] for event in events}:
-        session.delete(feeds[source])
-    for source in starts.keys() - feeds.keys():
-        epoch = starts[source].epoch
-        head = starts[source].head
-        place = {"epoch": epoch, "position": head, "start_position": head}
+    has_new_events = webhook.events != sorted(set(request.events))
+    if has_new_header or has_new_events or webhook.url != request.url:
+        record_change(session, caller, webhook.name, "changed")
+        _save_url_and_events(session, webhook, request)
+    _follow_feeds(session, webhook, starts)
+
+
+def sources_of(events: Iterable[str]) -> set[str]:
+    """Return the services that publish `events`. An event type begins with its service's name."""
+    return {event.partition(".")[0] for event in events}
+
+
+def _save_url_and_events(
+    session: Session, webhook: Webhook, request: schemas.WebhookChange
+) -> None:
+    webhook.url = request.url
+    webhook.events = sorted(set(request.events))
+    session.add(webhook)
+    session.flush()
+
+
+def _follow_feeds(session: Session, webhook: Webhook, starts: Mapping[str, FeedStart]) -> None:
+    """Make the webhook follow the feeds that its events need, and resume any failed delivery.
+
+    A new feed begins at its place in `starts`. A feed that is followed already keeps its position.
+    """
+    followed = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
+    for source in followed.keys() - sources_of(webhook.events):
+        session.delete(followed[source])
+    for source in starts.keys() - followed.keys():
+        epoch, position = starts[source]
+        place = {"epoch": epoch, "position": position, "start_position": position}
         session.add(FeedPosition(webhook=webhook.name, source=source, **place))
     session.flush()
-    replay(session, webhook, schemas.ReplayRequest())
+    resume_all_feeds = schemas.ReplayRequest(source=None, after=None)
+    replay(session, webhook, resume_all_feeds)
 
 
 def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange) -> bool:
-    """Store or remove the secret header if the request says so, and return whether it did."""
+    """Store or remove the secret header if the request says so, and return whether it did.
+
+    `request.header` is UNSET to keep the header, and None to remove it. The header is stored under
+    its URL, and is never sent to another.
+    """
     if request.header is UNSET:
         if request.url != webhook.url and _header_name(cipher, webhook):
             raise invalid("header", "The URL is new. Give the secret header again, or remove it.")
@@ -151,9 +199,9 @@ def _decrypt(cipher: Cipher, webhook: Webhook) -> signing_secrets.SigningSecrets
         ) from error
 
 
-def lock(session: Session, caller: Caller, name: str) -> Webhook:
-    """Lock and return a webhook, after checking that the caller may manage integrations."""
-    check_may_change(session, caller, ())
+def get_for_change(session: Session, caller: Caller, name: str) -> Webhook:
+    """Lock and return a webhook, after checking the caller's role and recent authentication."""
+    lock_and_authorise(session, caller, ())
     webhook = session.get(Webhook, name, with_for_update=True)
     if webhook is None:
         raise NotFound("There is no webhook with this name. List the webhooks.")
@@ -167,7 +215,7 @@ def rotate_secret(
 
     The secrets of a suspended webhook stop signing at once, because a former chair knows them.
     """
-    webhook = lock(session, caller, name)
+    webhook = get_for_change(session, caller, name)
     check_may_follow(caller, webhook.events)
     overlap = 0 if webhook.suspended_at else overlap_seconds
     stored = signing_secrets.rotate(_decrypt(cipher, webhook), clock.now(), overlap)
@@ -193,7 +241,7 @@ def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -
 
 
 def remove(session: Session, caller: Caller, name: str) -> None:
-    session.delete(lock(session, caller, name))
+    session.delete(get_for_change(session, caller, name))
     record_change(session, caller, name, "changed")
 
 
@@ -201,6 +249,7 @@ def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.Webh
     feeds = [
         from_attributes(schemas.FeedDelivery, feed) for feed in _feeds_of(session, webhook.name)
     ]
+    # Leave out stored event types that are no longer public, and so are no longer sent.
     events = [event_type for event_type in webhook.events if event_type in schemas.EVENT.choices]
     is_reserved = _has_operator_events(events)
     return from_attributes(

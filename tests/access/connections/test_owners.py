@@ -69,11 +69,10 @@ class Chair:
         return create_connection(self.session, self.caller, REQUEST).secret
 
     def add_webhook(self) -> Webhook:
-        webhook, _ = use_cases.create(self.session, self.caller, CIPHER, "fees")
-        webhook.url = "https://atlas.example/"
-        webhook.events = ["training"]
-        self.session.add(webhook)
-        return webhook
+        request = WebhookChange(url="https://atlas.example/", events=["training"])
+        starts = {"training": use_cases.FeedStart("one", position=0)}
+        use_cases.create(self.session, self.caller, CIPHER, "fees", request, starts)
+        return self.session.get_one(Webhook, "fees")
 
 
 def pass_grace_period(session: Session) -> None:

@@ -63,7 +63,8 @@ class InvitationEntrypoints(AccessBase):
                 raise Conflict("email_address_shared", text, {"member_id": [text]})
             use_cases.reset_access(session, tree, body.member_id)
             sender_id = self.caller.person.member_id if self.caller.person else None
-            invitation = use_cases.invite(session, roles[0], "reset", sender_id)
+            highest_role = roles[0]
+            invitation = use_cases.invite(session, highest_role, "reset", sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
     @http("POST", "/invitations/setup", "ops", change_log_retention="short")

@@ -1,3 +1,12 @@
+"""Invitations with which role holders register a passkey.
+
+An appointment or another officer creates an invitation in the state `waiting`. A job takes it with
+`claim_next` and mails a link with a secret token. When the holder follows the link and registers a
+passkey, `use_invitation` deletes the invitation. A member has at most one at a time.
+
+An invitation with the cause `setup` comes from the operator. It is valid without a held role.
+"""
+
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from uuid import UUID, uuid4
@@ -55,7 +64,11 @@ def find_invitation(session: Session, token: str) -> Invitation:
 
 
 def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Holder]:
-    """Return a page of held roles, each saying whether its holder has a passkey or is invited."""
+    """Return a page of held roles, each saying whether its holder has a passkey or is invited.
+
+    The roles are in `query.unit` and below. The optional filter `own` selects those in the unit
+    itself, `children` those one level down, and `leaders` those that may appoint officers.
+    """
     statement = select(KnownRole).where(
         KnownRole.held_condition(),
         subtree_condition(KnownRole.unit, tree, query.unit),
@@ -69,9 +82,10 @@ def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Hold
 
 
 def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> list[Holder]:
+    """Say for each role whether a passkey or else an invitation covers it, or neither does."""
     ids = {held_role.member_id for held_role in roles}
     passkeys = select(Passkey.member_id, Passkey.reach).where(Passkey.member_id.in_(ids))
-    can_access = {tuple(row) for row in session.execute(passkeys)}
+    member_and_reach_pairs = {(member_id, reach) for member_id, reach in session.execute(passkeys)}
     query = select(Invitation).where(Invitation.member_id.in_(ids), open_condition())
     invitations = {
         stored_invitation.member_id: stored_invitation
@@ -82,7 +96,8 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
         invitation = invitations.get(held_role.member_id)
         until = None
         state: State = "uninvited"
-        if any((held_role.member_id, unit) in can_access for unit in tree.path(held_role.unit)):
+        unit_and_above = tree.path(held_role.unit)
+        if any((held_role.member_id, unit) in member_and_reach_pairs for unit in unit_and_above):
             state = "passkey"
         elif invitation and grant_covers_unit(tree, invitation.unit, held_role.unit):
             state = invitation.state
@@ -125,26 +140,36 @@ def invite(
 
 
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:
-    """Invite each newly appointed officer to register a passkey, if they need one.
-
-    Officers who were imported from a file, or whose e-mail address is shared, are not invited.
-    """
+    """Invite each newly appointed officer who has no passkey or invitation for the role yet."""
     earliest = _event_cutoff(session)
     for event in events:
+        if not _calls_for_invitation(event, earliest):
+            continue
         data = event.data
-        if not isinstance(data, AppointmentData) or data.role not in OFFICER_ROLES or data.revision:
-            continue
-        if (
-            data.uninvited
-            or data.started_on < clock.today() - MAX_APPOINTMENT_AGE
-            or datetime.fromisoformat(event.time) < earliest
-        ):
-            continue
         lock_member(session, data.member_id)
         query = select(KnownRole).filter_by(role_id=data.role_id).where(KnownRole.held_condition())
-        role = session.scalar(query)
-        if role and describe_holders(session, tree, [role])[0].state == "uninvited":
-            invite(session, role, "appointment")
+        held_role = session.scalar(query)
+        if held_role is None:
+            continue
+        [holder] = describe_holders(session, tree, [held_role])
+        if holder.state == "uninvited":
+            invite(session, held_role, "appointment")
+
+
+def _calls_for_invitation(event: Event[RoleData], earliest: datetime) -> bool:
+    """Return whether a role event is an officer's new appointment, made at `earliest` or later."""
+    data = event.data
+    if not isinstance(data, AppointmentData) or data.role not in OFFICER_ROLES:
+        return False
+    # Membership publishes a role's start again, with a higher revision, when the role is changed.
+    if data.revision:
+        return False
+    # Membership sets this flag to ask for no automatic invitation. It does so for an officer who
+    # was imported from a file, or who shares an e-mail address.
+    if data.uninvited:
+        return False
+    has_started_recently = data.started_on >= clock.today() - MAX_APPOINTMENT_AGE
+    return has_started_recently and datetime.fromisoformat(event.time) >= earliest
 
 
 def _event_cutoff(session: Session) -> datetime:
@@ -157,7 +182,8 @@ def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
     """Revoke the member's passkeys, sessions and tokens, in case a passkey was lost or stolen."""
     remove_passkeys(session, Passkey.member_id == member_id)
     revoke_sessions(session, PersonSession.member_id == member_id)
-    revoke_tokens(session, tree, member_id, "account")
+    # As the whole account is in doubt, this also revokes all links made by or for the member.
+    revoke_tokens(session, tree, member_id, ended="account")
 
 
 def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None:

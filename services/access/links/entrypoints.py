@@ -1,3 +1,12 @@
+"""The routes for access through a secret link: canvasses and consultations.
+
+An officer creates a canvass link, and shows it to the volunteers. A volunteer's phone opens it with
+`POST /sessions` and gets a cookie, which it exchanges for access tokens with `POST /token`. The
+phone can also create a short pairing code, with which another browser joins the same session.
+
+`check_caller` refuses an officer whose role or session has ended since their token was signed.
+"""
+
 from uuid import UUID
 
 from sqlalchemy import select
@@ -29,7 +38,7 @@ from services.access.links.canvasses import (
     find_link,
 )
 from services.access.links.phones import DeviceSession, SessionResponse
-from services.access.roles.scopes import RESPONDENT, VOLUNTEER
+from services.access.roles.scopes import RESPONDENT_SCOPE, VOLUNTEER_SCOPE
 from services.access.sessions.browsers import BrowserHeaders, with_cookie
 from services.access.sessions.tokens import TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import check_caller, lock_member
@@ -51,10 +60,13 @@ class LinkEntrypoints(AccessBase):
         Only the first response has the link's token. The caller also needs the scope
         `campaign:report`.
         """
-        self.caller.require(VOLUNTEER)
-        if self.caller.sources is not None:
+        # A link must not give the volunteers more access than its creator has.
+        self.caller.require(VOLUNTEER_SCOPE)
+        is_limited_to_some_services = self.caller.sources is not None
+        if is_limited_to_some_services:
             raise Forbidden("The token is for some services only, and a link would be for all.")
-        # A canvass is ordinary work, so it goes on while membership is down.
+        # Wait for membership's latest events, in case the caller's role has just ended. If
+        # membership is down, the call returns anyway, so that an outage does not stop a canvass.
         self.event_wait.require_current("membership")
         with self.database.transaction() as session:
             if self.caller.person is not None:
@@ -146,7 +158,8 @@ class LinkEntrypoints(AccessBase):
         in. An IP address can try 30 pairing codes in ten minutes (then status 429).
         """
         headers.check_site()
-        if len(body.token) == phones.CODE_LENGTH:
+        # A pairing code is short enough to be guessed, whereas a link's token is not.
+        if phones.is_pairing_code(body.token):
             phones.CODE_LIMIT.count_client(self.database, self.settings)
         with self.database.transaction() as session:
             device, link, secret = phones.open_session(session, body.token, body.id)
@@ -161,6 +174,7 @@ class LinkEntrypoints(AccessBase):
         """Show the access that a canvass link grants, without signing the device in."""
         link = find_link(session, body.token)
         is_known = session.get(DeviceSession, (body.id, link.id)) is not None
+        # The state `used` means that the link admits no more devices. A known one may return.
         state = "open" if is_known and link.state == "used" else link.state
         unit = tree.check_known(link.unit)
         return from_attributes(CanvassLinkPreview, link, unit_name=unit.name, state=state)
@@ -178,7 +192,7 @@ class LinkEntrypoints(AccessBase):
         ended = link.until <= now
         token = self.tokens.sign(
             device.subject,
-            VOLUNTEER,
+            VOLUNTEER_SCOPE,
             link.unit,
             TOKEN_SECONDS,
             session=LinkSession(device.id, device.opened_at, link.until),
@@ -230,6 +244,7 @@ class LinkEntrypoints(AccessBase):
         device = session.scalar(query)
         if device is None:
             raise NotFound("There is no such session.")
+        # This checks that the link's unit is within the caller's.
         link = self.get_reachable(session, CanvassLink, device.link_id, lock=True)
         phones.revoke_device(session, device, link)
         return body
@@ -246,7 +261,7 @@ class LinkEntrypoints(AccessBase):
         link, member_id = consultations.find_link(session, body.token)
         token = self.tokens.sign(
             str(member_id),
-            RESPONDENT,
+            RESPONDENT_SCOPE,
             ROOT,
             TOKEN_SECONDS,
             sources=["campaign"],

@@ -1,4 +1,9 @@
-"""The sessions of phones that have opened a canvass link, and their pairing codes."""
+"""The sessions of phones that have opened a canvass link, and their pairing codes.
+
+Each browser that opens a link gets a DeviceSession. The code calls such a browser a device. A
+volunteer can continue in another browser by typing a pairing code from the first. The two devices
+then have a session each, but share one `subject`, so their reports count as one volunteer's.
+"""
 
 import secrets
 from dataclasses import dataclass
@@ -36,6 +41,7 @@ class DeviceSession(Base):
 
     __tablename__ = "device_session"
 
+    # The id by which officers list and revoke the session, since `device_id` is a secret.
     id: Mapped[UUID]
     device_id: Mapped[UUID] = mapped_column(primary_key=True)
     link_id: Mapped[UUID] = mapped_column(primary_key=True)
@@ -128,12 +134,26 @@ MAX_BROWSERS = 3
 """The maximum number of browsers that can share one volunteer's session through pairing codes."""
 
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
-"""Limits how many phones a member can sign in for door-knocking, as each has its own quota."""
+"""Limits a member's phones, because campaign's limits on reports apply to each phone."""
+
+CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
+"""The characters of a pairing code. I, O, 0 and 1 are omitted, as they are easy to confuse."""
+
+CODE_LENGTH = 8
+"""The length of a pairing code, which gives 10^12 possible codes."""
+
+CODE_LIFETIME = timedelta(minutes=10)
+CODE_LIMIT = Limit("device codes of a client", 30, CODE_LIFETIME)
 
 SESSIONS = select(DeviceSession, CanvassLink).join(
     CanvassLink, CanvassLink.id == DeviceSession.link_id
 )
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
+
+
+def is_pairing_code(token: str) -> bool:
+    """Return whether `token` is a pairing code, and not the much longer token of a link."""
+    return len(token) == CODE_LENGTH
 
 
 def open_session(
@@ -144,11 +164,18 @@ def open_session(
     Returns the device session, the link and the secret for the session cookie. If the device
     already has a session for the link, that session is reused with a new secret.
     """
-    if len(token) != CODE_LENGTH:
-        link = find_link(session, token, lock=True)
-        device, secret = join_link(session, link, device_id)
-        return device, link, secret
-    code = use_code(session, token, device_id)
+    if is_pairing_code(token):
+        return _pair_device(session, token, device_id)
+    link = find_link(session, token, lock=True)
+    device, secret = join_link(session, link, device_id)
+    return device, link, secret
+
+
+def _pair_device(
+    session: Session, typed_code: str, device_id: UUID
+) -> tuple[DeviceSession, CanvassLink, str]:
+    """Sign a device in as the volunteer who created a pairing code."""
+    code = use_code(session, typed_code, device_id)
     link = get_row(session, CanvassLink, code.link_id, lock=True)
     link.check_valid()
     known = session.get(DeviceSession, (device_id, link.id))
@@ -159,10 +186,14 @@ def open_session(
 
 
 def join_link(session: Session, link: CanvassLink, device_id: UUID) -> tuple[DeviceSession, str]:
-    """Sign a device in with a link, and return its session and cookie secret. Lock `link` first."""
+    """Sign a device in with a link, and return its session and cookie secret. Lock `link` first.
+
+    A device that has used the link before always gets a new cookie. If its access has been revoked
+    or has expired, `get_session` refuses that cookie.
+    """
     device = session.get(DeviceSession, (device_id, link.id))
     if device is None:
-        link.open()
+        link.open()  # Counts the device, or raises Conflict if the link admits no more.
         device = _new_device(link, device_id, _subject_of(session, device_id))
     return device, _renew_secret(session, device)
 
@@ -238,7 +269,7 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     device = DeviceSession
     now = clock.now()
     columns = (device.id, device.subject, device.opened_at, device.used_at)
-    of_link = (
+    link_columns = (
         CanvassLink.id.label("link_id"),
         CanvassLink.unit,
         CanvassLink.label,
@@ -251,7 +282,7 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     # List recently ended volunteer phones too, so that an officer can still void their reports.
     recent_condition = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
     statement = (
-        select(*columns, *of_link, state.label("state"))
+        select(*columns, *link_columns, state.label("state"))
         .join(CanvassLink, CanvassLink.id == device.link_id)
         .where(subtree_condition(CanvassLink.unit, tree, query.unit))
         .where(recent_condition)
@@ -275,26 +306,17 @@ def revoke_device(session: Session, device: DeviceSession, link: CanvassLink) ->
     )
     browsers = update(DeviceSession).where(same_phone_condition, DeviceSession.revoked_at.is_(None))
     session.execute(browsers.values(revoked_at=clock.now()))
+    # Lower the link's limit on devices to the number that have opened it. A limit is at least 1.
     link.devices = max(link.opened, 1)
 
 
 def close_session(session: Session, secret: str) -> None:
-    """Invalidate the session cookie.
+    """Invalidate the session cookie, by storing the hash of a new secret that nobody is given.
 
     The session row is kept, because reports refer to the session's `subject`.
     """
     device = update(DeviceSession).where(DeviceSession.digest == digest(secret))
     session.execute(device.values(digest=digest(new_token())))
-
-
-CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
-"""The characters of a pairing code. I, O, 0 and 1 are omitted, as they are easy to confuse."""
-
-CODE_LENGTH = 8
-"""The length of a pairing code, which gives 10^12 possible codes."""
-
-CODE_LIFETIME = timedelta(minutes=10)
-CODE_LIMIT = Limit("device codes of a client", 30, CODE_LIFETIME)
 
 
 def create_code(session: Session, device: DeviceSession) -> str:

@@ -1,6 +1,7 @@
 """Applies changes in the member register to sessions, passkeys, invitations and links.
 
 An event can arrive late or twice, so it never revokes a sign-in that is newer than the event.
+Tokens and mailed links are revoked whatever their age.
 """
 
 from collections.abc import Sequence
@@ -87,6 +88,7 @@ def revoke_single_sign_on_sessions(session: Session, tree: Tree, events: Events)
             PersonSession.member_id == member_id, PersonSession.method == "single_sign_on"
         )
         revoke_sessions(session, single_sign_on_condition, PersonSession.opened_at <= at)
+    # As after a change of e-mail address, somebody else may have been signed in as the member.
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_tokens(session, tree, member_id, "address")
 

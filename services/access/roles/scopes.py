@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from infra.domain.organisation.role_scopes import scopes_of_roles
 
 MEMBER = "me"
-VOLUNTEER = "campaign:report"
-RESPONDENT = "campaign:answer"
+VOLUNTEER_SCOPE = "campaign:report"
+RESPONDENT_SCOPE = "campaign:answer"
 
 
 def scopes_of(roles: Iterable[str]) -> str:

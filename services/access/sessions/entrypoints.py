@@ -1,3 +1,6 @@
+"""The routes for a member who has signed in: getting tokens, listing sessions and signing out."""
+
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import delete, select
@@ -22,7 +25,7 @@ from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import COOKIE, open_condition, revoke_sessions
 from services.access.sign_in.codes import SignInCode
-from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
+from services.access.sign_in.passkeys import Challenge, remove_former_officers_passkeys
 from services.access.sign_in.single_sign_on import SignIn
 
 
@@ -48,29 +51,28 @@ class SessionEntrypoints(Service):
         headers.check_site()
         check_can_sign(self.settings.secrets)
         now = clock.now()
-        sign_in = use_cases.find_session(session, self.settings, headers)
+        own_session = use_cases.find_session(session, self.settings, headers)
+        # A page also renews its token while nobody uses it. That must not delay the idle timeout.
         if body.is_active:
-            sign_in.use(now)
-        held = held_roles(session, tree, sign_in.member_id)
-        known = [role for role in held if tree.get(role.unit)]
-        unit = use_cases.choose_unit(tree, sign_in.reach, known, body.unit)
-        roles = tuple(
-            dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit)
-        )
-        # The demo's invented people have no passkeys, so they always count as recently
-        # authenticated.
-        verified_at = {"code": None, "demo": now}.get(sign_in.method, sign_in.opened_at)
-        person = Person(sign_in.member_id, sign_in.id, roles, sign_in.reach, verified_at)
+            own_session.use(now)
+        member_id = own_session.member_id
+        # Skip the roles in any unit that is missing from this service's copy of the units.
+        roles = [role for role in held_roles(session, tree, member_id) if tree.get(role.unit)]
+        unit = use_cases.choose_unit(tree, own_session.reach, roles, body.unit)
+        names_in_unit = [held_role.role for held_role in roles if held_role.unit == unit]
+        role_names = tuple(dict.fromkeys(names_in_unit))
+        authenticated_at = _strongly_authenticated_at(own_session, now)
+        person = Person(member_id, own_session.id, role_names, own_session.reach, authenticated_at)
         token = self.tokens.sign(
-            str(sign_in.member_id),
-            scopes_of(roles),
+            str(member_id),
+            scopes_of(role_names),
             unit or NO_UNIT,
             PERSON_TOKEN_SECONDS,
             person=person,
         )
-        described = [_describe(tree, sign_in, held_role) for held_role in known]
+        described = [_describe_role(tree, own_session, held_role) for held_role in roles]
         return from_attributes(
-            schemas.PersonToken, sign_in, token=token, unit=unit, roles=described, now=now
+            schemas.PersonToken, own_session, token=token, unit=unit, roles=described, now=now
         )
 
     @http("POST", "/sign-out", None, response=EmptyRequest)
@@ -113,22 +115,35 @@ class SessionEntrypoints(Service):
     @timer(interval=600, eager=True)
     def delete_expired(self) -> bool:
         with self.database.transaction() as session:
+            # A Challenge is an unfinished use of a passkey, a SignIn an unfinished single sign-on.
             for model in (Challenge, Invitation, SignIn):
                 session.execute(delete(model).where(model.expires_at <= clock.now()))
             session.execute(delete(SignInCode).where(~SignInCode.open_condition()))
-            remove_unused_passkeys(session)
+            remove_former_officers_passkeys(session)
             delete_expired_labels(session)
             revoke_sessions(session, ~open_condition())
         return False
 
 
-def _describe(tree: Tree, own: PersonSession, held_role: KnownRole) -> schemas.HeldRoleResponse:
+def _strongly_authenticated_at(own_session: PersonSession, now: datetime) -> datetime | None:
+    """Return when the member used a passkey or single sign-on, which sensitive routes ask about."""
+    if own_session.method == "code":
+        return None
+    if own_session.method == "demo":
+        # The demo's invented people have no passkeys, so they always count as having just used one.
+        return now
+    return own_session.opened_at
+
+
+def _describe_role(
+    tree: Tree, own_session: PersonSession, held_role: KnownRole
+) -> schemas.HeldRoleResponse:
     unit = tree.check_known(held_role.unit)
-    is_open = grant_covers_unit(tree, own.reach, held_role.unit)
+    is_granted_by_session = grant_covers_unit(tree, own_session.reach, held_role.unit)
     return from_attributes(
         schemas.HeldRoleResponse,
         held_role,
         unit_name=unit.name,
         unit_kind=unit.kind,
-        is_open=is_open,
+        is_open=is_granted_by_session,
     )

@@ -1,3 +1,9 @@
+"""Opens, finds and revokes members' sessions, and checks that a token's session is still valid.
+
+Every way of signing in ends in a Proof, from which `open_session` creates a session and a cookie.
+The browser then exchanges the cookie for short-lived access tokens, each for one unit.
+"""
+
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -29,6 +35,7 @@ class Proof:
     member_id: UUID
     method: Method
     reach: str | None = None
+    """The session grants the member's roles in this unit and below. With None, it grants none."""
     passkey_id: UUID | None = None
     is_own_device: bool = False
     opened_at: datetime | None = None
@@ -36,7 +43,8 @@ class Proof:
 
 
 def lock_member(session: Session, member_id: UUID) -> None:
-    """Take an advisory lock, so that a new passkey or session cannot race with a reset."""
+    """Take an advisory lock, so that a new passkey or session cannot race with its revocation."""
+    # A lock's key is a 64-bit number, so the random end of the id stands for the member.
     advisory_lock_by_hash(session, member_id.bytes[-7:])
 
 
@@ -49,6 +57,11 @@ def after_restore_condition(created_at: InstrumentedAttribute[datetime]) -> Colu
 
 
 def open_condition() -> ColumnElement[bool]:
+    """SQL condition: a session is still valid.
+
+    `ends_at` is when the session ends unless it is used again. Each use can postpone it, but never
+    beyond `expires_at`, which is fixed from the start.
+    """
     return (PersonSession.ends_at > clock.now()) & after_restore_condition(PersonSession.opened_at)
 
 
@@ -62,7 +75,7 @@ def open_session(
     opened = PersonSession(id=uuid4(), digest=digest(secret), **vars(proof))
     opened.opened_at = proof.opened_at or now
     opened.device = describe_device(headers.user_agent)
-    opened.use(now)
+    opened.use(now)  # Sets `used_at` and `ends_at`.
     session.add(opened)
     return COOKIE.header(settings, secret, opened.expires_at)
 
@@ -92,13 +105,21 @@ def choose_unit(
     """Choose the unit for a member's access token, among the units where they hold a role.
 
     This is the nearest one at or above `requested`, or else the highest. Only units within `reach`
-    are considered.
+    are considered, and None is returned if there is none. `roles` must list the highest unit first,
+    as `held_roles` does.
+
+    For example, Anna has roles in the district `skane` and in its branch `1280`. If she asks for
+    `1280`, she gets it. If she asks for the district's branch `1281`, or for no unit, she gets
+    `skane`.
     """
-    units = [
+    highest_first = [
         held_role.unit for held_role in roles if grant_covers_unit(tree, reach, held_role.unit)
     ]
-    above = [unit for unit in tree.path(requested) if unit in units] if requested else []
-    return next(iter(above or units), None)
+    requested_and_above = tree.path(requested) if requested else ()
+    for unit in requested_and_above:
+        if unit in highest_first:
+            return unit
+    return highest_first[0] if highest_first else None
 
 
 def check_caller(session: Session, caller: Caller) -> None:

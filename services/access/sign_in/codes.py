@@ -1,4 +1,11 @@
-"""Sign-in with a mailed code."""
+"""Sign-in with a mailed code.
+
+A request creates a SignInCode row for an e-mail address. The code itself is not stored, but is
+computed from the row's id and a secret key, both when it is mailed and when it is checked.
+
+The rate limits count per client, which is an IP address, and per e-mail address. `AddressOwners` is
+membership's answer about an e-mail address: its blind index, and the members who have it.
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -77,7 +84,10 @@ class VerifyResponse:
 COOKIE = Cookie("samtal_code")
 
 CLIENT_LIMIT = Limit("codes of a client", 60, timedelta(minutes=10))
-"""How many sign-in codes one IP address may request. It is high, as a meeting may share Wi-Fi."""
+"""How many sign-in codes one IP address may request. It is high, as a meeting may share Wi-Fi.
+
+The routes count this limit and GUESS_LIMIT themselves, before they call any other service.
+"""
 
 DAILY_CLIENT_LIMIT = Limit("codes of a client in a day", 500, timedelta(days=1))
 
@@ -92,44 +102,49 @@ ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
 """The hourly limit on sign-in codes to one e-mail address, from all IP addresses together."""
 
 
-def count_request(session: Session, settings: Config, address: AddressOwners) -> None:
-    """Count a request for a sign-in code against the rate limits, even for a non-member."""
-    DAILY_CLIENT_LIMIT.count(session, settings, client_address())
+def count_request(session: Session, settings: Config, mailbox: AddressOwners) -> None:
+    """Count a request for a sign-in code against the other limits, even for a non-member."""
+    ip_address = client_address()
+    DAILY_CLIENT_LIMIT.count(session, settings, ip_address)
     for limit in CLIENT_LIMITS_PER_ADDRESS:
-        limit.count(session, settings, f"{client_address()} {address.blind_index}")
-    ADDRESS_LIMIT.count(session, settings, address.blind_index)
+        limit.count(session, settings, f"{ip_address} {mailbox.blind_index}")
+    ADDRESS_LIMIT.count(session, settings, mailbox.blind_index)
 
 
 def create_code(
     session: Session,
     settings: Config,
     cookie: str,
-    address: AddressOwners,
+    mailbox: AddressOwners,
     language: Language = DEFAULT_LANGUAGE,
 ) -> SecretMessage:
+    """Store a request from the browser with `cookie`, and return the message with its code."""
     row = SignInCode(
-        id=uuid4(), sent_at=clock.now(), address=address.blind_index, browser=digest(cookie)
+        id=uuid4(), sent_at=clock.now(), address=mailbox.blind_index, browser=digest(cookie)
     )
     session.add(row)
+    hash_with_key = partial(keyed_hash, settings)
     return SecretMessage(
         id=row.id,
         kind="sign_in_code",
-        email=address.email,
+        email=mailbox.email,
         language=language,
-        secret=row.code(partial(keyed_hash, settings)),
+        secret=row.code(hash_with_key),
         expires_at=row.sent_at + LIFETIME,
     )
 
 
 def try_sign_in_code(
-    session: Session, settings: Config, cookie: str, address: AddressOwners, typed: str
+    session: Session, settings: Config, cookie: str, mailbox: AddressOwners, typed: str
 ) -> SignInCode | None:
     """Return the e-mail address's pending code that equals `typed`, or count a wrong guess.
 
-    A code works in any browser. `cookie` only reserves the last attempt for the browser that asked.
+    A code allows five attempts. Any browser may make the first four, but the fifth needs the
+    `cookie` of the browser that asked for the code. Otherwise a stranger who knows Anna's e-mail
+    address could keep her from signing in, by typing five wrong codes.
     """
-    address_condition = SignInCode.address == address.blind_index
-    own_condition = SignInCode.browser == digest(cookie)
+    address_condition = SignInCode.address == mailbox.blind_index
+    same_browser_condition = SignInCode.browser == digest(cookie)
     hash_with_key = partial(keyed_hash, settings)
     return try_code(
         session,
@@ -137,5 +152,5 @@ def try_sign_in_code(
         typed,
         hash_with_key,
         where=address_condition,
-        own_condition=own_condition,
+        own_condition=same_browser_condition,
     )

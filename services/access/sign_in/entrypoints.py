@@ -1,3 +1,13 @@
+"""The routes for signing in with a mailed code, a passkey or single sign-on, and for passkeys.
+
+Each way of signing in builds a Proof of who the member is, and `open_session` turns it into a
+session cookie. `headers.check_site()` refuses a request that another site made the browser send.
+
+A change of e-mail address or member number revokes the sessions that were opened before it. A Proof
+is therefore dated no later than the lookup on which it relies. Otherwise a session that is opened
+with the old address just after the change would survive.
+"""
+
 from collections.abc import Mapping
 from uuid import UUID
 
@@ -58,8 +68,9 @@ class SignInEntrypoints(AccessBase):
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
-        # Check this first, so that requests during an outage do not use up the e-mail address's
-        # limit.
+        # This raises Unavailable if the mail service is down. It comes before `count_request`, so
+        # that such a request does not use up the e-mail address's limit. If only the SMTP relay is
+        # down, the request goes on, and `status` tells the page that the code will be late.
         status = self.get_mail_status(MailStatusRequest(purpose="sign_in"))
         address = self.find_address_owners(body.email)
         cookie = codes.COOKIE.read(self.settings, headers) or new_token()
@@ -85,26 +96,26 @@ class SignInEntrypoints(AccessBase):
             code = codes.try_sign_in_code(session, self.settings, cookie, address, body.code)
         if code is None or not address.owners:
             raise wrong_code()
-        ids = [one.member_id for one in address.owners if body.member_id in (None, one.member_id)]
-        if not ids:
-            raise invalid("member_id", "Choose one of the people that the first response listed.")
-        if len(ids) > 1:
-            members = self.get_identities(ids, named=True)
-            people = [
-                codes.NamedMember(member_id=member.member_id, name=not_none(member.name))
-                for member in members
-            ]
-            return with_cookie(codes.VerifyResponse(is_signed_in=False, people=people), {})
+        # Members can share an e-mail address. The first response then lists them, and the page
+        # sends the code again with the `member_id` that the person chose.
+        member_ids = [owner.member_id for owner in address.owners]
+        if body.member_id is not None:
+            if body.member_id not in member_ids:
+                raise invalid(
+                    "member_id", "Choose one of the people that the first response listed."
+                )
+            member_ids = [body.member_id]
+        if len(member_ids) > 1:
+            return self._ask_which_member(member_ids)
         with self.database.transaction() as session:
-            if not session.scalar(
-                delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
-            ):
+            use_code = delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
+            if session.scalar(use_code) is None:  # Another request has just used it.
                 raise wrong_code()
-            for owner in (candidate for candidate in address.owners if candidate.has_bounced):
-                outbox.append(session, from_attributes(AddressConfirmed, owner))
-            # Date the session from when the code was sent, so that a concurrent change of e-mail
-            # address revokes it.
-            proof = Proof(ids[0], "code", opened_at=code.sent_at)
+            # The code arrived, so the e-mail address works, and its bounce flag can be cleared.
+            for owner in address.owners:
+                if owner.has_bounced:
+                    outbox.append(session, from_attributes(AddressConfirmed, owner))
+            proof = Proof(member_ids[0], "code", opened_at=code.sent_at)
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
 
@@ -116,9 +127,7 @@ class SignInEntrypoints(AccessBase):
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
-        # Date the session from before the check, so that a concurrent change of e-mail address
-        # revokes it.
-        opened_at = clock.now()
+        opened_at = clock.now()  # Before the lookup: see the module's docstring.
         proof = Proof(self.identify_joiner(body).member_id, "code", opened_at=opened_at)
         with self.database.transaction() as session:
             header = open_session(session, self.settings, headers, proof)
@@ -165,7 +174,8 @@ class SignInEntrypoints(AccessBase):
             (identity.name for identity in self.get_identities([member_id], named=True)), None
         )
         with self.database.transaction() as session:
-            self._reach_of_new_passkey(session)
+            # Refuse now if `add_own_passkey` would, before the browser creates a useless passkey.
+            self._authorise_new_passkey(session)
             existing = passkeys.list_passkeys(session, member_id)
             options = passkeys.registration_options(
                 session, self.settings.site, member_id, name or "Samtal", existing
@@ -178,7 +188,7 @@ class SignInEntrypoints(AccessBase):
     ) -> Passkey:
         """Add a passkey with the same access as this session. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
-        reach = self._reach_of_new_passkey(session)
+        reach = self._authorise_new_passkey(session)
         verified = passkeys.verify_registration(session, self.settings.site, body.credential)
         device = describe_device(headers.user_agent)
         return passkeys.add_passkey(session, member_id, reach, verified, device)
@@ -188,10 +198,11 @@ class SignInEntrypoints(AccessBase):
         self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
         """Remove one of the caller's passkeys and its sessions. Needs recent authentication."""
-        person = self._lock_confirmed(session)
+        person = self._lock_and_authenticate_caller(session)
         passkey = session.get(Passkey, passkey_id)
         if passkey is None or passkey.member_id != person.member_id:
             raise NotFound("You have no such passkey. It may have been removed already.")
+        # For example, a session for a branch may not remove a passkey for the whole district.
         if not grant_covers_unit(tree, person.reach, passkey.reach):
             raise Forbidden(
                 "That passkey opens higher roles. Sign in with one that does too.",
@@ -246,17 +257,30 @@ class SignInEntrypoints(AccessBase):
                 "single_sign_on", open_session(session, self.settings, headers, proof)
             )
 
-    def _lock_confirmed(self, session: Session) -> Person:
+    def _ask_which_member(self, member_ids: list[UUID]) -> RawResponse:
+        people = [
+            codes.NamedMember(member_id=member.member_id, name=not_none(member.name))
+            for member in self.get_identities(member_ids, named=True)
+        ]
+        return with_cookie(codes.VerifyResponse(is_signed_in=False, people=people), {})
+
+    def _lock_and_authenticate_caller(self, session: Session) -> Person:
+        """Lock the calling member, and require recent authentication and a valid session."""
         person = self.caller.require_person()
         self.caller.require_recent_auth()
         lock_member(session, person.member_id)
         check_caller(session, self.caller)
         return person
 
-    def _reach_of_new_passkey(self, session: Session) -> str:
-        person = self._lock_confirmed(session)
+    def _authorise_new_passkey(self, session: Session) -> str:
+        """Lock the caller, check that they may add a passkey, and return the passkey's reach.
+
+        The reach is the highest unit in which the caller's session grants a role.
+        """
+        person = self._lock_and_authenticate_caller(session)
         tree = self.units.tree(session)
-        reach = choose_unit(tree, person.reach, held_roles(session, tree, person.member_id), None)
+        roles = held_roles(session, tree, person.member_id)
+        reach = choose_unit(tree, person.reach, roles, requested=None)
         if reach is None:
             raise Forbidden("Passkeys are for roles, and this session opens none. Use a code.")
         return reach
@@ -281,9 +305,7 @@ class SignInEntrypoints(AccessBase):
         claims = provider.fetch_claims(parameters["code"], sign_in)
         claim = single_sign_on.read_member_claim(client, claims)
         single_sign_on.check_second_factor(client, claims)
-        # Date the session from before the lookup, so that a concurrent change of member number
-        # revokes it.
-        opened_at = clock.now()
+        opened_at = clock.now()  # Before the lookup: see the module's docstring.
         try:
             owner = self.find_single_sign_on_member(claim)
         except Unavailable:
@@ -292,7 +314,7 @@ class SignInEntrypoints(AccessBase):
             raise SignInFailed("no_member", owner.problem)
         is_own = sign_in.is_own_device
         return Proof(
-            owner.member_id, "single_sign_on", ROOT, is_own_device=is_own, opened_at=opened_at
+            owner.member_id, "single_sign_on", reach=ROOT, is_own_device=is_own, opened_at=opened_at
         )
 
 

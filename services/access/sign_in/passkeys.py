@@ -1,18 +1,21 @@
 """Passkeys: WebAuthn with discoverable credentials and user verification.
 
+Registering a passkey and signing in with one both take two requests. The first returns options with
+a random challenge, which is stored. In the second, the browser sends a credential that contains the
+challenge. The `webauthn` library verifies the credential against the challenge that it contains,
+and `_use_challenge` then checks that Samtal issued this challenge, and that it is unused.
+
 `site` is the origin at which people open the pages. Passkeys are bound to its host name.
 """
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Annotated, Any, NoReturn
+from typing import Annotated
 from urllib.parse import urlsplit
 from uuid import UUID, uuid4
 
-import cbor2
 import webauthn
 from sqlalchemy import BigInteger, ColumnElement, LargeBinary, String, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -31,6 +34,7 @@ from services.access.roles.holders import KnownRole
 from services.access.sessions.limits import Limit
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import lock_member, revoke_sessions
+from services.access.sign_in.cbor_checks import check_attestation, check_authenticator_data
 
 
 class Passkey(Base):
@@ -124,7 +128,7 @@ def add_passkey(
     """Store a verified credential. The caller must hold `lock_member`."""
     if len(list_passkeys(session, member_id)) >= MAX_PASSKEYS:
         raise Conflict("too_many_passkeys", f"You have {MAX_PASSKEYS} passkeys. Remove one first.")
-    count_own_action(session, "add_passkey", member_id)
+    count_own_action(session, "add_passkey", member_id)  # A daily rate limit.
     passkey = Passkey(
         id=uuid4(),
         member_id=member_id,
@@ -162,7 +166,7 @@ def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
         revoke_sessions(session, PersonSession.passkey_id.in_(ids))
 
 
-def remove_unused_passkeys(session: Session) -> None:
+def remove_former_officers_passkeys(session: Session) -> None:
     """Remove the passkeys of members who no longer hold a role, so a later role needs a new one."""
     earlier = clock.now() - GRACE_PERIOD
     recent_condition = KnownRole.held_condition() | (KnownRole.changed_at > earlier)
@@ -200,7 +204,7 @@ def verify_registration(session: Session, site: str, credential: str) -> Verifie
     """Verify a new passkey. Raises Invalid unless the credential answers an unused challenge."""
     with _as_invalid_credential():
         parsed = helpers.parse_registration_credential_json(credential)
-        _check_authenticator_data(_load_untagged(parsed.response.attestation_object)["authData"])
+        check_attestation(parsed.response.attestation_object)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
         verified = webauthn.verify_registration_response(
             credential=parsed,
@@ -234,7 +238,7 @@ def verify_authentication(session: Session, site: str, credential: str, passkey:
     """Verify a sign-in and return the passkey's new signature count, or raise Invalid."""
     with _as_invalid_credential():
         parsed = helpers.parse_authentication_credential_json(credential)
-        _check_authenticator_data(parsed.response.authenticator_data)
+        check_authenticator_data(parsed.response.authenticator_data)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
         verified = webauthn.verify_authentication_response(
             credential=parsed,
@@ -247,30 +251,6 @@ def verify_authentication(session: Session, site: str, credential: str, passkey:
         )
     _use_challenge(session, challenge)
     return verified.new_sign_count
-
-
-def _refuse_tag(*_: object) -> NoReturn:
-    raise ValueError("WebAuthn allows no CBOR tags.")
-
-
-def _load_untagged(data: bytes) -> Any:
-    """Decode CBOR, and refuse its tags, which the WebAuthn library would interpret.
-
-    One tag compiles a regular expression, which can block the process for a minute.
-    """
-    return cbor2.loads(data, semantic_decoders=defaultdict(lambda: _refuse_tag))
-
-
-def _check_authenticator_data(data: bytes) -> None:
-    """Raise an error unless the public key and the extensions are plain CBOR, without tags."""
-    # https://www.w3.org/TR/webauthn-3/#sctn-authenticator-data
-    has_credential = data[32] & 0x40
-    rest = data[55 + int.from_bytes(data[53:55]) :] if has_credential else data[37:]
-    # The added bytes make the items one array. The library finds the extensions by encoding the key
-    # again, so any other encoding would make it read from a place that was not checked.
-    items = _load_untagged(b"\x9f" + rest + b"\xff")
-    if b"".join(map(helpers.encode_cbor, items)) != rest:
-        raise ValueError("The CBOR is not in its shortest form.")
 
 
 def _host(site: str) -> str:

@@ -17,7 +17,7 @@ from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, open_condition
 from services.access.roles.holders import KnownRole, sync_roles
-from services.access.sign_in.passkeys import Passkey, remove_unused_passkeys
+from services.access.sign_in.passkeys import Passkey, remove_former_officers_passkeys
 
 TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1))])
 Travel = Callable[..., None]
@@ -72,7 +72,7 @@ def test_passkey_outlives_last_role_by_an_hour(session: Session, travel: Travel)
 
     def is_kept(**duration: int) -> bool:
         travel(**duration)
-        remove_unused_passkeys(session)
+        remove_former_officers_passkeys(session)
         return session.scalar(select(Passkey.id)) is not None
 
     assert is_kept(days=400)

@@ -9,7 +9,7 @@ import pytest
 from infra.localisation import clock
 from infra.localisation.clock import today
 from infra.security.scopes import SCOPES
-from services.access.roles.scopes import VOLUNTEER, scopes_of
+from services.access.roles.scopes import VOLUNTEER_SCOPE, scopes_of
 from tests.access.factories import ELSEWHERE, UNIT, Respondent
 from tests.conftest import System
 from tests.support.process import eventually
@@ -53,7 +53,7 @@ def test_answer_is_counted_after_member_transfer(respondent: Respondent) -> None
     assert respondent.system.call("GET", "campaign", path).json()["answers"] == 1
 
 
-@pytest.mark.parametrize("scopes", [VOLUNTEER, scopes_of(["chair"]), " ".join(SCOPES)])
+@pytest.mark.parametrize("scopes", [VOLUNTEER_SCOPE, scopes_of(["chair"]), " ".join(SCOPES)])
 def test_answering_requires_token_from_consultation_link(
     respondent: Respondent, scopes: str
 ) -> None:

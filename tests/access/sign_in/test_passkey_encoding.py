@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from webauthn.helpers import encode_cbor
 
 from infra.core.errors import Invalid
-from services.access.sign_in import passkeys
+from services.access.sign_in import cbor_checks, passkeys
 from tests.access.authenticator import Authenticator
 from tests.support.databases import new_database
 
@@ -48,6 +48,14 @@ def test_extensions_are_accepted_only_without_tags(session: Session) -> None:
         register(session, device)
     with pytest.raises(Invalid):
         sign_in(session, device, passkey)
+
+
+def test_cbor_must_be_in_its_shortest_form() -> None:
+    header = bytes(cbor_checks.HEADER_BYTES)
+    cbor_checks.check_authenticator_data(header + b"\x02")
+    two_in_two_bytes = b"\x18\x02"
+    with pytest.raises(ValueError, match="shortest form"):
+        cbor_checks.check_authenticator_data(header + two_in_two_bytes)
 
 
 def test_attestation_with_a_tag_is_refused(session: Session) -> None:

@@ -64,13 +64,14 @@ ICON_OF_KIND = {
     "thanks": "heart",
 }
 BACKGROUND_OF_ICON = {"users": "brand", "pen-line": "deep", "heart": "deep"}
-"""Units and petitions always have the same background. For other covers, the variant decides."""
+"""Units, petitions and thanks have a fixed background. For other covers, the variant decides."""
 
 FILE_NAME = re.compile(
     r"(?P<colour>[0-9a-f]{6})/(?P<icon>[a-z0-9-]+)/"
     rf"(?:(?P<layout>{'|'.join(LAYOUTS)})|preview)-(?P<variant>[0-{VARIANTS - 1}])"
     r"\.(?(layout)svg|png)"
 )
+"""Matches `b5122e/users/preview-0.png`, or an SVG that has a layout's name instead of `preview`."""
 HEADERS = {"Cache-Control": "max-age=86400", "Content-Security-Policy": "default-src 'none'"}
 ICONS_FILE = Path(__file__).resolve().parents[3] / "web/lib/lucide/icons.js"
 

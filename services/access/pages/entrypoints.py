@@ -33,6 +33,7 @@ from services.access.sessions.use_cases import check_caller
 class PageEntrypoints(Service):
     @classmethod
     def find_page(cls, path: str, settings: Config) -> RawResponse:
+        """Return the web application's page for a URL path that no route matches."""
         return files.web_files_of(settings).find_page(path, settings.map_tiles)
 
     @http("GET", "/web/<path:name>", None, logs_only_failures=True)

@@ -1,4 +1,9 @@
-"""The files of the web application, and the page that is served for each URL path."""
+"""The files of the web application, and the page that is served for each URL path.
+
+`web/` has no build step, so this module reads it once, and fills in the party's texts and settings.
+Most URLs get the frame, which is the one HTML page whose script shows the menu and loads a screen.
+The volunteers' page and the sign-in page are separate HTML files, without the frame.
+"""
 
 import hashlib
 import re
@@ -51,6 +56,8 @@ FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/si
 DEMO_PAGES = {"/demo/events": "demo/events/page.html", "/demo/catalogue": "demo/events/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
 MAIN_MODULE = "frame/main.js"
+MAP_ROUTE = "doors"
+"""The first segment of the URLs whose screens show a street map."""
 DEMO_BAR = "demo/bar.js"
 DEMO_TRANSLATIONS = '<link rel="preload" href="/web/demo/en.json" as="fetch" crossorigin>'
 
@@ -67,10 +74,8 @@ class WebFiles:
         """The files as responses, by their path in `web/`."""
         self.version = _version_of(self.by_name.values())
         """A hash of all files. Browsers cache the files under `/web/@<version>/` for good."""
-        prefixes = re.findall(r'path: "/([\w-]+)', text_of(self.by_name["routes.js"]))
-        public = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
-        self._route_prefixes = frozenset(prefixes + public)
-        self._find_frame = cache(self._build_frame)
+        self._route_prefixes = _find_route_prefixes(text_of(self.by_name["routes.js"]))
+        self._cached_frame = cache(self._build_frame)
 
     def read_translations(self, language: str) -> dict[str, str]:
         """Return the translations of the texts that the demo stores. Other sites have none."""
@@ -80,13 +85,16 @@ class WebFiles:
     def find_file(self, name: str) -> RawResponse:
         """Return a file of the web application, or raise NotFound.
 
-        If the name starts with `@<current version>/`, browsers may cache the file indefinitely.
+        A page asks for `frame/main.js` as `@<version>/frame/main.js`. If that is the current
+        version, browsers may cache the file indefinitely. With another version or none, they get
+        the current file too, but must revalidate it.
         """
-        version, _, rest = name.partition("/")
-        file = self.by_name.get(rest if version.startswith("@") else name)
+        is_versioned = name.startswith("@")
+        plain_name = name.partition("/")[2] if is_versioned else name
+        file = self.by_name.get(plain_name)
         if file is None:
             raise NotFound("The application has no such file.")
-        if version != f"@{self.version}":
+        if not name.startswith(f"@{self.version}/"):
             return file
         return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
 
@@ -102,28 +110,15 @@ class WebFiles:
         prefix = path.removeprefix("/").partition("/")[0]
         if path == "/" or prefix in self._route_prefixes:
             screen = find_screen(text_of(self.by_name["routes.js"]), path)
-            return self._find_frame(screen, tiles if prefix == "doors" else None)
-        return replace(self._find_frame(None, None), status=404, tag=None)
+            return self._cached_frame(screen, tiles if prefix == MAP_ROUTE else None)
+        return replace(self._cached_frame(None, None), status=404, tag=None)
 
     def _build_frame(self, screen: str | None, tiles: MapTiles | None) -> RawResponse:
         """Build the HTML page that can load any screen, and that preloads the module `screen`.
 
         The page's only external content can be map tiles.
         """
-        files = self.by_name
-        entries = [MAIN_MODULE, screen] if screen else [MAIN_MODULE]
-        if self.is_demo:
-            entries.append(DEMO_BAR)
-        names = dict.fromkeys(
-            name
-            for entry in entries
-            for name in list_modules(entry, lambda module: text_of(files[module]))
-        )
-        head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
-        sheets = {sheet for name in names for sheet in list_styles(name, text_of(files[name]))}
-        head += [f'<link rel="preload" href="/web/{n}" as="style">' for n in files if n in sheets]
-        if self.is_demo:
-            head.append(DEMO_TRANSLATIONS)
+        head = self._preload_tags(screen)
         policy = POLICY
         if tiles:
             head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
@@ -131,25 +126,55 @@ class WebFiles:
             # Leaflet writes HTML, which Trusted Types would refuse.
             policy = policy.partition("; require-trusted-types-for")[0]
             policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
-        page = text_of(files["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
+        page = text_of(self.by_name["frame/page.html"]).replace(
+            "</head>", "\n".join(head) + "</head>"
+        )
         page = page.replace('"/web/', f'"/web/@{self.version}/')
         headers = {**HEADERS, "Content-Security-Policy": policy}
         return RawResponse.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)
+
+    def _preload_tags(self, screen: str | None) -> list[str]:
+        """Return the tags that make a browser fetch a screen's modules and styles at once."""
+        entry_modules = [MAIN_MODULE, screen] if screen else [MAIN_MODULE]
+        if self.is_demo:
+            entry_modules.append(DEMO_BAR)
+        modules: list[str] = []
+        for entry_module in entry_modules:
+            modules += list_modules(entry_module, self._read_text)
+        tags = []
+        sheets: set[str] = set()
+        for module in dict.fromkeys(modules):  # Without duplicates.
+            tags.append(f'<link rel="modulepreload" href="/web/{module}">')
+            sheets.update(list_styles(module, self._read_text(module)))
+        # Order the sheets by name, so that every process builds the same page.
+        ordered_sheets = [name for name in self.by_name if name in sheets]
+        tags += [f'<link rel="preload" href="/web/{name}" as="style">' for name in ordered_sheets]
+        if self.is_demo:
+            tags.append(DEMO_TRANSLATIONS)
+        return tags
+
+    def _read_text(self, name: str) -> str:
+        return text_of(self.by_name[name])
+
+    def _read_body(self, path: Path, name: str) -> bytes:
+        """Read a file and fill in its placeholders. An HTML page also gets the programme."""
+        body = path.read_bytes()
+        if path.suffix in (".html", ".webmanifest") or name == WORKER:
+            body = _fill_in(body.decode()).encode()
+        if path.suffix == ".html":
+            # The volunteers' page gets only the basics, without the goals, fees and so on.
+            tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
+            tags += DEMO_TAG if self.is_demo else b""
+            body = body.replace(b"<title>", tags + b"<title>")
+        return body
 
     def _read_files(self) -> dict[str, RawResponse]:
         files = {}
         for path in sorted(FOLDER.rglob("*")):
             name = path.relative_to(FOLDER).as_posix()
             if path.suffix in CONTENT_TYPES and (self.is_demo or not name.startswith("demo/")):
-                body = path.read_bytes()
-                if path.suffix in (".html", ".webmanifest") or name == WORKER:
-                    body = _fill_in(body.decode()).encode()
-                if path.suffix == ".html":
-                    tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
-                    tags += DEMO_TAG if self.is_demo else b""
-                    body = body.replace(b"<title>", tags + b"<title>")
                 files[name] = RawResponse.tagged(
-                    body, CONTENT_TYPES[path.suffix], HEADERS, compress=True
+                    self._read_body(path, name), CONTENT_TYPES[path.suffix], HEADERS, compress=True
                 )
         if MAP.is_file():
             files[MAP.name] = RawResponse.tagged(
@@ -171,6 +196,17 @@ def web_files_of(settings: Config) -> WebFiles:
 
 def text_of(file: RawResponse) -> str:
     return cast("bytes", file.body).decode()
+
+
+def _find_route_prefixes(routes_source: str) -> frozenset[str]:
+    """Return the first segments of the URLs that the frame serves, such as `doors`.
+
+    `routes.js` spells most of them out, as in `path: "/doors"`. The paths that depend on the
+    party's language, such as `/avregistrera` for unsubscribing, come from ADDRESSES.
+    """
+    spelt_out = re.findall(r'path: "/([\w-]+)', routes_source)
+    translated = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
+    return frozenset(spelt_out + translated)
 
 
 def _fill_in(source: str) -> str:

@@ -1,7 +1,12 @@
+"""The routes of the public pages, which are rendered on the server and cached for a few seconds.
+
+Every route calls `_serve`. There, `choose_page` turns the URL into a PageKey, which is a method of
+Renderer with its arguments. The key says how to render the page, and finds it in the cache.
+"""
+
 import re
 from base64 import b64encode
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
@@ -27,8 +32,12 @@ from services.access.public_pages.wording import Wording, choose_language, choos
 CALL_TIMEOUT_SECONDS = 4.0
 """How long a page waits for a service, before it is shown without that service's part."""
 
-PATH = re.compile(r"([\w-]{0,100})(?:/([\w-]{1,100}))?")
-"""Matches the two segments after a page's name, without punctuation that mail programs add."""
+SEGMENTS = re.compile(r"([\w-]{0,100})(?:/([\w-]{1,100}))?")
+"""Matches up to two segments of a path, without the punctuation that mail programs add to a link.
+
+It matches any text, and a missing segment is "". For example, `1280/abc).` gives ("1280", "abc"),
+and `1280` gives ("1280", "").
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,6 +50,7 @@ class PublicPageEntrypoints(Service):
     page_rpc = RpcClient(CALL_TIMEOUT_SECONDS)
 
     def invalidate_caches(self) -> None:
+        """Drop the cached pages. The base class calls this when a client asks for `/freshness`."""
         self.page_cache.clear()
 
     @http("GET", ADDRESSES["meet"], None, logs_only_failures=True)
@@ -77,15 +87,25 @@ class PublicPageEntrypoints(Service):
         return self._serve("join", name, headers, parameters)
 
     def _serve(
-        self, address: str, path: str, headers: PageHeaders, parameters: Mapping[str, str]
+        self, section: str, path: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> RawResponse:
+        """Return the page at `path` within `section`, which is `meet`, `petition` or `join`."""
         chosen = parameters.get("lang")
-        languages = choose_language(chosen, headers.languages), choose_preview_language(chosen)
+        language = choose_language(chosen, headers.languages)
+        # A chat app asks for English when it fetches a link's preview, whoever will read it. The
+        # preview's language therefore ignores the request's header.
+        preview_language = choose_preview_language(chosen)
+        unit_or_petition, activity = SEGMENTS.findall(path)[0]
         with self.database.read_only() as session:
-            key = choose_page(self.unit_tree(session), address, *PATH.findall(path)[0])
-        with suppress(NotFound):
-            return self.page_cache.get((key, languages), partial(self._render, key, *languages))
-        return self.page_cache.get((MISSING, languages), partial(self._render, MISSING, *languages))
+            key = choose_page(self.unit_tree(session), section, unit_or_petition, activity)
+        try:
+            return self._get_cached(key, language, preview_language)
+        except NotFound:  # The activity or petition does not exist.
+            return self._get_cached(MISSING, language, preview_language)
+
+    def _get_cached(self, key: PageKey, language: str, preview_language: str) -> RawResponse:
+        render = partial(self._render, key, language, preview_language)
+        return self.page_cache.get((key, language, preview_language), render)
 
     def _render(self, key: PageKey, language: str, preview_language: str) -> RawResponse:
         with self.database.read_only() as session:
@@ -102,8 +122,9 @@ class PublicPageEntrypoints(Service):
             ask_campaign=lambda request: self._ask(LIST_PUBLIC_ACTIVITIES, request),
             ask_membership=lambda request: self._ask(GET_PUBLIC_DETAILS, request),
         )
-        render, arguments = key
-        html = render(renderer, *arguments)
+        renderer_method, arguments = key
+        html = renderer_method(renderer, *arguments)
+        # The content security policy must name the hash of the page's inline CSS.
         digest = b64encode(sha256(html.style.encode()).digest()).decode()
         policy = files.POLICY.replace("style-src 'self'", f"style-src 'self' 'sha256-{digest}'")
         headers = {**files.HEADERS, "Content-Security-Policy": policy, "Vary": "Accept-Language"}

@@ -30,6 +30,9 @@ from services.access.pages.branding import OrganisationResponse
 from services.access.pages.tints import text_colour_on
 from services.access.public_pages.wording import Wording
 
+NO_SUCH_PAGE = "There is no such page."
+FIRST_MILESTONE = 50
+
 
 @dataclass(frozen=True)
 class Html:
@@ -61,27 +64,31 @@ class Renderer:
 
     def render_branch(self, branch: Node) -> Html:
         found = self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
-        activities = found and found.items
+        # The template tells an empty calendar ([]) from one that could not be fetched (None).
+        activities = None if found is None else found.items
         details = self._ask_details(branch, activities or [])
         return self._render("branch", branch, details, activities=activities)
 
-    def render_activity(self, branch: Node | None, wanted: UUID) -> Html:
-        found = self.ask_campaign(PublicActivitiesRequest(activity_id=wanted))
-        if found is None or not found.items:
-            return self._render_away(found)
+    def render_activity(self, branch: Node | None, activity_id: UUID) -> Html:
+        found = self.ask_campaign(PublicActivitiesRequest(activity_id=activity_id))
+        if found is None:
+            return self._render_unavailable()
+        if not found.items:
+            raise NotFound(NO_SUCH_PAGE)
         [activity] = found.items
         branch = branch or find_branch(self.tree, activity.unit)
         details = self._ask_details(branch, found.items)
         return self._render("activity", branch, details, activity=activity)
 
-    def render_petition(self, wanted: UUID) -> Html:
-        details = self.ask_membership(PublicDetailsRequest(petition_id=wanted))
-        if details is None or not details.petitions:
-            return self._render_away(details)
+    def render_petition(self, petition_id: UUID) -> Html:
+        details = self.ask_membership(PublicDetailsRequest(petition_id=petition_id))
+        if details is None:
+            return self._render_unavailable()
+        if not details.petitions:
+            raise NotFound(NO_SUCH_PAGE)
         [petition] = details.petitions
         branch = find_branch(self.tree, petition.unit)
-        found = branch and self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
-        activity = found.items[0] if found and found.items else None
+        activity = self._ask_next_activity(branch) if branch else None
         return self._render("petition", branch, details, petition=petition, activity=activity)
 
     def render_join(self, branch: Node | None) -> Html:
@@ -94,10 +101,11 @@ class Renderer:
         unit = branch.code if branch else ROOT
         return self.ask_membership(PublicDetailsRequest(unit=unit, leader_ids=leader_ids))
 
-    def _render_away(self, answer: object) -> Html:
-        """Say that a service is down, or raise NotFound if it answered but found nothing."""
-        if answer is not None:
-            raise NotFound("There is no such page.")
+    def _ask_next_activity(self, branch: Node) -> PublicActivity | None:
+        found = self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
+        return found.items[0] if found and found.items else None
+
+    def _render_unavailable(self) -> Html:
         return self._render("away", status=503)
 
     def render_missing(self) -> Html:
@@ -126,6 +134,8 @@ class Renderer:
             has_details=details is not None,
         )
         if self.preview_wording.language != self.wording.language:
+            # Each template stores the tags for link previews in its variable `preview`. Run it once
+            # in the preview's language, and keep only that variable.
             reworded = context | {"wording": self.preview_wording, "t": self.preview_wording.text}
             context["translated_preview"] = vars(template.make_module(reworded))["preview"]
         return Html(template.render(context), style, status)
@@ -157,21 +167,34 @@ def find_branch(tree: Tree, code: str) -> Node | None:
     return next((node for node in nodes if node and node.kind == "branch" and node.open), None)
 
 
-def choose_page(tree: Tree, address: str, first: str, second: str) -> PageKey:
-    """Return the page that a URL's segments name. All spellings of a URL give the same key."""
-    if address == "petition":
-        wanted = _parse_id(first)
-        return (Renderer.render_petition, (wanted,)) if wanted else MISSING
-    branch = find_branch(tree, first)
-    if address == "join":
+def choose_page(tree: Tree, section: str, unit_or_petition: str, activity: str) -> PageKey:
+    """Return the page that a URL names. All spellings of a URL give the same key.
+
+    The last two arguments are the segments after the section's name, or "" where there is none:
+
+        /petition/<id>       a petition
+        /join, /join/1280    the form for joining, without or with a branch
+        /meet-us/1280/<id>   an activity
+        /meet-us/1280        a branch
+        /meet-us             the choice of branch, also for a unit that is in no branch (`skane`)
+    """
+    if section == "petition":
+        petition_id = _parse_id(unit_or_petition)
+        return (Renderer.render_petition, (petition_id,)) if petition_id else MISSING
+    unit_code = unit_or_petition
+    branch = find_branch(tree, unit_code)
+    if section == "join":
         return Renderer.render_join, (branch,)
-    if second:
-        wanted = _parse_id(second)
-        return (Renderer.render_activity, (branch, wanted)) if wanted else MISSING
+    if activity:
+        activity_id = _parse_id(activity)
+        return (Renderer.render_activity, (branch, activity_id)) if activity_id else MISSING
     if branch:
         return Renderer.render_branch, (branch,)
-    unit = find_unit(tree, first)
-    return (Renderer.render_choice, ()) if not first or (unit and unit.open) else MISSING
+    unit = find_unit(tree, unit_code)
+    is_open_unit = unit is not None and unit.open
+    if is_open_unit or not unit_code:
+        return Renderer.render_choice, ()
+    return MISSING
 
 
 def _parse_id(text: str) -> UUID | None:
@@ -183,10 +206,11 @@ def _parse_id(text: str) -> UUID | None:
 
 def next_milestone(count: int) -> int:
     """Return the round number that a petition's bar fills towards: 50, 100, 250, 500, 1000 …"""
-    power: int = 10 ** max(2, len(str(count)))
-    return next(
-        (milestone for milestone in (power // 4, power // 2) if milestone > max(count, 49)), power
-    )
+    if count < FIRST_MILESTONE:
+        return FIRST_MILESTONE
+    next_power_of_ten: int = 10 ** len(str(count))
+    milestones = (next_power_of_ten // 4, next_power_of_ten // 2, next_power_of_ten)
+    return min(milestone for milestone in milestones if milestone > count)
 
 
 @cache

@@ -1,4 +1,9 @@
-"""The branches' activities, from planning to attendance, and the party's yearly conference."""
+"""The branches' activities, from planning to attendance, and the party's yearly conference.
+
+`generate` invents the calendar. `planning` then creates each activity eight weeks ahead, and
+`reports` records its attendance afterwards. A Count whose name has a dot, such as
+`planning.open_activity`, is not a counter, but a commitment that the activity fulfils.
+"""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
@@ -12,12 +17,12 @@ from infra.programme.tree import ROOT
 from samtal.demo import annual_plan, people
 from samtal.demo.conversations import canvass_day, earlier_canvass_day
 from samtal.demo.members import Member
-from samtal.demo.plan import Branch, Plan, index_of_nearest, is_holiday
+from samtal.demo.plan import Branch, Plan, is_holiday
 from samtal.demo.profiles import FEATURED
 from samtal.demo.story_events import Count, Request, StoryEvent
 
 
-class Subject(NamedTuple):
+class Template(NamedTuple):
     """A kind of demo activity, and how many members and guests attend it in the demo branch."""
 
     kind: str
@@ -32,24 +37,25 @@ class Activity(NamedTuple):
     id: str
     branch: Branch
     day: date
-    subject: Subject
+    template: Template
 
 
 DECISION_MEETING = "decision_meeting"
-DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 8, 1, hour=11)
+DOORS = Template("door_knocking", "Dörrknackning", "Samling på torget", 8, 1, hour=11)
 DOOR_EVENING = DOORS._replace(members=10, hour=18)
-CIRCLE = Subject("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 7, 0)
-COFFEE = Subject("social", "Fika för nya medlemmar", "Föreningslokalen", 8, 3)
+CIRCLE = Template("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 7, 0)
+COFFEE = Template("social", "Fika för nya medlemmar", "Föreningslokalen", 8, 3)
+MEMBERS_MEETING = Template(DECISION_MEETING, "Medlemsmöte", "Folkets hus", 20, 0)
 EVENINGS = (
-    Subject("theme_meeting", "Öppet möte om skolan", "Folkets hus", 14, 16),
+    Template("theme_meeting", "Öppet möte om skolan", "Folkets hus", 14, 16),
     COFFEE,
-    Subject("union_meeting", "Facklig kväll om arbetsmiljö", "Sjukhuset", 8, 7),
-    Subject("language_evening", "Språkkafé", "Biblioteket", 4, 14),
-    Subject("theme_meeting", "Samtal om vården", "Kulturhuset", 12, 20),
-    Subject("study_circle", "Studiecirkel: vår kommun", "Föreningslokalen", 7, 2),
-    Subject("maths_help", "Mattehjälp", "Biblioteket", 3, 9),
-    Subject("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
-    Subject(DECISION_MEETING, "Medlemsmöte", "Folkets hus", 20, 0),
+    Template("union_meeting", "Facklig kväll om arbetsmiljö", "Sjukhuset", 8, 7),
+    Template("language_evening", "Språkkafé", "Biblioteket", 4, 14),
+    Template("theme_meeting", "Samtal om vården", "Kulturhuset", 12, 20),
+    Template("study_circle", "Studiecirkel: vår kommun", "Föreningslokalen", 7, 2),
+    Template("maths_help", "Mattehjälp", "Biblioteket", 3, 9),
+    Template("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
+    MEMBERS_MEETING,
 )
 DESCRIPTIONS = {
     "theme_meeting": "Vi börjar med fika, och pratar sedan i små grupper. Det vi kommer fram till "
@@ -70,6 +76,8 @@ SATURDAY = 5
 WEEK = timedelta(days=7)
 SERIES_COUNT = 6
 PLANNED_AHEAD = timedelta(days=56)
+MAX_YEARS_OF_GROWTH = 2
+NEW_MEMBER_DAYS = 120
 TO_REPORT = 2
 """How many of the demo branch's latest activities are left for visitors to report attendance."""
 
@@ -89,57 +97,92 @@ def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
 
 
 def usual_count(plan: Plan, branch: Branch, year: int) -> int:
-    """Return how many activities a branch holds in `year`, given its size and profile."""
-    growth = branch.profile.growth * min(2, year - plan.years[0])
-    usual = branch.profile.activities * sqrt(branch.size / 50)
-    luck = plan.luck(branch.code, "activities", year) / 100
-    return max(0, round(usual * luck**2) + growth)
+    """Return how many activities a branch holds in `year`, given its size and profile.
+
+    The profile gives the number for 50 members, and four times the members hold twice as many.
+    Luck changes that by up to about half, and the profile's yearly growth is then added.
+    """
+    for_size = branch.profile.activities * sqrt(branch.size / 50)
+    luck_factor = (plan.luck(branch.code, "activities", year) / 100) ** 2
+    growth = branch.profile.growth * min(MAX_YEARS_OF_GROWTH, year - plan.years[0])
+    return max(0, round(for_size * luck_factor) + growth)
 
 
 def generate(plan: Plan) -> list[Activity]:
     """Return the activities until the end of next year, sorted by day."""
-    activities = []
     years = (*plan.years, plan.today.year + 1)
+    activities: list[Activity] = []
     for year in years:
-        for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
-            subject = EVENINGS[(number * 2 // 3 + int(branch.is_demo)) % len(EVENINGS)]
-            weekday = TUESDAY
-            if branch.profile.knocks_doors and number % 3 == 1:
-                subject = DOORS
-                weekday = SATURDAY
-            activity_id = plan.id("meeting", branch.code, year, number)
-            activities.append(Activity(activity_id, branch, _next(weekday, day), subject))
-    # Only an activity that is over can be reported, so these are held by the day before the run.
+        activities += _regular_activities(plan, year)
+    # Only an activity that is over can be reported, so these end on the day before the first run.
     for branch, day in plan.recent_days(plan.day(-1)).items():
-        days = [activity.day if activity.branch is branch else date.max for activity in activities]
-        index = index_of_nearest(days, day)
-        activities[index] = activities[index]._replace(day=day, subject=COFFEE._replace(hour=14))
-    # The party always has an activity to show on 2 January.
-    activities += [
-        Activity(plan.id("new year", year), plan.branches[1], date(year, 1, 1), COFFEE)
-        for year in years
-    ]
-    # The visits in the demo branch's areas were made on these evenings.
-    evenings = (earlier_canvass_day(plan), canvass_day(plan))
-    activities += [
-        Activity(plan.id("canvass", day), plan.demo, day, DOOR_EVENING) for day in evenings
-    ]
-    # A branch with a programme officer always has something in its calendar.
-    for number, branch in enumerate(plan.branches[1:]):
+        _turn_nearest_into_coffee(activities, branch, day)
+    activities += [_new_years_coffee(plan, year) for year in years]
+    activities += _canvasses(plan)
+    activities += _coming_members_meetings(plan)
+    return sorted(_stagger(activities), key=lambda activity: activity.day)
+
+
+def _regular_activities(plan: Plan, year: int) -> Iterator[Activity]:
+    """Yield a year's Tuesday evenings. Where a branch knocks doors, every third is a canvass."""
+    for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
+        activity_id = plan.id("meeting", branch.code, year, number)
+        if branch.profile.knocks_doors and number % 3 == 1:
+            yield Activity(activity_id, branch, _next(SATURDAY, day), DOORS)
+        else:
+            yield Activity(activity_id, branch, _next(TUESDAY, day), _evening(branch, number))
+
+
+def _evening(branch: Branch, number: int) -> Template:
+    """Return the next of EVENINGS in rotation. The demo branch begins with the second.
+
+    The rotation takes two steps per three activities, so that canvasses make it skip no evening:
+    the activities 0, 2, 3 and 5 get the evenings 0, 1, 2 and 3.
+    """
+    first = 1 if branch.is_demo else 0
+    return EVENINGS[(first + number * 2 // 3) % len(EVENINGS)]
+
+
+def _turn_nearest_into_coffee(activities: list[Activity], branch: Branch, day: date) -> None:
+    """Replace the branch's activity that is nearest to `day` by afternoon coffee on that day.
+
+    This gives several districts an activity that was held, and reported, just before the first run.
+    """
+    indexes = [index for index, activity in enumerate(activities) if activity.branch is branch]
+    nearest = min(indexes, key=lambda index: abs(activities[index].day - day))
+    activities[nearest] = activities[nearest]._replace(day=day, template=COFFEE._replace(hour=14))
+
+
+def _new_years_coffee(plan: Plan, year: int) -> Activity:
+    """Return an activity on 1 January, so that the party's count is above zero from 2 January."""
+    first_other_branch = plan.branches[1]
+    return Activity(plan.id("new year", year), first_other_branch, date(year, 1, 1), COFFEE)
+
+
+def _canvasses(plan: Plan) -> list[Activity]:
+    """Return the two evenings on which the demo branch's volunteers visited its areas."""
+    days = (earlier_canvass_day(plan), canvass_day(plan))
+    return [Activity(plan.id("canvass", day), plan.demo, day, DOOR_EVENING) for day in days]
+
+
+def _coming_members_meetings(plan: Plan) -> Iterator[Activity]:
+    """Give each other branch with a programme officer a meeting, so that its calendar has one."""
+    other_branches = plan.branches[1:]
+    for number, branch in enumerate(other_branches):
         if "programme_officer" in branch.profile.roles:
             day = _next(THURSDAY, plan.day(12 + number % 12))
-            activities.append(Activity(plan.id("meeting", branch.code), branch, day, EVENINGS[-1]))
-    return sorted(_stagger(activities), key=lambda activity: activity.day)
+            yield Activity(plan.id("meeting", branch.code), branch, day, MEMBERS_MEETING)
 
 
 def _stagger(activities: list[Activity]) -> list[Activity]:
     """Start an activity earlier in the day if a later one in the list has its branch and hour."""
     slots: dict[tuple[str, date, int], Activity] = {}
     for activity in reversed(activities):
-        hour = activity.subject.hour
-        while (slot := (activity.branch.code, activity.day, hour)) in slots:
+        hour = activity.template.hour
+        while (activity.branch.code, activity.day, hour) in slots:
             hour -= 2
-        slots[slot] = activity._replace(subject=activity.subject._replace(hour=hour))
+        moved = activity._replace(template=activity.template._replace(hour=hour))
+        slots[activity.branch.code, activity.day, hour] = moved
     return list(reversed(slots.values()))
 
 
@@ -165,25 +208,25 @@ def planning(plan: Plan, activity: Activity, members: list[Member]) -> StoryEven
 
 def _body(plan: Plan, activity: Activity) -> dict[str, object]:
     day = activity.day
-    subject = activity.subject
-    starts_at = datetime.combine(day, time(subject.hour), clock.TIME_ZONE)
+    template = activity.template
+    starts_at = datetime.combine(day, time(template.hour), clock.TIME_ZONE)
     return {
         "id": activity.id,
         "unit": activity.branch.code,
-        "kind": subject.kind,
-        "title": subject.title,
-        "description": DESCRIPTIONS.get(subject.kind),
+        "kind": template.kind,
+        "title": template.title,
+        "description": DESCRIPTIONS.get(template.kind),
         "mode": "physical",
-        "place": subject.place,
+        "place": template.place,
         "starts_at": starts_at.isoformat(),
         "ends_at": (starts_at + timedelta(hours=2)).isoformat(),
-        **annual_plan.links(plan, subject.kind, day),
+        **annual_plan.links(plan, template.kind, day),
     }
 
 
 def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) -> list[Request]:
     """Return the members' sign-ups. An activity that is further in the future has fewer."""
-    usual = activity.subject.members * (1 - 0.8 * (activity.day - on) / PLANNED_AHEAD)
+    usual = activity.template.members * (1 - 0.8 * (activity.day - on) / PLANNED_AHEAD)
     staying = [member for member in members if not member.left_on]
     path = f"/activities/{activity.id}/signups"
     return [
@@ -199,15 +242,18 @@ def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) ->
 def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -> list[str]:
     """Return the ids of about `usual` members. Active and new members come most often."""
     current = [member for member in members if member.is_member_on(day)]
-    weights = [12 if m.is_active or (day - m.joined_on).days < 120 else 1 for m in current]
+    weights = []
+    for member in current:
+        is_new = (day - member.joined_on).days < NEW_MEMBER_DAYS
+        weights.append(12 if member.is_active or is_new else 1)
     drawn = rng.choices(current, weights, k=max(2, round(usual * rng.uniform(0.8, 1.4))))
     return sorted({member.id for member in drawn})
 
 
 def series(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Plan a weekly series that avoids the holidays. The first meeting has a waiting list."""
-    days = (_next(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
-    day = next(d for d in days if not any(is_holiday(d + n * WEEK) for n in range(SERIES_COUNT)))
+    first_days = (_next(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
+    day = next(first_day for first_day in first_days if not _series_meets_holiday(first_day))
     activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)
     body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
@@ -216,11 +262,15 @@ def series(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     yield StoryEvent(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
 
 
+def _series_meets_holiday(first_day: date) -> bool:
+    return any(is_holiday(first_day + week * WEEK) for week in range(SERIES_COUNT))
+
+
 def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
-    """Return the demo branch's coming activities that draw guests, as of the demo's first run."""
+    """Return the demo branch's coming activities with several guests, as of the first run."""
     last_day = plan.started_on + PLANNED_AHEAD
     coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
-    return [activity for activity in coming if activity.subject.guests > DOORS.guests]
+    return [activity for activity in coming if activity.template.guests > 1]
 
 
 def guests(plan: Plan, activities: list[Activity]) -> Iterator[StoryEvent]:
@@ -244,18 +294,25 @@ def guests(plan: Plan, activities: list[Activity]) -> Iterator[StoryEvent]:
 def reports(
     plan: Plan, activities: list[Activity], members: dict[Branch, list[Member]]
 ) -> Iterator[StoryEvent]:
-    """Yield attendance reports. The demo branch always lags TO_REPORT activities behind."""
-    own = [activity for activity in activities if activity.branch.is_demo]
-    delayed = {first.id: later.day for first, later in zip(own, own[TO_REPORT:], strict=False)}
+    """Yield an attendance report for each past activity, normally on the day after it.
+
+    The demo branch reports an activity only after its next TO_REPORT activities. A visitor
+    therefore always finds that many which still need a report.
+    """
+    in_demo = [activity for activity in activities if activity.branch.is_demo]
+    reported_after = {
+        activity.id: later.day
+        for activity, later in zip(in_demo, in_demo[TO_REPORT:], strict=False)
+    }
     for activity in activities:
-        _, branch, day, subject = activity
+        _, branch, day, template = activity
         if day >= plan.today:
             break
         rng = plan.random("report", activity.id)
         path = f"/activities/{activity.id}"
         size = 1 if branch.is_demo else 0.6
-        present = _draw_members(rng, members[branch], day, subject.members * size)
-        guests = round(subject.guests * size * rng.uniform(0.5, 1.5))
+        present = _draw_members(rng, members[branch], day, template.members * size)
+        guests = round(template.guests * size * rng.uniform(0.5, 1.5))
         steps = [
             Request("campaign", f"{path}/attendance", {"member_ids": present, "guests": guests})
         ]
@@ -264,11 +321,11 @@ def reports(
             steps.append(Request("campaign", f"{path}/evaluation", evaluation))
         changes = {"local_activities": 1, "participants": len(present), "guests": guests}
         changes["planning.open_activity"] = 1
-        if subject.kind == "union_meeting":
+        if template.kind == "union_meeting":
             changes["union.activity"] = 1
         counts = [Count(name, day, branch.path, change) for name, change in changes.items()]
-        reported_on = delayed.get(activity.id, day) + timedelta(days=1)
-        yield StoryEvent(reported_on, steps, [] if subject.kind == DECISION_MEETING else counts)
+        reported_on = reported_after.get(activity.id, day) + timedelta(days=1)
+        yield StoryEvent(reported_on, steps, [] if template.kind == DECISION_MEETING else counts)
 
 
 def conferences(plan: Plan) -> Iterator[StoryEvent]:

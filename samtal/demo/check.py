@@ -1,4 +1,12 @@
-"""Checks that the totals which the metrics service reports match the data that the demo sent."""
+"""Checks that the totals which the metrics service reports match the data that the demo sent.
+
+Each of the demo's events lists the Counts that it should cause. `Expected` adds them up by unit and
+year, and the `compare_` functions compare the sums with the goal boards.
+
+A goal that is a share is computed from three counters, as on_time / (due - waiting). For example,
+10 new members are due a welcome call. 6 were called on time, and 2 are waiting, which means that
+they have not been called but their deadline has not passed. The share is 6 / 8.
+"""
 
 import time
 from collections import Counter, defaultdict
@@ -30,19 +38,18 @@ STOCKS = (
 )
 """Counters that carry over to the next year. All other counters restart at 0."""
 
-WAITING_CHANGES = {
-    f"{kind}.{part}": (f"{kind}.waiting", sign)
-    for kind in ("member_education", "digital_introduction")
-    for part, sign in (("due", 1), ("on_time", -1))
-}
-"""How the counts of a course offer whose deadline has not passed change the number who wait."""
-
+NEW_MEMBER_COURSES = ("member_education", "digital_introduction")
 EDUCATIONS = ("member_education", "digital_introduction", "leader_education")
 SHARES = {
     "members_welcomed": "welcome_call",
     "local_participation": "panel",
     **{f"{kind}_offered": kind for kind in EDUCATIONS},
 }
+"""The goals that are shares, each with the prefix of its counters, as in `welcome_call.due`.
+
+The member panel has no deadline. For it, `due` counts those who answered, and `on_time` those who
+said that they take part.
+"""
 GOALS = (
     "members_recruited", "members_left", "members_total", "members_welcomed", "conversations",
     "local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers",
@@ -81,23 +88,48 @@ class Expected:
 
     def __init__(self, counts: Iterable[Count]) -> None:
         self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)
-        fulfilled: dict[tuple[str, Path], set[int]] = defaultdict(set)
-        first_waiting = clock.today() - timedelta(days=WELCOME_DAYS)
-        # A name in CATALOGUE is a commitment, which a unit fulfils once, or once a year.
-        for name, day, path, change in counts:
-            if name == WAITING and day < first_waiting:
-                continue
-            if name in WAITING_CHANGES and day >= clock.today():
-                waiting, sign = WAITING_CHANGES[name]
-                self._add(waiting, day.year, path, sign * change)
-            if name not in CATALOGUE:
-                self._add(name, day.year, path, change)
-            elif LEVELS[len(path) - 1] in CATALOGUE[name].levels:
-                fulfilled[name, path].add(day.year)
-        for (key, path), years in fulfilled.items():
-            for year in years if CATALOGUE[key].yearly else [min(years)]:
-                self._add("commitments_fulfilled", year, path, 1)
-                self._add("commitments_fulfilled", year + 1, path, -CATALOGUE[key].yearly)
+        years_fulfilled: dict[tuple[str, Path], set[int]] = defaultdict(set)
+        for count in counts:
+            if count.name in CATALOGUE:  # The name is a commitment's key.
+                years_fulfilled[count.name, count.path].add(count.on.year)
+            elif count.name == WAITING:
+                self._add_waiting_for_call(count)
+            else:
+                self._add(count.name, count.on.year, count.path, count.change)
+                self._add_waiting_for_offer(count)
+        for (key, path), years in years_fulfilled.items():
+            self._add_commitment(key, path, years)
+
+    def _add_waiting_for_call(self, count: Count) -> None:
+        """Add a Count of uncalled members, unless they joined so long ago that the call is late."""
+        if count.on >= clock.today() - timedelta(days=WELCOME_DAYS):
+            self._add(WAITING, count.on.year, count.path, count.change)
+
+    def _add_waiting_for_offer(self, count: Count) -> None:
+        """Derive how many new members wait for a course offer, from Counts dated by its deadline.
+
+        While the deadline has not passed, a member who is due an offer waits until they get it.
+        """
+        course, _, part = count.name.partition(".")
+        if course not in NEW_MEMBER_COURSES or count.on < clock.today():
+            return
+        if part == "due":
+            self._add(f"{course}.waiting", count.on.year, count.path, count.change)
+        elif part == "on_time":
+            self._add(f"{course}.waiting", count.on.year, count.path, -count.change)
+
+    def _add_commitment(self, key: str, path: Path, years: set[int]) -> None:
+        """Count a commitment that the unit `path[0]` fulfilled in `years`, if its level has it."""
+        commitment = CATALOGUE[key]
+        if LEVELS[len(path) - 1] not in commitment.levels:
+            return
+        if not commitment.yearly:
+            self._add("commitments_fulfilled", min(years), path, 1)
+            return
+        for year in years:
+            self._add("commitments_fulfilled", year, path, 1)
+            # The counter carries over to the next year, in which the commitment is open again.
+            self._add("commitments_fulfilled", year + 1, path, -1)
 
     def _add(self, name: str, year: int, path: Path, change: int) -> None:
         for unit in path:
@@ -144,17 +176,25 @@ def compare_units(client: Client, expected: Expected, plan: Plan) -> Iterator[Di
     for goal, year in product(GOALS, plan.years):
         path = f"/goals/{goal}/breakdown"
         for child in client.get("metrics", path, unit=ROOT, level="branch", year=year)["children"]:
-            if child["value"] != (value := expected.value(goal, child["unit"], year)):
+            value = expected.value(goal, child["unit"], year)
+            if child["value"] != value:
                 yield Difference(child["unit"], year, goal, child["value"], value)
 
 
 def _board(client: Client, expected: Expected, unit: str, year: int) -> Iterator[Difference]:
+    """Yield the numbers on one unit's goal board that differ from the expected ones."""
     board = client.get("metrics", "/goals", unit=unit, year=year)
     values = board["counters"] | {goal["key"]: goal["value"] for goal in board["goals"]}
+    # A goal's `split` has further numbers about it. For example, `took_part` in the split of
+    # `member_education_offered` is what the demo counts as `member_education.took_part`.
     for goal in board["goals"]:
         prefix = goal["key"].removesuffix("_offered")
         values |= {f"{prefix}.{part}": count for part, count in goal["split"].items()}
-    # The panel's sample is drawn by the service, so only the party's result is known.
-    for name in (*GOALS, *FIGURES, *(["local_participation"] if unit == ROOT else [])):
-        if values.get(name, 0) != (value := expected.value(name, unit, year)):
+    names = [*GOALS, *FIGURES]
+    if unit == ROOT:
+        # The panel's sample is drawn by the service, so only the party's result is known.
+        names.append("local_participation")
+    for name in names:
+        value = expected.value(name, unit, year)
+        if values.get(name, 0) != value:
             yield Difference(unit, year, name, values.get(name, 0), value)

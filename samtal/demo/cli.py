@@ -1,3 +1,5 @@
+"""The command `samtal demo`, which starts the services if necessary and fills them with data."""
+
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -71,7 +73,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
                 import_module("samtal.demo.run")
                 wait_until_ready(process, client, settings.home / LOG_FILE)
             separation.check_no_real_data(settings, client)
-            is_right = _fill(client, scale, seed, exits=exits)
+            is_right = _fill(client, scale, seed, is_unattended=exits)
             if process is not None and not exits:
                 _keep_serving(process, settings)
                 return
@@ -80,25 +82,28 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     sys.exit(0 if is_right else 1)
 
 
-def _fill(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
-    """Send the demo's data. Return whether all requests succeeded and the statistics match it."""
+def _fill(client: Client, scale: float | None, seed: int | None, *, is_unattended: bool) -> bool:
+    """Send the demo's data. Return whether all requests succeeded and the statistics match it.
+
+    An unattended run (`--exit`) serves as a test. It always checks every unit, and prints no tips.
+    """
     settings = client.settings
     today = clock.today()
     is_right = True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
-    begun = state.begin(settings.home, scale, seed, today, empty=empty)
-    if begun.progress < 1 or exits:
-        if not exits:
+    saved_state = state.begin(settings.home, scale, seed, today, empty=empty)
+    if is_unattended or not saved_state.is_filled:
+        if not is_unattended:
             click.echo(f"Open Samtal: {settings.site}")
             click.echo("You can look around while the demo is filled, which can take some minutes.")
+        # If the clock has been set back, the check must still expect the days that were sent.
+        last_day = max(today, saved_state.filled_until or today)
         run = import_module("samtal.demo.run")
-        is_right = run.fill(
-            client, begun, max(today, begun.filled_until or today), every_unit=exits
-        )
+        is_right = run.fill(client, saved_state, last_day, every_unit=is_unattended)
     click.echo(
         "The demo is complete." if is_right else "The demo is filled, with the faults above."
     )
-    if not exits:
+    if not is_unattended:
         click.echo(WHAT_TO_TRY.format(site=settings.site))
     return is_right
 
@@ -114,7 +119,8 @@ def _services(
         return
     preflight.check(settings, SERVICES)
     if not any(settings.home.glob("*.db")):
-        # A new folder has no real data. Mark it as a demo now, so that `tune_for_filling` applies.
+        # A new folder has no real data. Mark it as a demo before the services start, because they
+        # then skip waiting for the disk, which makes the filling faster.
         state.begin(settings.home, scale, seed, clock.today(), empty=True)
     with serving(settings, SAMTAL_MAIL_FROM=f"{PARTY_NAME} <hej@party.example>") as process:
         try:
@@ -126,14 +132,16 @@ def _services(
 
 
 def _check_installation(client: Client) -> None:
+    """Explain the problem if what answers at membership's address is not this installation."""
     try:
         client.get("membership", "/vocabulary")
     except Refused as refusal:
-        if refusal.is_from_samtal and refusal.status not in (UNAUTHORIZED, NOT_FOUND):
-            raise
-        other = "Another program"
-        if refusal.is_from_samtal and refusal.status == UNAUTHORIZED:
+        if not refusal.is_from_samtal or refusal.status == NOT_FOUND:
+            other = "Another program"
+        elif refusal.status == UNAUTHORIZED:  # It does not accept this installation's key.
             other = "Another installation of Samtal"
+        else:
+            raise
         raise click.ClickException(
             f"{other} answers at {client.address('membership')}. Stop it, or set "
             "SAMTAL_MEMBERSHIP_ADDRESS and those of the other services to free addresses, such as "

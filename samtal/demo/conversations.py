@@ -54,12 +54,15 @@ CAMPAIGN_DAYS = 60
 
 def canvass_day(plan: Plan) -> date:
     """Return the day of the latest canvass, which is over at whatever hour the demo first runs."""
-    return plan.working_day(-1)
+    return plan.day_avoiding_holidays(-1)
 
 
 def earlier_canvass_day(plan: Plan) -> date:
-    """Return the day of the canvass before it. An assignment can be backdated by only a week."""
-    return plan.working_day(-4)
+    """Return the day of the canvass before it.
+
+    It cannot be much earlier, because the API refuses an area assignment that is over a week old.
+    """
+    return plan.day_avoiding_holidays(-4)
 
 
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
@@ -78,30 +81,41 @@ def _talking_weight(day: date) -> float:
     return weight * (0.3 if days_left < 0 else 1 + 7 * math.exp(-days_left / 14))
 
 
-def campaign(plan: Plan, reports: list[StoryEvent]) -> Iterator[StoryEvent]:
-    """Yield a campaign that is half over, and the demo branch's workplaces.
-
-    The goals are about twice what `reports` give it by the first run, and no unit has met its goal.
-    """
+def campaign(plan: Plan, report_events: list[StoryEvent]) -> Iterator[StoryEvent]:
+    """Yield a campaign that is half over, with targets, and the demo branch's workplaces."""
     campaign_id = plan.id("campaign")
     body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
     term = {"starts_on": plan.day(-CAMPAIGN_DAYS), "ends_on": plan.day(CAMPAIGN_DAYS)}
     steps = [Request("campaign", "/campaigns", {**body, **term})]
     steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
-    names = [f"conversations.{arena}" for arena in OUTDOORS]
-    so_far = Counter[str]()
-    for name, day, path, change in (count for event in reports for count in event.counts):
-        if name in names and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
-            so_far[path[0]] += change
-    shares = plan.divide_by_size(2 * so_far.total(), seed=("campaign",))
-    goals = {branch: max(share, so_far[branch.code] * 3 // 2) for branch, share in shares.items()}
-    for unit, branches in {**plan.districts, plan.demo.code: [plan.demo]}.items():
-        goal = {"target": max(1, sum(goals[branch] for branch in branches))}
+    targets = _campaign_targets(plan, report_events)
+    branches_by_unit = plan.districts | {plan.demo.code: [plan.demo]}
+    for unit, branches in branches_by_unit.items():
+        goal = {"target": max(1, sum(targets[branch] for branch in branches))}
         steps.append(Request("campaign", f"/campaigns/{campaign_id}/goals/{unit}", goal, "PUT"))
     for name in WORKPLACES:
         workplace = {"id": plan.id("workplace", name), "unit": plan.demo.code, "name": name}
         steps.append(Request("campaign", "/workplaces", workplace))
     yield StoryEvent(plan.started_on, steps)
+
+
+def _campaign_targets(plan: Plan, report_events: list[StoryEvent]) -> dict[Branch, int]:
+    """Return each branch's target, so that the party is about halfway at the demo's first run.
+
+    Twice the campaign's conversations so far are divided among the branches by size. A branch that
+    is far ahead gets one and a half times its own result instead, so that none has met its target.
+    """
+    outdoor_counters = [f"conversations.{arena}" for arena in OUTDOORS]
+    so_far_by_branch = Counter[str]()
+    for event in report_events:
+        for name, day, path, change in event.counts:
+            if name in outdoor_counters and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
+                so_far_by_branch[path[0]] += change
+    shares = plan.divide_by_size(2 * so_far_by_branch.total(), seed=("campaign",))
+    return {
+        branch: max(share, so_far_by_branch[branch.code] * 3 // 2)
+        for branch, share in shares.items()
+    }
 
 
 def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEvent]:
@@ -114,8 +128,8 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEv
             branch: _split(rng, total, REPORT_SIZE if branch.is_demo else mean)
             for branch, total in yearly_totals(plan, year).items()
         }
-        counts = {branch: len(report_sizes) for branch, report_sizes in sizes.items()}
-        for day, branch, number in plan.schedule(counts, year, _talking_weight):
+        reports_per_branch = {branch: len(report_sizes) for branch, report_sizes in sizes.items()}
+        for day, branch, number in plan.schedule(reports_per_branch, year, _talking_weight):
             arenas = [a for a in ARENAS if branch.profile.knocks_doors or a not in OUTDOORS]
             (arena,) = rng.choices(arenas, [ARENAS[candidate] for candidate in arenas])
             if arena == "door" and branch.is_demo and canvass_day(plan) <= day <= plan.started_on:
@@ -141,6 +155,7 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEv
 
 
 def _split(rng: Random, total: int, mean: int) -> list[int]:
+    """Split a number of conversations into reports, and return the size of each."""
     sizes = []
     while total:
         sizes.append(min(total, rng.randint(mean // 2, mean * 3 // 2)))
@@ -153,5 +168,8 @@ def draw_topics(rng: Random) -> list[str]:
 
 
 def count_conversations(day: date, path: Path, arena: str, count: int) -> list[Count]:
-    names = ("conversations", f"conversations.{arena}", "campaign.run", "digital.use")
+    counters = ("conversations", f"conversations.{arena}")
+    # In the Swedish programme, any reported conversation fulfils these two commitments.
+    commitments = ("campaign.run", "digital.use")
+    names = (*counters, *commitments)
     return [Count(name, day, path, count) for name in names if count]

@@ -1,4 +1,8 @@
-"""The demo's courses and course sessions, and members' training offers and completions."""
+"""The demo's courses and course sessions, and members' training offers and completions.
+
+The goals for training are shares: of the members who are `due` an offer, how many got it `on_time`.
+The Counts here predict those two counters, and so repeat the rules in `docs/goals.md`.
+"""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
@@ -65,7 +69,9 @@ def _quarters(plan: Plan) -> list[date]:
 
 
 def _next_session(day: date) -> date:
-    return add_months(date(day.year, day.month - (day.month - 1) % 3, 20), 3)
+    """Return the 20th of the next quarter's first month, such as 20 April for 3 February."""
+    first_month_of_quarter = day.month - (day.month - 1) % 3
+    return add_months(date(day.year, first_month_of_quarter, 20), 3)
 
 
 def _expect(day: date, count: Count) -> StoryEvent:
@@ -79,38 +85,62 @@ def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator
 
 
 def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
+    """Yield the offers to new members. They count in the year of their deadline.
+
+    For example, Anna joins in October 2026, and is offered member education in November. Her
+    deadline is in April 2027, so she counts as both due and on time in 2027.
+    """
     for member in members:
         for kind, due_on, offered_on in _obligations(plan, member):
             due = Count(f"{kind}.due", due_on, member.path)
             yield _expect(member.joined_on, due)
             if offered_on is not None:
-                on_time = Count(f"{kind}.on_time", due_on, member.path, offered_on <= due_on)
+                change = 1 if offered_on <= due_on else 0
+                on_time = Count(f"{kind}.on_time", due_on, member.path, change)
                 yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
             elif member.left_on is not None:
+                # A member who leaves without an offer is no longer due one.
                 yield _expect(member.left_on, due._replace(change=-1))
 
 
 def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
+    """Yield the offers of leader education to elected members.
+
+    An elected member counts as due after six months in office, or from their offer if that comes
+    sooner. When their term expires, they are subtracted from both counters.
+    """
     expired_on = last_day_of_terms(plan) + timedelta(days=1)
-    # A member with several roles counts once, in the unit of the role that started first.
+    for held_role in _first_elected_roles(plan, roles):
+        due_from = add_months(held_role.started_on, 6) + timedelta(days=1)
+        offered_on = _day_of_leader_offer(plan, held_role)
+        if offered_on is not None:
+            due_from = min(due_from, offered_on)
+            offer = _offer(plan, held_role.member, LEADERS, offered_on)
+            on_time = Count(f"{LEADERS}.on_time", offered_on, held_role.path)
+            yield StoryEvent(offered_on, [offer], [on_time])
+            yield _expect(expired_on, on_time._replace(on=expired_on, change=-1))
+        if due_from < expired_on:
+            due = Count(f"{LEADERS}.due", due_from, held_role.path)
+            yield _expect(due_from, due)
+            yield _expect(expired_on, due._replace(on=expired_on, change=-1))
+
+
+def _first_elected_roles(plan: Plan, roles: list[HeldRole]) -> list[HeldRole]:
+    """Return each member's earliest elected role, in whose unit alone the member counts."""
     latest_first = sorted(roles, key=lambda role: (role.started_on, role.id_in(plan)), reverse=True)
-    for held_role in {role.member.id: role for role in latest_first if role.is_elected}.values():
-        counted_from = add_months(held_role.started_on, 6) + timedelta(days=1)
-        if day := _day_of_leader_offer(plan, held_role):
-            counted_from = min(counted_from, day)
-            count = Count(f"{LEADERS}.on_time", day, held_role.path)
-            yield StoryEvent(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
-            yield _expect(expired_on, Count(count.name, expired_on, count.path, -1))
-        if counted_from < expired_on:
-            due = Count(f"{LEADERS}.due", counted_from, held_role.path)
-            yield _expect(counted_from, due)
-            yield _expect(expired_on, Count(due.name, expired_on, due.path, -1))
+    earliest_by_member = {}
+    for held_role in latest_first:
+        if held_role.is_elected:
+            earliest_by_member[held_role.member.id] = held_role  # Replaces any later role.
+    return list(earliest_by_member.values())
 
 
 def _day_of_leader_offer(plan: Plan, held_role: HeldRole) -> date | None:
     """Return the day of an officer's offer, if any. The visitor is left to invite the auditor."""
     is_recent = held_role.started_on >= plan.first_day
-    if is_recent or held_role.title == AUDITOR or not held_role.member.branch.profile.knocks_doors:
+    # The branches that knock no doors are the demo's weak ones, which also neglect training.
+    is_in_weak_branch = not held_role.member.branch.profile.knocks_doors
+    if is_recent or is_in_weak_branch or held_role.title == AUDITOR:
         return None
     return plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
 
@@ -158,12 +188,15 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     # New members are too few to give many districts a recent completion.
     active = {member.branch: member for member in members if member.is_active}
     for year in plan.years:
-        for branch, day in plan.days_before_first_visit(year).items():
+        for branch, day in plan.busy_days(year).items():
             yield _completion(plan, active[branch], INTRODUCTION, day, day)
 
 
 def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> StoryEvent:
-    """Return a completion. It counts for the party, which holds the course, unless self-paced."""
+    """Return a completion, which counts for the unit that held the course session.
+
+    That is the party. The self-study introduction has no such unit, and counts for the member's.
+    """
     body = {"id": plan.id("completion", member.id, kind, day), "completed_on": day}
     item = BatchItem("training", "/completions/batch", body | _seat(plan, member, kind, offered_on))
     path = member.path if kind == INTRODUCTION else (ROOT,)
@@ -177,7 +210,7 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """
     not_enrolled = [member.id for member in members if not member.is_recruit and not member.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:
-        starts_at = datetime.combine(plan.working_day(offset), time(18), clock.TIME_ZONE)
+        starts_at = datetime.combine(plan.day_avoiding_holidays(offset), time(18), clock.TIME_ZONE)
         session_id = plan.id("own session", offset)
         body = {
             "id": session_id,

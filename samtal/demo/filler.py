@@ -64,7 +64,7 @@ class Filler:
             for stage, stage_tasks in zip(stages, tasks, strict=True):
                 if stage_tasks:
                     self._progress.begin(stage.title)
-                    for service in stage.after:
+                    for service in stage.waits_for:
                         wait_for_events(self._client, service)
                     list(pool.map(self._run, stage_tasks))
         finally:

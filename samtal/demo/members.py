@@ -1,4 +1,11 @@
-"""Members and prospects: who joins, who is called, and who leaves."""
+"""Members and prospects: who joins, who is called, and who leaves.
+
+`generate` invents each member's whole story in advance, including the day on which they will leave.
+The other functions turn it into requests. The earlier members joined before the demo's first year,
+and count as imported. Those who join later are recruits.
+
+Keep the order in which random numbers are drawn, or the same seed gives different data.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -36,8 +43,15 @@ LATEST_JOINING_DAYS = (-1, -3, -6)
 
 WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
-"""The counter of uncalled new members. Only its last WELCOME_DAYS are read, so late calls need
-not be subtracted."""
+"""The counter of new members who have not been called, dated by the day on which they joined.
+
+The check reads only its last WELCOME_DAYS. A late call therefore need not subtract from it.
+"""
+
+MIN_EARLIER_MEMBERSHIP_DAYS = 500
+MEAN_EARLIER_MEMBERSHIP_YEARS = 9
+MAX_EARLIER_MEMBERSHIP_YEARS = 40
+WITHOUT_EMAIL_EVERY = 12
 
 INVOICE_DAYS = 45
 """How long before New Year the fee for a calendar year is invoiced."""
@@ -47,6 +61,7 @@ UNPAID_SHARE = 0.06
 LAPSED_EVERY = 40
 """One in this many of the demo branch's earlier members has stopped paying over a year ago."""
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
+"""Calls about unpaid fees, as (days from the demo's first run, answer), the earliest first."""
 WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
 """Prospects who have not joined, as (days from the demo's first run, answer when asked to join)."""
 
@@ -77,13 +92,16 @@ class Member:
 
 
 def generate(plan: Plan) -> list[Member]:
-    """Return all the demo's members, including those who will join later this year."""
+    """Return all the demo's members, including those who will join later this year.
+
+    The list has the earlier members of each branch in turn, beginning with the demo branch, and
+    then the recruits. Within a branch, the active members come first.
+    """
     rng = plan.random("members")
     members: list[Member] = []
     for branch in plan.branches:
         for number in range(branch.size):
-            days = 500 + int(min(40, rng.expovariate(1 / 9)) * 365)
-            member = _draw(plan, rng, len(members), branch, plan.first_day - timedelta(days))
+            member = _draw_member(plan, rng, len(members), branch, _draw_earlier_joining(plan, rng))
             if number < (ACTIVE_IN_DEMO if branch.is_demo else ACTIVE):
                 member.is_active = True
                 member.left_on = None
@@ -96,9 +114,20 @@ def generate(plan: Plan) -> list[Member]:
         days_and_branches = plan.schedule(yearly_new_members(plan, year), year, _joining_weight)
         joins += [(day, branch) for day, branch, _ in days_and_branches]
     for day, branch in joins:
-        members.append(_draw(plan, rng, len(members), branch, day))
+        members.append(_draw_member(plan, rng, len(members), branch, day))
     _give_contacts(plan, members)
+    _make_duplicates(earlier_in_demo(plan, members))
     return members
+
+
+def earlier_in_demo(plan: Plan, members: list[Member]) -> list[Member]:
+    """Return the demo branch's earlier members, with whom the list from `generate` begins."""
+    return members[: plan.demo.size]
+
+
+def _draw_earlier_joining(plan: Plan, rng: Random) -> date:
+    years = min(MAX_EARLIER_MEMBERSHIP_YEARS, rng.expovariate(1 / MEAN_EARLIER_MEMBERSHIP_YEARS))
+    return plan.first_day - timedelta(days=MIN_EARLIER_MEMBERSHIP_DAYS + int(years * 365))
 
 
 def yearly_new_members(plan: Plan, year: int) -> dict[Branch, int]:
@@ -114,34 +143,51 @@ def _joining_weight(day: date) -> float:
     return 1.6 if is_campaign or (day.month, day.day) < (1, 15) else 1.0
 
 
-def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date) -> Member:
+def _draw_member(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date) -> Member:
     is_recruit = joined_on >= plan.first_day
-    profile = branch.profile
-    sources = SOURCES if profile.knocks_doors else SOURCES_WITHOUT_DOORS
-    source = rng.choices(list(sources), list(sources.values()))[0] if is_recruit else "import"
-    leaving = UNWELCOMED_LEAVING if is_recruit and not profile.welcomes else profile.leaving
-    years = rng.expovariate(leaving)
-    left_on = None
-    if years < LEAVING_HORIZON_YEARS:
-        start = joined_on + timedelta(days=40) if is_recruit else plan.first_day
-        left_on = start + timedelta(days=3 + int(years * 365))
-    path = branch.path
-    if branch.is_demo:
-        for code, (_, share) in ASSOCIATIONS.items():
-            if rng.random() < share:
-                path = (code, *branch.path)
+    source = _draw_source(rng, branch) if is_recruit else "import"
+    left_on = _draw_departure(plan, rng, branch, joined_on)
+    path = _draw_unit(rng, branch)
     person = people.draw(rng, joined_on, new=is_recruit)
     paid_until = _paid(plan, rng, joined_on)
     (reason,) = rng.choices(list(REASONS), list(REASONS.values()))
     if left_on is not None:
+        # Everybody pays for their first year, and so cannot leave in it for an unpaid fee.
         if reason == "unpaid" and left_on.year <= _end_of_fee_year(joined_on).year:
             reason = "own_request"
-        paid_until = min(paid_until, date(left_on.year - (reason == "unpaid"), 12, 31))
+        last_paid_year = left_on.year - 1 if reason == "unpaid" else left_on.year
+        paid_until = min(paid_until, date(last_paid_year, 12, 31))
     member_id = plan.id("member", number)
     member = Member(member_id, person, branch, path, joined_on, source, paid_until, left_on, reason)
     if source in ("conversation", "activity") and rng.random() < (0.7 if branch.is_demo else 0.1):
         member.prospect_id = plan.id("prospect", number)
     return member
+
+
+def _draw_source(rng: Random, branch: Branch) -> str:
+    sources = SOURCES if branch.profile.knocks_doors else SOURCES_WITHOUT_DOORS
+    return rng.choices(list(sources), list(sources.values()))[0]
+
+
+def _draw_departure(plan: Plan, rng: Random, branch: Branch, joined_on: date) -> date | None:
+    """Return the day on which a member leaves, or None if that is too far ahead to matter."""
+    is_recruit = joined_on >= plan.first_day
+    is_unwelcomed = is_recruit and not branch.profile.welcomes
+    years = rng.expovariate(UNWELCOMED_LEAVING if is_unwelcomed else branch.profile.leaving)
+    if years >= LEAVING_HORIZON_YEARS:
+        return None
+    earliest = joined_on + timedelta(days=40) if is_recruit else plan.first_day
+    return earliest + timedelta(days=3 + int(years * 365))
+
+
+def _draw_unit(rng: Random, branch: Branch) -> Path:
+    """Return the path of a member's unit. Only the demo branch has associations."""
+    path = branch.path
+    if branch.is_demo:
+        for code, (_, share) in ASSOCIATIONS.items():
+            if rng.random() < share:
+                path = (code, *branch.path)
+    return path
 
 
 def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
@@ -165,7 +211,7 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
         needs_email = member.is_active or (
             member.branch.is_demo and member.joined_on < plan.day(-180)
         )
-        if needs_email or number % 12:
+        if needs_email or number % WITHOUT_EMAIL_EVERY != 0:
             member.person["email"] = people.address_of(member.person["name"], number)
     called = [
         member for member in members if member.branch.is_demo or member.joined_on > plan.day(-45)
@@ -179,12 +225,14 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
     newest = sorted(in_demo, key=lambda member: member.joined_on, reverse=True)
     for member, phone in zip(newest, people.MOBILE_NUMBERS[10:60], strict=False):
         member.person["phone"] = phone
-    # Two people are registered twice, for the screen of duplicates.
-    ordinary = [
-        member.person for member in members[ACTIVE_IN_DEMO : plan.demo.size] if not member.left_on
-    ]
-    for first, second in zip(ordinary[:2], ordinary[2:], strict=False):
-        second |= {key: first[key] for key in ("name", "birth_date")}
+
+
+def _make_duplicates(members: list[Member]) -> None:
+    """Give two pairs of members the same name and date of birth, for the screen of duplicates."""
+    ordinary = [member.person for member in members if not member.is_active and not member.left_on]
+    for original, duplicate in zip(ordinary[:2], ordinary[2:4], strict=False):
+        duplicate["name"] = original["name"]
+        duplicate["birth_date"] = original["birth_date"]
 
 
 def join(member: Member) -> StoryEvent:
@@ -208,11 +256,12 @@ def join(member: Member) -> StoryEvent:
 
 def departures(members: list[Member]) -> Iterator[StoryEvent]:
     for member in members:
-        if (day := member.left_on) is not None:
+        day = member.left_on
+        if day is not None:
             body = {"left_on": day, "reason": member.reason}
             counts = [
                 Count("members_total", day, member.path, -1),
-                Count("members_left", day, member.path, member.reason != "death"),
+                Count("members_left", day, member.path, 0 if member.reason == "death" else 1),
             ]
             yield StoryEvent(
                 day, [Request("membership", f"/members/{member.id}/leave", body)], counts
@@ -231,8 +280,14 @@ def calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
             counts = [Count(name, member.joined_on, member.path, n) for name, n in changes.items()]
             steps = [_call(plan, member, day, "reached")]
             yield StoryEvent(day, steps, counts if days <= WELCOME_DAYS else [])
-    overdue_on = plan.day(-3 - PROGRAMME.fees.grace_days)
-    unpaid = [m for m in members[: plan.demo.size] if m.paid_until < overdue_on and not m.left_on]
+    # Call only members whose grace period was already over on the day of the first call.
+    first_call_offset, _ = FEE_CALLS[0]
+    overdue_on = plan.day(first_call_offset - PROGRAMME.fees.grace_days)
+    unpaid = [
+        member
+        for member in earlier_in_demo(plan, members)
+        if member.paid_until < overdue_on and not member.left_on
+    ]
     for member, (offset, answer) in zip(unpaid, FEE_CALLS, strict=False):
         yield StoryEvent(plan.started_on, [_call(plan, member, plan.day(offset), answer)])
 
@@ -248,7 +303,9 @@ def prospects(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
         if member.prospect_id is not None:
             day = member.joined_on - timedelta(days=9)
             person = {**member.person, "id": member.prospect_id, "source": member.source}
-            yield _prospect(plan, person, member.path, day, "joined")._replace(on=member.joined_on)
+            event = _prospect(plan, person, member.path, day, "joined")
+            # The request says that the prospect has joined, so it is not sent before that day.
+            yield event._replace(on=member.joined_on)
     rng = plan.random("prospects")
     phones = reversed(people.MOBILE_NUMBERS)
     for branch in plan.featured:

@@ -44,6 +44,7 @@ AGREEMENTS = (
 """Help that a district has promised: (branch, text, start, end), in days from the first run."""
 
 ENDED_AFTER_DAYS = 30
+"""An agreement is marked as ended if it ran out more than this long before the first run."""
 
 
 def units(plan: Plan) -> Iterator[StoryEvent]:
@@ -87,6 +88,7 @@ def _name_party(client: Client) -> None:
 def _set_contact_addresses(plan: Plan, client: Client) -> None:
     for code, email in ((ROOT, "kansliet@example.org"), (plan.demo.code, "styrelsen@example.org")):
         path = f"/units/{code}/contact-address"
+        # A unit without its own address inherits one. `unit` says whose address was returned.
         if client.get("membership", path)["unit"] != code:
             client.put("membership", path, {"email": email})
 
@@ -117,6 +119,13 @@ def party_targets(plan: Plan, year: int) -> dict[str, int]:
 
 def targets(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events that set each goal's starting value (baseline) and yearly targets."""
+    yield from _baselines(plan)
+    yield from _yearly_targets(plan)
+    yield from _first_activity_targets(plan)
+
+
+def _baselines(plan: Plan) -> Iterator[StoryEvent]:
+    """Scale the party's BASELINES to the size of the demo branch, its district and the party."""
     for (key, figure), unit in product(BASELINES.items(), plan.demo.path):
         members = sum(branch.size for branch in plan.branches if unit in branch.path)
         value = max(1, round(figure * members / MEMBERS))
@@ -124,21 +133,32 @@ def targets(plan: Plan) -> Iterator[StoryEvent]:
         path = f"/targets/{plan.first_day.year}/{unit}"
         body = {"key": key, "baseline": baseline}
         yield StoryEvent(plan.first_day, [Request("metrics", path, {"goals": [body]}, "PATCH")])
+
+
+def _yearly_targets(plan: Plan) -> Iterator[StoryEvent]:
     for year in (*plan.years, plan.today.year + 1):
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
         steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
         yield StoryEvent(date(year - 1, 1, 1), steps)
-    # A target normally follows from the year before, but the first two years have no complete one.
-    for year in plan.years[:2]:
-        counts: Counter[str] = Counter()
+
+
+def _first_activity_targets(plan: Plan) -> Iterator[StoryEvent]:
+    """Set the targets for local activities in the demo's first two years.
+
+    By default, a unit's target is its result from the year before, plus one. The demo has complete
+    results only from its second year, so until then it sets what that rule would have given.
+    """
+    first_year, second_year = plan.years[:2]
+    for year in (first_year, second_year):
+        held_year_before: Counter[str] = Counter()
         for branch in activities.yearly_counts(plan, year):
-            counts.update(
-                dict.fromkeys(branch.path, activities.usual_count(plan, branch, year - 1))
-            )
-        for unit, usual in counts.items():
-            steps = [_target("local_activities", year, unit, usual + 1 if usual else 0)]
-            if year == plan.years[1]:
-                # Otherwise the target would carry over.
+            held = activities.usual_count(plan, branch, year - 1)
+            for unit in branch.path:
+                held_year_before[unit] += held
+        for unit, held in held_year_before.items():
+            steps = [_target("local_activities", year, unit, held + 1 if held else 0)]
+            if year == second_year:
+                # A target that was set carries over to later years. None restores the default.
                 change = {"key": "local_activities", "target": None}
                 path = f"/targets/{year + 1}/{unit}"
                 steps.append(Request("metrics", path, {"goals": [change]}, "PATCH"))
@@ -146,7 +166,10 @@ def targets(plan: Plan) -> Iterator[StoryEvent]:
 
 
 def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
-    """Divide each year's targets among the districts and their branches, by size."""
+    """Divide each year's targets among the districts and their branches, by size.
+
+    The target for members in all is divided only from the year of the demo's first run.
+    """
     sizes = {branch.code: branch.size for branch in plan.branches}
     for year in plan.years:
         day = date(year, 1, 1)
@@ -179,6 +202,7 @@ def _parts(key: str, year: int, unit: str, parts: Mapping[str, int]) -> Request:
 
 def commitments(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events in which units tick off commitments (duties set by the party)."""
+    # The units that tick any off, as (level, path, share of their commitments).
     reporting: list[tuple[str, Path, float]] = [
         ("party", (ROOT,), 0.85),
         *(("district", (district, ROOT), 0.2) for district in plan.districts),
@@ -186,7 +210,8 @@ def commitments(plan: Plan) -> Iterator[StoryEvent]:
     ]
     for unit_kind, path, share in reporting:
         for kind in CATALOGUE.values():
-            if kind.fact is not None or unit_kind not in kind.levels:
+            is_detected_automatically = kind.fact is not None
+            if is_detected_automatically or unit_kind not in kind.levels:
                 continue
             for year in plan.years if kind.yearly else plan.years[:1]:
                 rng = plan.random(path[0], kind.key, year)
@@ -199,14 +224,15 @@ def commitments(plan: Plan) -> Iterator[StoryEvent]:
 
 def agreements(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the demo events in which a district promises help to branches that need support."""
-    for unit, text, first, last in AGREEMENTS:
+    for unit, text, start_offset, end_offset in AGREEMENTS:
         agreement_id = plan.id("follow-up", text)
-        agreed_on = plan.day(first)
-        until = plan.day(last)
+        agreed_on = plan.day(start_offset)
+        until = plan.day(end_offset)
         body = {"id": agreement_id, "unit": unit, "agreed_on": agreed_on, "until": until}
         steps = [Request("membership", "/support-agreements", {**body, "text": text})]
-        if last < -ENDED_AFTER_DAYS:
+        if end_offset < -ENDED_AFTER_DAYS:
             path = f"/support-agreements/{agreement_id}/end"
             steps.append(Request("membership", path, {"ended_on": until}))
-        count = Count("organise.weak_areas", agreed_on, plan.demo.path[1:])
+        # The branches are in the demo branch's district, which thereby fulfils a commitment.
+        count = Count("organise.weak_areas", agreed_on, (plan.demo.district, ROOT))
         yield StoryEvent(plan.started_on, steps, [count])

@@ -1,4 +1,9 @@
-"""The demo's parameters and branches, and how yearly totals are spread over branches and days."""
+"""The demo's parameters and branches, and how yearly totals are spread over branches and days.
+
+A visitor must always find recent numbers on the screens, although the yearly counters start from
+zero at New Year. Some branches therefore get work that is moved to the days just before the demo's
+first run, and to 1 January of each later year. `recent_days` chooses these "busy" branches.
+"""
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Mapping
@@ -83,8 +88,8 @@ class Plan:
         """Return the day that is `offset` days after the first run."""
         return self.started_on + timedelta(days=offset)
 
-    def working_day(self, offset: int) -> date:
-        """Return `day(offset)`, moved away from the first run to skip HOLIDAYS, not weekends."""
+    def day_avoiding_holidays(self, offset: int) -> date:
+        """Return `day(offset)`, moved away from the first run until it is not in HOLIDAYS."""
         while is_holiday(self.day(offset)):
             offset += 1 if offset > 0 else -1
         return self.day(offset)
@@ -108,15 +113,17 @@ class Plan:
         """The demo's branches, starting with the one that visitors sign in to."""
         members = self.scaled(MEMBERS)
         count = max(MIN_BRANCHES, round(members / MEMBERS_PER_BRANCH))
-        units = _in_order_of_founding()[:count]
+        units = _branches_by_priority()[:count]
         weights = {
             unit.code: (unit.population or 0) * self.luck(unit.code) ** 2
             for unit in units
             if unit.code != DEMO_BRANCH
         }
-        own = max(MIN_BRANCH_SIZE, min(DEMO_BRANCH_SIZE, round(members * DEMO_BRANCH_SHARE)))
-        rest = apportion(max(0, members - own - MIN_BRANCH_SIZE * len(weights)), weights)
-        sizes = {DEMO_BRANCH: own} | {code: MIN_BRANCH_SIZE + n for code, n in rest.items()}
+        demo_size = max(MIN_BRANCH_SIZE, min(DEMO_BRANCH_SIZE, round(members * DEMO_BRANCH_SHARE)))
+        # Every other branch gets MIN_BRANCH_SIZE, and the rest is divided by population and luck.
+        rest = max(0, members - demo_size - MIN_BRANCH_SIZE * len(weights))
+        sizes = {code: MIN_BRANCH_SIZE + extra for code, extra in apportion(rest, weights).items()}
+        sizes[DEMO_BRANCH] = demo_size
         profiles = cycle(OTHERS)
         return [
             Branch(
@@ -156,9 +163,9 @@ class Plan:
         return districts
 
     def recent_days(self, last: date) -> dict[Branch, date]:
-        """Give one active branch in each of several districts a day shortly before `last`.
+        """Return the busy branches, one per district, each with a day for its latest work.
 
-        The day can be `last` itself, and is always in the same year.
+        The days are `last` and the four days before it, but never in the year before `last`.
         """
         busy: dict[str, Branch] = {}
         for branch in self.branches[1:]:
@@ -169,10 +176,11 @@ class Plan:
             for number, branch in enumerate(list(busy.values())[:BUSY_DISTRICTS])
         }
 
-    def days_before_first_visit(self, year: int) -> dict[Branch, date]:
-        """Give some branches a day on or just before the first on which a visitor can see `year`.
+    def busy_days(self, year: int) -> dict[Branch, date]:
+        """Return the busy branches, each with a day on which it must have done some work in `year`.
 
-        That is the day of the demo's first run, or 1 January of a later year. Past years get none.
+        These are the last days up to the demo's first run, or 1 January in a later year. An earlier
+        year needs no such days, because it is complete when visitors see it.
         """
         if year < self.started_on.year:
             return {}
@@ -198,31 +206,48 @@ class Plan:
     ) -> Iterator[tuple[date, Branch, int]]:
         """Spread each branch's `counts` items over a year, and yield (day, branch, item number).
 
-        A day gets items in proportion to its `weight`. The demo branch gets the year's first item,
-        so that it has something to show on 2 January. For the same reason, each branch in
-        `days_before_first_visit` has its nearest item moved to its day.
+        First, the items of all branches are put in one queue. Then the queue is dealt out over the
+        days, in proportion to each day's `weight`. For example, if the demo branch has 2 items and
+        Lund has 1, the queue is demo 0, Lund 0, demo 1, or else Lund comes last. With equal
+        weights, the three items get 1 January, 2 May and 1 September.
+
+        Last, each branch in `busy_days` has its nearest item moved to its busy day.
         """
-        rng = self.random("schedule", year, weight.__name__)
-        first = date(year, 1, 1)
-        turns = []
-        for branch, count in counts.items():
-            phase = 0 if branch.is_demo else rng.random()
-            turns += [((number + phase) / count, branch, number) for number in range(count)]
-        turns.sort(key=lambda turn: turn[0])
-        days = [first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days)]
-        cumulative = list(accumulate(map(weight, days)))
+        # The function's name is part of the seed, so renaming the function changes the demo's data.
+        queue = _interleave(counts, self.random("schedule", year, weight.__name__))
         dates: dict[Branch, list[date]] = {}
-        for rank, (_, branch, _) in enumerate(turns):
-            day = days[bisect_right(cumulative, cumulative[-1] * rank / len(turns))]
+        for (branch, _), day in zip(queue, _spread_days(len(queue), year, weight), strict=True):
             dates.setdefault(branch, []).append(day)
-        for branch, day in self.days_before_first_visit(year).items():
-            if branch_days := dates.get(branch):
-                branch_days[index_of_nearest(branch_days, day)] = day
-        for _, branch, number in turns:
+        for branch, day in self.busy_days(year).items():
+            if branch in dates:
+                dates[branch][_index_of_nearest(dates[branch], day)] = day
+        for branch, number in queue:
             yield dates[branch][number], branch, number
 
 
-def index_of_nearest(days: list[date], day: date) -> int:
+def _interleave(counts: Mapping[Branch, int], rng: Random) -> list[tuple[Branch, int]]:
+    """Return (branch, item number) for all items, with each branch's items evenly spaced.
+
+    Each branch begins at a random offset, except that the demo branch has the very first item.
+    """
+    share_of_year: dict[tuple[Branch, int], float] = {}
+    for branch, count in counts.items():
+        offset = 0 if branch.is_demo else rng.random()
+        for number in range(count):
+            share_of_year[branch, number] = (number + offset) / count
+    return sorted(share_of_year, key=lambda item: share_of_year[item])
+
+
+def _spread_days(count: int, year: int, weight: Callable[[date], float]) -> list[date]:
+    """Return `count` days of `year` in order. A day with twice the weight occurs twice as often."""
+    first = date(year, 1, 1)
+    days = [first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days)]
+    weight_so_far = list(accumulate(map(weight, days)))
+    total = weight_so_far[-1]
+    return [days[bisect_right(weight_so_far, total * number / count)] for number in range(count)]
+
+
+def _index_of_nearest(days: list[date], day: date) -> int:
     return min(range(len(days)), key=lambda index: abs(days[index] - day))
 
 
@@ -240,7 +265,7 @@ def election_day(year: int) -> date:
     return first + timedelta(days=(6 - first.weekday()) % 7 + 7)
 
 
-def _in_order_of_founding() -> list[Unit]:
+def _branches_by_priority() -> list[Unit]:
     """Order the branches for the demo: FEATURED, then each district's largest, then by size."""
     branches = [unit for unit in PROGRAMME.units if unit.kind == "branch"]
     branches.sort(key=lambda unit: -(unit.population or 0))

@@ -64,7 +64,9 @@ def proposals(plan: Plan, author: Member, calendar: list[Activity]) -> Iterator[
         for activity in calendar
         if activity.branch.is_demo and activity.day < plan.started_on
     ]
-    for meeting in [activity for activity in held if activity.subject.kind == "theme_meeting"][-1:]:
+    for meeting in [activity for activity in held if activity.template.kind == "theme_meeting"][
+        -1:
+    ]:
         path = f"/activities/{meeting.id}/proposals"
         steps = [Request("campaign", path, _body(plan, *proposal)) for proposal in FROM_MEETING]
         yield StoryEvent(plan.started_on, steps)

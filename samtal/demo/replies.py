@@ -118,6 +118,7 @@ class Wave:
         day = self._plan.started_on
         counts = []
         if self._number == len(WAVES) - 1 and count >= MIN_PUBLISHED_ANSWERS:
+            # The check reads every share as on_time / due. Here that is participated / answered.
             counts.append(Count("panel.due", day, (ROOT,), count))
             counts.append(Count("panel.on_time", day, (ROOT,), sum(columns["participated"])))
         return StoryEvent(day, steps, counts)

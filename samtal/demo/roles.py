@@ -26,6 +26,7 @@ COUNTS_OF_ROLE = {
     "union_leader": ("union_leaders", "union.appoint_leaders"),
     **dict.fromkeys(("mentor", *FIRST_TASKS), ("organise.delegate_roles",)),
 }
+"""The counters that an appointment raises, and (with a dot) the commitments that it fulfils."""
 OPEN_TASKS = (
     ("Samordna dörrknackningen", "Välj område och samla gänget en kväll i månaden."),
     ("Sköta kommunens sida", "Lägg ut våra möten och en bild då och då. En halvtimme i veckan."),
@@ -61,7 +62,9 @@ def generate(plan: Plan, members: dict[Branch, list[Member]]) -> list[HeldRole]:
     for branch, own in members.items():
         roles += _of_active(plan, branch, [member for member in own if member.is_active])
         rng = plan.random("first tasks", branch.code)
-        share = (0.25 if branch.is_demo else 0.07) * branch.profile.welcomes
+        if not branch.profile.welcomes:
+            continue  # Nobody there asks new members to take on a task.
+        share = 0.25 if branch.is_demo else 0.07
         for member in own:
             if member.is_recruit and not member.left_on and rng.random() < share:
                 day = member.joined_on + timedelta(days=rng.randint(14, 120))
@@ -70,35 +73,60 @@ def generate(plan: Plan, members: dict[Branch, list[Member]]) -> list[HeldRole]:
 
 
 def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[HeldRole]:
-    """Give a branch's active members their roles, including some in the units above it."""
+    """Give a branch's active members one role each, for as long as there are roles to fill."""
     annual_meeting = date(plan.years[0] - 1, 3, 15)
+    for member, (role, path) in zip(active, _roles_to_fill(plan, branch), strict=False):
+        started_on = annual_meeting
+        # An ordinary branch got its welcome officer only a year ago, when its welcome calls began.
+        if role == "welcome_officer" and path == branch.path and branch not in plan.featured:
+            started_on = plan.welcomes_from(branch)
+        yield HeldRole(member, role, path, started_on)
+    if branch.is_demo:
+        yield from _special_roles_in_demo(plan, active, annual_meeting)
+
+
+def _roles_to_fill(plan: Plan, branch: Branch) -> list[tuple[str, Path]]:
+    """Return the roles that a branch's members hold, each with the path of the role's unit."""
     roles: list[tuple[str, Path]] = [(role, branch.path) for role in branch.profile.roles]
-    if branch is plan.districts[branch.district][0]:
-        roles.append((CHAIR, branch.path[1:]))
+    district_path = (branch.district, ROOT)
+    supplies_district_officers = branch is plan.districts[branch.district][0]
+    if supplies_district_officers:
+        roles.append((CHAIR, district_path))
         if branch.is_demo or branch.profile is THRIVING:
-            roles.append(("welcome_officer", branch.path[1:]))
+            roles.append(("welcome_officer", district_path))
     if branch.is_demo:
         roles += [(role, branch.path) for role in MORE_IN_DEMO]
         roles += [(CHAIR, (ROOT,)), ("registrar", (ROOT,))]
-    for member, (role, path) in zip(active, roles, strict=False):
-        is_recent = (role, path) == ("welcome_officer", branch.path) and branch not in plan.featured
-        yield HeldRole(
-            member, role, path, plan.welcomes_from(branch) if is_recent else annual_meeting
-        )
-    if branch.is_demo:
-        for title in ELECTED_IN_DEMO:
-            yield HeldRole(active.pop(), ELECTED, branch.path, annual_meeting, title)
-        # One role is so new that its invitation is still valid.
-        yield HeldRole(active.pop(), "study_organiser", branch.path, plan.day(-2))
-        # The other association has no welcome officer, and so needs support.
-        local = [member for member in active if member.path[0] == next(iter(ASSOCIATIONS))]
-        for member in local[-1:]:
-            yield HeldRole(member, "welcome_officer", member.path, annual_meeting)
+    return roles
+
+
+def _special_roles_in_demo(
+    plan: Plan, active: list[Member], annual_meeting: date
+) -> Iterator[HeldRole]:
+    """Yield the demo branch's elected offices, a new appointment, and an association's officer.
+
+    The holders are taken from the end of `active`, since the ordinary roles went to its beginning.
+    """
+    candidates = list(active)
+    for title in ELECTED_IN_DEMO:
+        yield HeldRole(candidates.pop(), ELECTED, plan.demo.path, annual_meeting, title)
+    # One role is so new that its invitation is still valid.
+    yield HeldRole(candidates.pop(), "study_organiser", plan.demo.path, plan.day(-2))
+    # Only the first association gets a welcome officer, so that the other is shown as needing help.
+    first_association = next(iter(ASSOCIATIONS))
+    in_association = [member for member in candidates if member.path[0] == first_association]
+    if in_association:
+        officer = in_association[-1]
+        yield HeldRole(officer, "welcome_officer", officer.path, annual_meeting)
 
 
 def last_day_of_terms(plan: Plan) -> date:
-    """Return the day on which all elected terms end. Electing new boards is left to the visitor."""
-    return date(plan.started_on.year + (plan.started_on.month > 2), 3, 31)
+    """Return the 31 March on which all elected terms end, at least a month after the first run.
+
+    Electing new boards is left to the visitor.
+    """
+    year = plan.started_on.year
+    return date(year if plan.started_on.month <= 2 else year + 1, 3, 31)
 
 
 def appointment(plan: Plan, held_role: HeldRole) -> StoryEvent:

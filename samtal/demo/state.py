@@ -33,6 +33,11 @@ class State:
     progress: float = 0
     version: int = VERSION
 
+    @property
+    def is_filled(self) -> bool:
+        """Whether all data up to the day of this run has been sent."""
+        return self.progress >= 1
+
     def save(self, home: Path) -> None:
         home.mkdir(parents=True, exist_ok=True)
         draft = (home / DEMO_FILE).with_suffix(".draft")

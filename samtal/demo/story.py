@@ -1,6 +1,13 @@
-"""Collects all the demo's data, in the order in which it must be sent."""
+"""Collects all the demo's data, in the order in which it must be sent.
+
+The stages run one after another, but the events within a stage run in any order. An event must
+therefore be in a later stage than what it refers to: a member before their role, an activity before
+its attendance. `waits_for` names the services that must first have handled all earlier events,
+because they keep copies of members or units. A stage's title is shown in the progress bar.
+"""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 from itertools import chain
 
@@ -21,101 +28,157 @@ from samtal.demo import (
 )
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan
+from samtal.demo.roles import HeldRole
 from samtal.demo.story_events import Stage, StoryEvent
+
+
+@dataclass(frozen=True)
+class Cast:
+    """The demo's invented people and their roles, which several stages share."""
+
+    everybody: list[Member]
+    by_branch: dict[Branch, list[Member]]
+    in_demo: list[Member]
+    """The members of the demo branch."""
+    all_roles: list[HeldRole]
+    sign_in_roles: list[HeldRole]
+    """The roles of the demo branch's active members, among which visitors choose to sign in."""
+    visitor: Member
+    """The ordinary member whom a visitor becomes by signing in without a role."""
 
 
 def stages(plan: Plan) -> list[Stage]:
     """Return the demo's data up to today, in stages. The data needed for signing in comes first."""
+    cast = _invent_cast(plan)
+    calendar = activities.generate(plan)
+    reports = list(conversations.reports(plan, cast.by_branch))
+    areas = list(doors.areas(plan))
+    waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
+    first_members = members.earlier_in_demo(plan, cast.everybody)
+    other_members = cast.everybody[len(first_members) :]
+    all_stages = [
+        _stage("Units", organisation.units(plan)),
+        _stage("The demo branch", map(members.join, first_members)),
+        _stage("The demo branch", _appointments(plan, cast.sign_in_roles)),
+        *_targets_and_plans(plan, cast, reports + areas),
+        _stage("Members", map(members.join, other_members)),
+        _stage("Conversations", reports),
+        _roles_and_calls(plan, cast, waves),
+        *_activities_and_doors(plan, cast, calendar, areas),
+        *_courses(plan, cast),
+        _stage(
+            "The panel", (wave.answers() for wave in waves), voice.visibility(plan, cast.all_roles)
+        ),
+        _stage("Departures", members.departures(cast.everybody)),
+        _stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
+    ]
+    return [_without_future(stage, plan.today) for stage in all_stages]
 
-    def stage(title: str, *events: Iterable[StoryEvent], after: tuple[str, ...] = ()) -> Stage:
-        return Stage(title, [event for event in chain(*events) if event.on <= plan.today], after)
 
+def _invent_cast(plan: Plan) -> Cast:
     everybody = members.generate(plan)
     by_branch: dict[Branch, list[Member]] = {branch: [] for branch in plan.branches}
     for member in everybody:
         by_branch[member.branch].append(member)
-    # The first `demo_size` of `everybody` are the demo branch's members from before the first year.
-    own = by_branch[plan.demo]
-    demo_size = plan.demo.size
-    held = roles.generate(plan, by_branch)
-    first_roles = [
+    in_demo = by_branch[plan.demo]
+    all_roles = roles.generate(plan, by_branch)
+    sign_in_roles = [
         held_role
-        for held_role in held
+        for held_role in all_roles
         if held_role.member.branch.is_demo and held_role.member.is_active
     ]
-    other_roles = [held_role for held_role in held if held_role not in first_roles]
-    author = proposals.find_author(plan, own, held)
-    # Visitors sign in as this member, whose home page is to ask for the fee.
-    author.paid_until = max(author.joined_on, date(plan.started_on.year - 1, 12, 31))
-    calendar = activities.generate(plan)
-    reports = list(conversations.reports(plan, by_branch))
-    areas = list(doors.areas(plan))
-    waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
+    visitor = proposals.find_author(plan, in_demo, all_roles)
+    # Leave this year's fee unpaid, so that the visitor sees the home page's request to pay.
+    visitor.paid_until = max(visitor.joined_on, date(plan.started_on.year - 1, 12, 31))
+    return Cast(everybody, by_branch, in_demo, all_roles, sign_in_roles, visitor)
+
+
+def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) -> list[Stage]:
+    """Create the party's targets, templates and courses, and then what is based on them."""
     return [
-        stage("Units", organisation.units(plan)),
-        stage("The demo branch", map(members.join, everybody[:demo_size])),
-        stage("The demo branch", (roles.appointment(plan, held_role) for held_role in first_roles)),
-        stage(
+        _stage(
             "Targets and plans",
-            conversations.campaign(plan, reports + areas),
+            conversations.campaign(plan, report_events),
             organisation.targets(plan),
             annual_plan.templates(plan),
             education.catalogue(plan),
-            members.prospects(plan, everybody),
-            after=SERVICES,
+            members.prospects(plan, cast.everybody),
+            waits_for=SERVICES,
         ),
-        stage(
+        _stage(
             "Targets and plans",
             organisation.breakdowns(plan),
             annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),
-        stage("Members", map(members.join, everybody[demo_size:])),
-        stage("Conversations", reports),
-        stage(
-            "Roles and calls",
-            # These two wait for mail, so they come first, while other requests use the time.
-            replies.application(plan, own),
-            replies.petition(plan),
-            (wave.invitation() for wave in waves),
-            (roles.appointment(plan, held_role) for held_role in other_roles),
-            members.calls(plan, everybody),
-            roles.mentorships(plan, own, held),
-            roles.tasks(plan, by_branch),
-            organisation.commitments(plan),
-            organisation.agreements(plan),
-        ),
-        stage(
-            "Activities and doors",
-            voice.consultations(plan, everybody),
-            statements.consultations(plan, own, author),
-            voice.nominations(plan, own),
-            areas,
-            activities.series(plan, own),
-            activities.conferences(plan),
-            (activities.planning(plan, activity, own) for activity in calendar),
-            after=("campaign",),
-        ),
-        stage(
-            "Activities and doors",
-            activities.reports(plan, calendar, by_branch),
-            activities.guests(plan, calendar),
-            proposals.proposals(plan, author, calendar),
-            voice.host_offer(plan, author.id),
-            voice.leaders(plan, first_roles, activities.next_open(plan, calendar)),
-        ),
-        stage("Courses", education.offers(plan, everybody, held), after=("training",)),
-        stage(
-            "Courses",
-            education.completions(plan, everybody),
-            education.leader_session_reports(plan),
-            education.own_sessions(plan, own),
-        ),
-        stage(
-            "The panel",
-            (wave.answers() for wave in waves),
-            voice.visibility(plan, held),
-        ),
-        stage("Departures", members.departures(everybody)),
-        stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
     ]
+
+
+def _roles_and_calls(plan: Plan, cast: Cast, waves: list[replies.Wave]) -> Stage:
+    other_roles = [held_role for held_role in cast.all_roles if held_role not in cast.sign_in_roles]
+    return _stage(
+        "Roles and calls",
+        # These two wait for mail, so they come first, while other requests use the time.
+        replies.application(plan, cast.in_demo),
+        replies.petition(plan),
+        (wave.invitation() for wave in waves),
+        _appointments(plan, other_roles),
+        members.calls(plan, cast.everybody),
+        roles.mentorships(plan, cast.in_demo, cast.all_roles),
+        roles.tasks(plan, cast.by_branch),
+        organisation.commitments(plan),
+        organisation.agreements(plan),
+    )
+
+
+def _activities_and_doors(
+    plan: Plan, cast: Cast, calendar: list[activities.Activity], areas: list[StoryEvent]
+) -> list[Stage]:
+    """Create the activities, and then their attendance, guests, proposals and leaders."""
+    return [
+        _stage(
+            "Activities and doors",
+            voice.consultations(plan, cast.everybody),
+            statements.consultations(plan, cast.in_demo, cast.visitor),
+            voice.nominations(plan, cast.in_demo),
+            areas,
+            activities.series(plan, cast.in_demo),
+            activities.conferences(plan),
+            (activities.planning(plan, activity, cast.in_demo) for activity in calendar),
+            waits_for=("campaign",),
+        ),
+        _stage(
+            "Activities and doors",
+            activities.reports(plan, calendar, cast.by_branch),
+            activities.guests(plan, calendar),
+            proposals.proposals(plan, cast.visitor, calendar),
+            voice.host_offer(plan, cast.visitor.id),
+            voice.leaders(plan, cast.sign_in_roles, activities.next_open(plan, calendar)),
+        ),
+    ]
+
+
+def _courses(plan: Plan, cast: Cast) -> list[Stage]:
+    """Offer the courses, and then record who completed them."""
+    offers = education.offers(plan, cast.everybody, cast.all_roles)
+    return [
+        _stage("Courses", offers, waits_for=("training",)),
+        _stage(
+            "Courses",
+            education.completions(plan, cast.everybody),
+            education.leader_session_reports(plan),
+            education.own_sessions(plan, cast.in_demo),
+        ),
+    ]
+
+
+def _appointments(plan: Plan, held_roles: list[HeldRole]) -> list[StoryEvent]:
+    return [roles.appointment(plan, held_role) for held_role in held_roles]
+
+
+def _stage(title: str, *events: Iterable[StoryEvent], waits_for: tuple[str, ...] = ()) -> Stage:
+    return Stage(title, list(chain(*events)), waits_for)
+
+
+def _without_future(stage: Stage, today: date) -> Stage:
+    return stage._replace(events=[event for event in stage.events if event.on <= today])

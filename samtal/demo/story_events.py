@@ -1,4 +1,8 @@
-"""The demo's building blocks: invented events, their HTTP requests, and their expected counts."""
+"""The demo's building blocks: invented events, their HTTP requests, and their expected counts.
+
+The modules of this package invent StoryEvents, `story.py` orders them in Stages, `filler.py` sends
+their requests, and `check.py` compares their Counts with what the metrics service has counted.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -36,7 +40,11 @@ class BatchItem(Request):
 
 
 class Count(NamedTuple):
-    """A change that a demo event should make to a counter. `path` is its unit and those above."""
+    """A change that a demo event should make to a counter. `path` is its unit and those above.
+
+    `on` is the day for which the counter changes, which need not be the event's day. `name` can
+    also be the key of a commitment, which the event then fulfils.
+    """
 
     name: str
     on: date
@@ -45,7 +53,10 @@ class Count(NamedTuple):
 
 
 class StoryEvent(NamedTuple):
-    """An event in the demo's story: its day, the requests to send, and the counters it changes."""
+    """An event in the demo's story: its day, the requests to send, and the counters it changes.
+
+    The demo sends the requests once the day `on` has come. A BatchItem must be the only step.
+    """
 
     on: date
     steps: Sequence[Step]
@@ -53,8 +64,8 @@ class StoryEvent(NamedTuple):
 
 
 class Stage(NamedTuple):
-    """A group of demo events to send in any order, once the services in `after` have caught up."""
+    """Demo events to send in any order, once the services in `waits_for` have caught up."""
 
     title: str
     events: Sequence[StoryEvent]
-    after: tuple[str, ...] = ()
+    waits_for: tuple[str, ...] = ()

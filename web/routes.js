@@ -1,4 +1,18 @@
-/** Every screen: its address, who may open it, and its place in the menu. */
+/**
+ * Every screen: its URL, who may open it, and its place in the menu. `title` and `tab` are keys of texts.
+ *
+ * A place's `rank` decides whether it is among the four in a phone's bar, where the lowest ranks win. Its `guide` is
+ * the party's own advice, to which "Help" links. A route has:
+ *
+ * - `scope`: the scopes that the user needs, separated by spaces. Every member has "me", and null needs no sign-in.
+ *   With `isPartyWide`, only head office may open the screen.
+ * - `help`: the section of a guide in `docs/` that "Help" opens.
+ * - `tab`: the label that makes the screen a tab of its place, for the kinds of unit in `levels`, or else for all.
+ *   `count` loads the number beside the tab. Screens without a tab are reached by links.
+ * - `isOptional`: a chair finds the tab under "More options", unless `count` or `hasContent` finds something in it.
+ * - `isAbsent`: this programme does not use the screen, so nobody gets its tab.
+ * - `ownIcon`: puts the screen in the menu of a member's own pages.
+ */
 
 import { addresses, programme } from "./texts/programme.js";
 
@@ -7,6 +21,9 @@ import { addresses, programme } from "./texts/programme.js";
 const ABOVE_BRANCHES = ["party", "district"];
 /** The levels that have goals. */
 const MEASURED = [...ABOVE_BRANCHES, "branch", "association"];
+
+/** Whether the programme obliges the party to offer its members any course. */
+const OWES_COURSES = Object.keys(programme.obligations).some((kind) => kind in programme.course_kinds);
 
 /** Where "Help" lists all of the officers' guides. */
 export const GUIDE_INDEX = { help: "officers#find-the-guide-for-your-task" };
@@ -352,7 +369,7 @@ const TRAINING = {
       title: "courses.title",
       help: "officers/courses#see-who-is-waiting",
       scope: "training:write",
-      ...(Object.keys(programme.obligations).some((kind) => kind in programme.course_kinds) && {
+      ...(OWES_COURSES && {
         tab: "tab.owed",
         count: async (unit) => (await import("./screens/training/count.js")).count(unit),
       }),

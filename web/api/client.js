@@ -3,10 +3,13 @@
  * If the service wants the passkey again, the client asks for it and repeats the request.
  *
  *     const area = await get("/campaign/areas/{area_id}", { path: { area_id: id } });
+ *
+ * A request is sent as the person who has signed in, unless the option `token` gives another access token, or is null
+ * for an anonymous request.
  */
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
-import { toStored } from "./demo.js";
+import { toStored as undoDemoTranslation } from "./demo.js";
 import { hasCode, readAll, readJson, request, unreachable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
@@ -23,12 +26,12 @@ export function setConfirmation(ask) {
 }
 
 /**
- * Returns the address of an operation. Empty query values are left out.
+ * Returns the URL of an operation. Empty query values are left out.
  * @param {string} template
  * @param {AnyOptions} options
  */
 async function addressOf(template, options) {
-  const { path = {}, query = {} } = await toStored({ path: options.path, query: options.query });
+  const { path = {}, query = {} } = await undoDemoTranslation({ path: options.path, query: options.query });
   const values = new Map(Object.entries(path));
   const address = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(values.get(name)));
   const pairs = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
@@ -46,47 +49,65 @@ async function fetchResponse(method, address, { body, purpose, token, requestId 
   if (purpose) headers["X-Purpose"] = purpose;
   if (requestId) headers["X-Request-Id"] = requestId;
   if (token) headers.Authorization = `Bearer ${token}`;
-  if (token !== undefined) return request(address, body, headers, method);
+  const isAsPerson = token === undefined;
+  if (!isAsPerson) return request(address, body, headers, method);
   try {
     return await requestAsPerson(address, body, headers, method);
   } catch (error) {
-    if (!(hasCode(error, "confirmation_needed") && (await confirmIdentity()))) throw error;
+    if (!hasCode(error, "confirmation_needed")) throw error;
+    const isConfirmed = await confirmIdentity();
+    if (!isConfirmed) throw error;
     return requestAsPerson(address, body, headers, method);
   }
 }
 
-/** Shorter than the goal board's polling interval, so that a changed goal never gets an older trend. */
+/**
+ * For how long identical reads can share a request. It is shorter than the time between two polls of the goal board,
+ * so that a poll never gets the response to a request from the poll before.
+ */
 const SHARE_MS = 500;
 
-/** The reads that wait for their responses. @type {Map<string, Promise<Response>>} */
-const reads = new Map();
+/** The recent reads that an identical read may join, by URL, purpose and token. @type {Map<string, Promise<Response>>} */
+const shareableReads = new Map();
 
-/** @type {Set<Promise<Response>>} */
-const unanswered = new Set();
+/** All reads that wait for their responses, however old. @type {Set<Promise<Response>>} */
+const unansweredReads = new Set();
 
 /** Resolves when the reads that are on their way now have been answered, or have failed. */
-export const whenAnswered = () => Promise.allSettled(unanswered);
+export const whenAnswered = () => Promise.allSettled(unansweredReads);
 
 /**
- * Identical reads share a request that has just left, unless something has been changed since.
- * @param {Parameters<typeof fetchResponse>} parts
+ * Joins an identical read that has just left, or else starts one. Several cards of a screen often need the same data.
+ * @param {string} address
+ * @param {AnyOptions} options
  */
-async function fetchJson(...parts) {
-  const [method, address, { purpose, token }] = parts;
-  if (method !== "GET") return readJson(await fetchResponse(...parts).finally(() => reads.clear()));
-  const key = JSON.stringify({ address, purpose, token });
-  let response = reads.get(key);
-  if (!response) {
-    const stopSharing = () => {
-      if (reads.get(key) === response) reads.delete(key);
-    };
-    response = fetchResponse(...parts).finally(stopSharing);
-    reads.set(key, response);
-    setTimeout(stopSharing, SHARE_MS);
+function startOrJoinRead(address, options) {
+  const key = JSON.stringify({ address, purpose: options.purpose, token: options.token });
+  const shared = shareableReads.get(key);
+  if (shared) return shared;
+  const stopSharing = () => {
+    if (shareableReads.get(key) === response) shareableReads.delete(key);
+  };
+  const response = fetchResponse("GET", address, options).finally(stopSharing);
+  shareableReads.set(key, response);
+  setTimeout(stopSharing, SHARE_MS);
+  return response;
+}
+
+/**
+ * @param {string} method
+ * @param {string} address
+ * @param {AnyOptions} options
+ */
+async function fetchJson(method, address, options) {
+  if (method !== "GET") {
+    // A read that follows a write must not join a read from before it.
+    return readJson(await fetchResponse(method, address, options).finally(() => shareableReads.clear()));
   }
-  unanswered.add(response);
-  const answer = await response.finally(() => unanswered.delete(response));
-  return readJson(answer.clone());
+  const read = startOrJoinRead(address, options);
+  unansweredReads.add(read);
+  const response = await read.finally(() => unansweredReads.delete(read));
+  return readJson(response.clone());
 }
 
 /** @type {(method: string) => (template: string, options: any) => Promise<any>} */

@@ -22,7 +22,13 @@ async function readDictionary() {
 }
 
 /** Returns null if the file cannot be read. The next call then tries again. */
-const getDictionary = () => (dictionary ??= readDictionary().catch(() => (dictionary = null)));
+function getDictionary() {
+  dictionary ??= readDictionary().catch(() => {
+    dictionary = null;
+    return null;
+  });
+  return dictionary;
+}
 
 /** @type {(value: any, replace: (text: string) => string) => any} */
 function mapTexts(value, replace) {

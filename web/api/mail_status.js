@@ -27,9 +27,9 @@ export function watchMail(purpose, redraw) {
     }
   };
   clearInterval(timer);
-  timer = setInterval(
-    () => Date.now() < until && document.querySelector("[autocomplete=one-time-code]") && check(),
-    INTERVAL_MS,
-  );
+  timer = setInterval(() => {
+    const waitsForCode = Date.now() < until && document.querySelector("[autocomplete=one-time-code]");
+    if (waitsForCode) check();
+  }, INTERVAL_MS);
   check();
 }

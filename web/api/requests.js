@@ -1,4 +1,10 @@
-/** Requests to the services, untyped, and the token of a canvass's phone. Screens use `client.js`. */
+/**
+ * Untyped requests to the services. Screens use `client.js`, which builds on them, and a volunteer's phone `sendSigned`.
+ *
+ * The server stores the programme's built-in texts, such as a template's title, in the programme's first language.
+ * `readJson` translates them for the user, and `request` translates them back, so that saving a form leaves them as
+ * they were. `toEnglish` and `toStored` do the same for the demo's invented data.
+ */
 
 /** @import { ErrorCode } from "./types.js" */
 import { fillNames, language } from "../texts/language.js";
@@ -9,7 +15,6 @@ const TIMEOUT_MS = 15_000;
 /** A large body gets the time that a slow uplink needs. */
 const UPLOAD_BYTES_PER_MS = 50;
 const PAGE_SIZE = 500;
-const TOKEN_LIFE_MS = 8 * 60_000;
 
 /**
  * A service refused the request at `path`, for the cause that `code` names. The status is left out, because it does not
@@ -32,19 +37,14 @@ export class ApiError extends Error {
   }
 }
 
-/** The service did not respond, or is busy. It asks for a wait of `seconds`; `isOften` means a rate limit. */
+/** The service did not respond, or is busy. `seconds` is the wait that it asks for. */
 export class Unreachable extends Error {
-  constructor(seconds = 0, isOften = false) {
+  constructor(seconds = 0, isRateLimited = false) {
     super("unreachable");
     this.seconds = seconds;
-    this.isOften = isOften;
+    this.isRateLimited = isRateLimited;
   }
 }
-
-/** @type {Promise<Access["TokenResponse"]> | null} */
-let renewal = null;
-let token = "";
-let renewAt = 0;
 
 /** Safari 15 lacks `AbortSignal.timeout`. @param {number} ms */
 function abortAfter(ms) {
@@ -90,26 +90,28 @@ const GENERIC_NAME = fillNames("{Party.the}", programme.languages[0]);
 const BUILT_IN_FIELD = /^(title|description|purpose)$/;
 
 /**
- * Translates a built-in text, such as a template's title. A text that somebody has changed stays as it is.
+ * Translates a built-in text. Any other text, such as one that somebody has edited, stays as it is.
+ * In a built-in text, `{year}` stands for "2026", or for "2026, Skåne" in the title of a district's annual plan.
  * @param {string} text
  * @param {string} from
  * @param {string} to
  */
 function translateBuiltIn(text, from, to) {
-  // A district's annual plan has the district's name after the year.
-  const year = text.match(/\d{4}(, .+$)?/)?.[0] ?? "";
-  const texts = programme.built_in?.find((translations) => translations[from]?.replace("{year}", year) === text);
-  return texts?.[to]?.replace("{year}", year) ?? text;
+  const yearAndUnit = text.match(/\d{4}(, .+$)?/)?.[0] ?? "";
+  const fill = (/** @type {string | undefined} */ template) => template?.replace("{year}", yearAndUnit);
+  const translations = programme.built_in?.find((byLanguage) => fill(byLanguage[from]) === text);
+  return fill(translations?.[to]) ?? text;
 }
 
-/** A form sends back what it showed, and must not change the stored text. @type {(key: string, value: unknown) => unknown} */
+/** The replacer for `JSON.stringify`, which undoes `translateField`. @type {(key: string, value: unknown) => unknown} */
 const restoreBuiltIn = (key, value) =>
   typeof value === "string" && BUILT_IN_FIELD.test(key)
     ? translateBuiltIn(value, language, programme.languages[0])
     : value;
 
 /**
- * @this {Record<string, unknown>}
+ * The reviver for `JSON.parse`, which translates built-in texts and the top unit's generic name.
+ * @this {Record<string, unknown>} The object that has the field.
  * @param {string} key
  * @param {unknown} value
  */
@@ -117,8 +119,9 @@ function translateField(key, value) {
   if (!value || typeof value !== "string") return value;
   if (BUILT_IN_FIELD.test(key)) return translateBuiltIn(value, programme.languages[0], language);
   if (value !== GENERIC_NAME) return value;
-  const isRoot = key === "name" ? [this.code, this.unit].includes(programme.root) : /(unit|parent)_name$/.test(key);
-  return isRoot ? fillNames("{Party.the}") : value;
+  const describesRoot = [this.code, this.unit].includes(programme.root);
+  const isUnitName = key === "name" ? describesRoot : /(unit|parent)_name$/.test(key);
+  return isUnitName ? fillNames("{Party.the}") : value;
 }
 
 /**
@@ -153,22 +156,6 @@ export async function readAll(path, read = send) {
   return list;
 }
 
-/** Returns the canvass's session of this device, with a new token. Parallel requests share one renewal. */
-export function renewToken() {
-  renewal ??= fetchToken().finally(() => {
-    renewal = null;
-  });
-  return renewal;
-}
-
-async function fetchToken() {
-  const session = await send("/access/token", {});
-  if (!session.token) throw new Unreachable();
-  token = session.token;
-  renewAt = Date.now() + TOKEN_LIFE_MS;
-  return session;
-}
-
 /**
  * Whether the error is a refusal with one of the codes.
  * @param {unknown} error
@@ -184,18 +171,44 @@ export const hasCode = (error, ...codes) => error instanceof ApiError && codes.i
 export const isAboutSession = (error, code) =>
   error instanceof ApiError && error.path.endsWith("/token") && error.code === code;
 
+/** A phone's token is valid for ten minutes. */
+const RENEW_AFTER_MS = 8 * 60_000;
+
+/** The access token of a phone that has joined a canvass. A person's token is in `token.js`. */
+const phone = { token: "", renewAt: 0 };
+
+/** The renewal that is under way. @type {Promise<Access["TokenResponse"]> | null} */
+let renewal = null;
+
+/** Returns this phone's session, with a new token. Parallel requests share one renewal. */
+export function renewToken() {
+  renewal ??= fetchToken().finally(() => {
+    renewal = null;
+  });
+  return renewal;
+}
+
+async function fetchToken() {
+  const session = await send("/access/token", {});
+  // Access always sends a token, so something else has answered.
+  if (!session.token) throw new Unreachable();
+  phone.token = session.token;
+  phone.renewAt = Date.now() + RENEW_AFTER_MS;
+  return session;
+}
+
 /**
- * As `send`, with the canvass's token. `onSession` gets the session whenever the token is renewed.
+ * As `send`, with the phone's token. `onSession` gets the session whenever the token is renewed.
  * @param {(session: Access["TokenResponse"]) => unknown} onSession
  * @param {Parameters<typeof request>} parts
  */
 export async function sendSigned(onSession, ...[path, body, headers, method]) {
-  if (Date.now() >= renewAt) await onSession(await renewToken());
+  if (Date.now() >= phone.renewAt) await onSession(await renewToken());
   try {
-    return await send(path, body, { Authorization: `Bearer ${token}`, ...headers }, method);
+    return await send(path, body, { Authorization: `Bearer ${phone.token}`, ...headers }, method);
   } catch (error) {
-    // The device's clock may have been set since the renewal.
-    if (hasCode(error, "unauthorized")) renewAt = 0;
+    // The token can expire before `renewAt` if the phone's clock is set back, so let the next request renew it.
+    if (hasCode(error, "unauthorized")) phone.renewAt = 0;
     throw error;
   }
 }

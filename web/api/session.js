@@ -1,12 +1,26 @@
-/** Who uses the page: a person who has signed in, or the reader of a token in the address. */
+/**
+ * Who uses the page: a person who has signed in, or a link reader, whose token is in the URL.
+ *
+ * A person can have roles in several units, but a token is for the roles in one. `openSession` chooses that unit and
+ * pins its grant. From then on this module watches the session, and leaves the page when the session ends.
+ */
 
 import { programme } from "../texts/programme.js";
 /** @import { Grant } from "./token.js" */
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 import { get } from "./client.js";
 import { ApiError, isAboutSession, send } from "./requests.js";
-import { claimsOf, continueGrant, getToken, pinGrant, renewGrant, times, useToken } from "./token.js";
-import { forgetPerson, signOuts } from "./visitor.js";
+import {
+  claimsOf,
+  continueGrant,
+  getToken,
+  pinGrant,
+  pinned,
+  renewGrant,
+  sessionTimes,
+  useReaderToken,
+} from "./token.js";
+import { forgetPerson, signOutChannel } from "./visitor.js";
 
 export { IS_DEMO } from "./demo.js";
 
@@ -15,13 +29,17 @@ import { forgetUnsaved, hasUnsaved } from "./unsaved.js";
 export const PARTY = programme.root;
 
 const WATCH_INTERVAL_MS = 10_000;
+/** A user who has touched the page this recently is probably still at the screen. */
 const AT_WORK_MS = 5 * 60_000;
 
 /** The unit of a member without an open role. @type {Unit} */
 const NO_UNIT = { code: "", name: "", kind: "branch" };
 
-/** @type {Grant | null} */
-let pinned = null;
+/** Whether the session has an open role, unlike an ordinary member's. @param {Session} session */
+export const isOfficer = (session) => session.unit.code !== NO_UNIT.code;
+
+/** @param {Session} session */
+export const isLinkReader = (session) => session.method === null;
 
 /** @param {string} code */
 export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
@@ -34,12 +52,12 @@ function takeToken() {
   sessionStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
 }
 
-/** @returns {Promise<Session | null>} */
+/** Returns a link reader's session, or null if the tab has no valid token from a link. @returns {Promise<Session | null>} */
 async function readerSession() {
   const token = sessionStorage.getItem("token");
   if (!token) return null;
   try {
-    useToken(token);
+    useReaderToken(token);
     return {
       unit: await getUnit(claimsOf(token).unit),
       scopes: ["metrics:read"],
@@ -71,27 +89,31 @@ export const isOnBoard = (unit) =>
 /** @param {string} memberId */
 export const isSelf = (memberId) => pinned?.member_id === memberId;
 
-/** The tab keeps its roles, and a new tab starts with the last ones chosen. @param {string} unit */
+/** Remembers in which unit the person has chosen to act: for this tab, and as the default for new tabs. @param {string} unit */
 export function rememberRole(unit) {
   for (const storage of [sessionStorage, localStorage]) storage.setItem("role", unit);
 }
 
 /**
- * Returns a grant that opens the screen and reaches the unit. If no role does, it is for the same roles as `first`.
- * @param {Grant} first
+ * Switches to the person's roles in another unit if the screen needs them, and returns the grant that is then in use.
+ * For example, Anna acts as treasurer in Malmö, and is also Skåne's secretary. A link to Lund's mailings switches her
+ * to Skåne, because that unit contains Lund, and her role there opens the screen.
+ * @param {Grant} first The grant for the unit in which the person acted last.
  * @param {OfficerRoute} route
- * @param {string | null} code
+ * @param {string | null} code The unit that the URL names.
  */
 async function chooseGrant(first, route, code) {
-  const units = openUnits(first);
-  if (units.length < 2) return first;
-  const unit = code && code !== first.unit ? await getUnit(code).catch(() => null) : null;
-  const reaching = unit ? [unit.code, ...unit.ancestors].filter((unitCode) => units.includes(unitCode)) : units;
-  if (reaching.some((unitCode) => unitCode === first.unit) && canOpen(sessionOf(first), route)) return first;
-  for (const other of reaching.filter((unitCode) => unitCode !== first.unit)) {
-    const grant = await renewGrant(other);
+  const roleUnits = openUnits(first);
+  if (roleUnits.length < 2) return first;
+  const named = code && code !== first.unit ? await getUnit(code).catch(() => null) : null;
+  const candidates = named ? [named.code, ...named.ancestors].filter((unit) => roleUnits.includes(unit)) : roleUnits;
+  const isFirstCandidate = candidates.some((unit) => unit === first.unit);
+  if (isFirstCandidate && canOpen(sessionOf(first), route)) return first;
+  for (const otherUnit of candidates.filter((unit) => unit !== first.unit)) {
+    const grant = await renewGrant(otherUnit);
     if (canOpen(sessionOf(grant), route)) return grant;
   }
+  // No role fits. Each attempt has replaced the page's token, so switch back.
   return renewGrant(first.unit);
 }
 
@@ -104,16 +126,17 @@ async function chooseGrant(first, route, code) {
  */
 export async function openSession(route, code) {
   takeToken();
+  let grant;
   try {
     const first = await renewGrant(sessionStorage.getItem("role") ?? localStorage.getItem("role"));
-    pinned = await chooseGrant(first, route, code);
+    grant = await chooseGrant(first, route, code);
   } catch (error) {
     if (isAboutSession(error, "unauthorized")) return readerSession();
     throw error;
   }
-  pinGrant(pinned);
-  sessionStorage.setItem("role", pinned.unit ?? "");
-  return sessionOf(pinned);
+  pinGrant(grant);
+  sessionStorage.setItem("role", grant.unit ?? "");
+  return sessionOf(grant);
 }
 
 /**
@@ -122,7 +145,6 @@ export async function openSession(route, code) {
  * @param {Grant} previous
  */
 export function continueSession(previous) {
-  pinned = previous;
   pinGrant(previous);
   const session = sessionOf(previous);
   async function confirm() {
@@ -135,6 +157,7 @@ export function continueSession(previous) {
 }
 
 /**
+ * Whether the session names each of the route's scopes. Unlike in `hasScope`, a broader scope is not enough.
  * @param {Session} session
  * @param {OfficerRoute} route
  */
@@ -152,7 +175,7 @@ const INCLUDED_IN = {
 };
 
 /**
- * Whether the services accept the session for a scope. The menu uses only the scopes that a role names.
+ * Whether `scopes` has the scope, or a broader one that the services accept in its place.
  * @param {string[]} scopes
  * @param {string} scope
  */
@@ -168,9 +191,12 @@ export function goToStart() {
   location.replace(`/start${here === "/" ? "" : `?next=${encodeURIComponent(here)}`}${location.hash}`);
 }
 
-/** Leaves a page whose session has ended. An open form stays while its user can sign in again in another tab. */
+/**
+ * Handles the end of the session by going to the sign-in page, so that no names stay on the screen. The exception is an
+ * open form on a private device, or with its user still there: they can sign in again in another tab, and then save it.
+ */
 export function leaveEndedSession() {
-  const isAttended = pinned?.is_own_device || Date.now() - times.activeAt < AT_WORK_MS;
+  const isAttended = pinned?.is_own_device || Date.now() - sessionTimes.activeAt < AT_WORK_MS;
   const hasOpenForm = hasUnsaved(document) || document.querySelector("dialog form");
   if (!(isAttended && hasOpenForm)) goToStart();
 }
@@ -179,14 +205,15 @@ export function leaveEndedSession() {
 async function watchSession() {
   if (!pinned) return;
   await getToken().catch((error) => {
-    if (isAboutSession(error, "unauthorized") || Date.now() > times.endsAt) leaveEndedSession();
+    if (isAboutSession(error, "unauthorized") || Date.now() > sessionTimes.endsAt) leaveEndedSession();
   });
 }
 
 setInterval(watchSession, WATCH_INTERVAL_MS);
 document.addEventListener("visibilitychange", watchSession);
 
-signOuts?.addEventListener("message", () => {
+// The person has signed out in another tab.
+signOutChannel?.addEventListener("message", () => {
   if (!pinned) return;
   sessionStorage.clear();
   forgetUnsaved();

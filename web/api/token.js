@@ -1,4 +1,14 @@
-/** The token of the person who has signed in. It lives 45 seconds, so rights end soon after their role. */
+/**
+ * The access token with which this page signs its requests. It is valid for 45 seconds, so that permissions end soon
+ * after their role does, and `getToken` renews it when it is 30 seconds old. A page gets its first token in one of
+ * three ways:
+ *
+ * - `renewGrant` asks the access service, which recognises the person by the session's cookie.
+ * - `continueGrant` borrows the previous page's token while it asks, which saves a round trip.
+ * - `useReaderToken` takes the token of a shared link to the goals.
+ *
+ * `session.js` then pins the grant for which it draws the page. If a renewal has other permissions, the page reloads.
+ */
 
 import { hasCode, request, send } from "./requests.js";
 import { forgetUnsaved } from "./unsaved.js";
@@ -7,18 +17,20 @@ const RENEW_MS = 30_000;
 
 /** @typedef {Access["PersonToken"]} Grant A token, with the roles of its holder. */
 
-/** @type {Promise<string>} */
-let token = Promise.resolve("");
-let renewAt = 0;
-/** The grant for which the page was drawn. @type {Grant | null} */
-let pinned = null;
+/** The token in use, which is pending during a renewal, and the time from which it must be renewed. */
+let current = { token: Promise.resolve(""), renewAt: 0 };
+/** The grant for which the page was drawn. Null while the page starts, and for a link reader. @type {Grant | null} */
+export let pinned = null;
 /** @type {Grant | null} */
 let latest = null;
-/** Opening a page counts as a touch. Polling does not, so it cannot keep an idle session open. */
+/**
+ * Whether the user has opened or touched the page since the last renewal. Only such a renewal extends the session,
+ * so that polling cannot keep an idle session open.
+ */
 let isTouched = true;
 
 /** By this device's clock: when the session ends unless it is used, and when it was last used. */
-export const times = { endsAt: 0, activeAt: 0 };
+export const sessionTimes = { endsAt: 0, activeAt: 0 };
 
 for (const type of ["pointerdown", "keydown", "wheel", "click"]) {
   addEventListener(type, () => (isTouched = true), { capture: true, passive: true });
@@ -48,11 +60,12 @@ async function fetchGrant(unit) {
     isTouched ||= isActive;
     throw error;
   });
-  times.endsAt = Date.now() + Date.parse(grant.ends_at) - Date.parse(grant.now);
-  if (isActive) times.activeAt = Date.now();
+  sessionTimes.endsAt = Date.now() + Date.parse(grant.ends_at) - Date.parse(grant.now);
+  if (isActive) sessionTimes.activeAt = Date.now();
   if (pinned && rightsOf(grant) !== rightsOf(pinned)) {
     forgetUnsaved();
     location.reload();
+    // Never return, so that nothing is sent or drawn with the other permissions.
     await new Promise(() => {});
   }
   latest = grant;
@@ -64,39 +77,39 @@ export const latestGrant = () => latest;
 
 /** Signs requests with the previous page's token until a new grant has arrived, and returns the new grant. @param {Grant} previous */
 export async function continueGrant(previous) {
-  token = Promise.resolve(previous.token);
-  renewAt = Date.now() + RENEW_MS;
+  current = { token: Promise.resolve(previous.token), renewAt: Date.now() + RENEW_MS };
   const grant = await fetchGrant(previous.unit);
-  token = Promise.resolve(grant.token);
+  current = { ...current, token: Promise.resolve(grant.token) };
   return grant;
 }
 
 /**
- * Gets a new token, for the roles in a unit. Without an open role there, the server chooses the unit.
+ * Gets a grant for the person's roles in a unit, and signs all later requests with it.
+ * Without an open role there, the server chooses the unit.
  * @param {string | null} unit
  */
 export function renewGrant(unit = pinned?.unit ?? null) {
   const grant = fetchGrant(unit);
-  const renewed = grant.then((newGrant) => newGrant.token);
-  token = renewed;
-  renewAt = Date.now() + RENEW_MS;
-  renewed.catch(() => {
-    // A reader's token may have taken its place.
-    if (token === renewed) renewAt = 0;
-  });
+  const token = grant.then((newGrant) => newGrant.token);
+  current = { token, renewAt: Date.now() + RENEW_MS };
+  token.catch(() => discard(token));
   return grant;
+}
+
+/** Makes the next request renew the token, unless another token has replaced it already. @param {Promise<string>} token */
+function discard(token) {
+  if (current.token === token) current.renewAt = 0;
 }
 
 /** Returns a current token. Parallel requests share one renewal. */
 export function getToken() {
-  if (Date.now() >= renewAt) renewGrant().catch(() => {});
-  return token;
+  if (Date.now() >= current.renewAt) renewGrant().catch(() => {});
+  return current.token;
 }
 
-/** Signs requests with a token that is never renewed. @param {string} value */
-export function useToken(value) {
-  token = Promise.resolve(value);
-  renewAt = Number.POSITIVE_INFINITY;
+/** Signs requests with a link reader's token, which is never renewed. @param {string} value */
+export function useReaderToken(value) {
+  current = { token: Promise.resolve(value), renewAt: Number.POSITIVE_INFINITY };
 }
 
 /**
@@ -112,7 +125,7 @@ export async function requestAsPerson(...[path, body, headers, method]) {
     return await attempt(value);
   } catch (error) {
     if (!(pinned && hasCode(error, "unauthorized"))) throw error;
-    if (used === token) renewAt = 0;
+    discard(used);
     return attempt(await getToken());
   }
 }

@@ -4,13 +4,16 @@ const HALF_HOUR_MS = 30 * 60_000;
 const DAY_MS = 24 * 60 * 60_000;
 const MONTH_MS = 30 * DAY_MS;
 
-/** The key under which the browser counts its visitors. A tab cannot clear another's storage, so each checks this number. */
-export const TURN = "visitor_turn";
-const readTurn = () => Number(attempt(() => localStorage.getItem(TURN)) ?? 0);
+/**
+ * The key of a number that rises each time that a visitor is forgotten. A tab cannot clear another tab's
+ * `sessionStorage`, so each value there is stored with this generation (as `turn`), and is invalid once it has risen.
+ */
+export const GENERATION_KEY = "visitor_turn";
+const readGeneration = () => Number(attempt(() => localStorage.getItem(GENERATION_KEY)) ?? 0);
 
 /** A stored value that expires. If the browser blocks storage, it lasts as long as the page. @template Value */
 export class Memory {
-  /** @type {string | null} */
+  /** The copy that is used if storage is blocked. @type {string | null} */
   json = null;
 
   /**
@@ -23,18 +26,20 @@ export class Memory {
     this.lifetimeMs = lifetimeMs;
   }
 
-  /** @returns {Value | null} */
+  /** Returns the value, or null. An expired or forgotten value is deleted. @returns {Value | null} */
   read() {
     const json = attempt(() => window[this.storage].getItem(this.key), this.json);
     const { value = null, until = 0, turn = 0 } = JSON.parse(json ?? "{}");
-    const isForgotten = this.storage === "sessionStorage" && turn !== readTurn();
-    return Date.now() < until && !isForgotten ? value : this.write(null);
+    const isForgotten = this.storage === "sessionStorage" && turn !== readGeneration();
+    if (Date.now() < until && !isForgotten) return value;
+    this.write(null);
+    return null;
   }
 
   /** Stores a value and returns it. Null deletes what is stored. @param {Value | null} value */
   write(value) {
     const json =
-      value === null ? null : JSON.stringify({ value, until: Date.now() + this.lifetimeMs, turn: readTurn() });
+      value === null ? null : JSON.stringify({ value, until: Date.now() + this.lifetimeMs, turn: readGeneration() });
     this.json = json;
     attempt(() => (json ? window[this.storage].setItem(this.key, json) : window[this.storage].removeItem(this.key)));
     return value;
@@ -51,12 +56,16 @@ export function attempt(use, fallback) {
 }
 
 /** @typedef {{name: string, email: string | null, phone?: string | null | undefined}} Person */
-/** @typedef {Person & {proof: string, form: string, at: number}} Confirmed */
+/**
+ * A person who has entered a mailed code. `proof` is the server's token that spares their next form a new code.
+ * `form` is the petition's id or "joining", and `at` is when that form was confirmed.
+ * @typedef {Person & {proof: string, form: string, at: number}} Confirmed
+ */
 
 /** What was last typed in this tab. @type {Memory<Person>} */
 export const typed = new Memory("sessionStorage", "visitor");
 
-/** The address that this browser has confirmed. All tabs share it, since a mail's link opens a new one. @type {Memory<Confirmed>} */
+/** The e-mail address that this browser has confirmed. All tabs share it, since a mail's link opens a new one. @type {Memory<Confirmed>} */
 export const confirmed = new Memory("localStorage", "confirmed");
 
 /** The token of the member whose link brought the visitor, who may join days later. @type {Memory<string>} */
@@ -81,11 +90,14 @@ export function forgetVisitor() {
   attempt(() => sessionStorage.clear());
   confirmed.write(null);
   via.write(null);
-  attempt(() => localStorage.setItem(TURN, String(readTurn() + 1)));
+  attempt(() => localStorage.setItem(GENERATION_KEY, String(readGeneration() + 1)));
 }
 
-/** The browser's other tabs have tokens of their own, and may show names. Safari before 15.4 has no channel, but also shows no such page. */
-export const signOuts = attempt(() => window.BroadcastChannel && new BroadcastChannel("sign-out"));
+/**
+ * Tells the browser's other tabs of a sign-out, because they have tokens of their own and may show names.
+ * Safari before 15.4 has no channel, but it cannot run the screens that show names either.
+ */
+export const signOutChannel = attempt(() => window.BroadcastChannel && new BroadcastChannel("sign-out"));
 
 /** Forgets the person whose session has ended, in all the browser's tabs. */
 export function forgetPerson() {
@@ -93,5 +105,5 @@ export function forgetPerson() {
   isSignedIn.write(null);
   // The next person must answer for themselves.
   attempt(() => localStorage.removeItem("own_device"));
-  signOuts?.postMessage(null);
+  signOutChannel?.postMessage(null);
 }

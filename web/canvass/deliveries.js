@@ -1,4 +1,11 @@
-/** Sends the reports that wait. */
+/**
+ * Sends the entries in the phone's queue to the campaign service, and removes those that it accepts. There are four kinds:
+ *
+ * - A tally or a visit reports doors in an area. If the server refuses it, the volunteer is told why. A conversation
+ *   at that door still counts, as a conversation without an area, unless the door had been reported already.
+ * - A conversation has no area. If it is refused, it stays in the queue with its `problem`, and is not sent again.
+ * - An undo voids a report that was sent earlier. Later reports wait for it: see `untilFirstUndo`.
+ */
 
 import { ApiError, sendSigned, Unreachable } from "../api/requests.js";
 import { changeQueue, isConversation, readQueue } from "./queue.js";
@@ -7,10 +14,12 @@ import { dayOf } from "./time.js";
 /**
  * @import { Conversation, Entry, Queued, Refusal, Report, Tally, Visit } from "./types.js"
  * @typedef {(session: Access["TokenResponse"]) => void | Promise<void>} OnSession
- * @typedef {(refusal: Refusal, returned?: string | null) => void} OnRefused
+ * @typedef {(refusal: Refusal, assignmentId?: string | null) => void} OnRefused
  */
 
 const BATCH_SIZE = 100;
+/** The field for which the server refuses a visit when somebody has reported that door already. */
+const DOUBLED_FIELD = "door";
 /** The fields for which the server refuses a door when the phone has reached a daily limit. */
 const LIMIT_FIELDS = ["outcome", "conversation", "no_answer", "return_later", "declined"];
 
@@ -30,7 +39,7 @@ const isVisit = (entry) => "body" in entry && "door" in entry.body;
 /** @type {(entry: Entry) => entry is Queued<Tally>} */
 const isTally = (entry) => "area_id" in entry && !("door" in entry.body);
 
-/** @type {(error: unknown, path: string) => error is ApiError} */
+/** Whether the report itself was refused, and not the token or its renewal. @type {(error: unknown, path: string) => error is ApiError} */
 const isRefused = (error, path) => error instanceof ApiError && error.path === path && error.code !== "unauthorized";
 
 /**
@@ -39,38 +48,46 @@ const isRefused = (error, path) => error instanceof ApiError && error.path === p
  */
 async function sendAll(onSession, onRefused) {
   do {
-    for await (const [door] of batches(1, isTally)) await sendTally(door, onSession, onRefused);
-    await sendBatches("/campaign/visits/batch", isVisit, onSession, (refused) => {
-      const returned = refused.filter((entry) => entry.problem !== "door");
-      if (returned.length < refused.length) onRefused("doubled");
-      for (const entry of returned) refuseDoor(entry, onRefused);
-      return returned.flatMap(withoutArea);
-    });
+    for await (const [tally] of batches(1, isTally)) await sendTally(tally, onSession, onRefused);
+    await sendBatches("/campaign/visits/batch", isVisit, onSession, (refused) => replaceVisits(refused, onRefused));
     await sendBatches("/campaign/conversations/batch", isConversation, onSession, (refused) => refused);
   } while (await sendFirstUndo(onSession));
 }
 
 /**
- * Returns whether there was one.
+ * Tells the volunteer why visits were refused, and returns the conversations that take their place in the queue.
+ * @param {Queued<Visit>[]} refused
+ * @param {OnRefused} onRefused
+ */
+function replaceVisits(refused, onRefused) {
+  if (refused.some((visit) => visit.problem === DOUBLED_FIELD)) onRefused("doubled");
+  const others = refused.filter((visit) => visit.problem !== DOUBLED_FIELD);
+  for (const visit of others) reportRefusal(visit, onRefused);
+  return others.flatMap(withoutArea);
+}
+
+/**
+ * Sends the oldest undo. Returns false if none waits.
  * @param {OnSession} onSession
  */
 async function sendFirstUndo(onSession) {
   const waiting = await readQueue();
   const undo = waiting.find((entry) => "voids" in entry);
   if (!undo) return false;
-  // A refused report is not on the server, so there is nothing to void.
-  if (!waiting.some((entry) => entry.id === undo.voids)) await voidReport(undo.voids, onSession);
+  // Everything before the undo has been sent. So a report that is still here was refused, and there is nothing to void.
+  const wasRefused = waiting.some((entry) => entry.id === undo.voids);
+  if (!wasRefused) await voidReport(undo.voids, onSession);
   await changeQueue(() => ({ ids: [undo.id, undo.voids] }));
   return true;
 }
 
 /**
- * Sends reports together.
+ * Sends the reports of one kind in batches. A refused report gets the name of the faulty field as its `problem`.
  * @template {Queued<Report>} Kind
  * @param {string} path
  * @param {(entry: Entry) => entry is Kind} isIncluded
  * @param {OnSession} onSession
- * @param {(refused: Kind[]) => Entry[]} replace returns what stays of those that the server refuses
+ * @param {(refused: Kind[]) => Entry[]} replace returns the entries to keep in place of the refused reports
  */
 async function sendBatches(path, isIncluded, onSession, replace) {
   for await (const batch of batches(BATCH_SIZE, isIncluded)) {
@@ -97,29 +114,32 @@ async function sendTally(entry, onSession, onRefused) {
     await sendSigned(onSession, path, entry.body);
   } catch (error) {
     if (!isRefused(error, path)) throw error;
-    refuseDoor({ ...entry, problem: Object.keys(error.errors)[0] }, onRefused);
+    reportRefusal({ ...entry, problem: Object.keys(error.errors)[0] }, onRefused);
     entries = withoutArea(entry);
   }
   await changeQueue(() => ({ entries, ids: entries.length ? [] : [entry.id] }));
 }
 
 /**
+ * Tells the volunteer that the phone has reached its daily limit, or else that the area was taken back ("returned").
  * @param {Queued<Tally | Visit>} entry
  * @param {OnRefused} onRefused
  */
-function refuseDoor({ body, problem = "" }, onRefused) {
+function reportRefusal({ body, problem = "" }, onRefused) {
   if (LIMIT_FIELDS.includes(problem)) onRefused("door_limit");
   else onRefused("returned", body.assignment_id);
 }
 
 /**
- * If the area was taken back, a conversation there counts without it, under the same id.
+ * Turns a refused door into a conversation without an area, under the same id. Returns none if nobody talked there.
  * @param {Queued<Tally | Visit>} entry
  * @returns {Queued<Conversation>[]}
  */
 function withoutArea({ id, made_at, unit, body }) {
-  if ("on" in body ? !body.conversation : body.outcome !== "conversation") return [];
-  const held_on = "on" in body ? body.on : dayOf(Date.parse(body.visited_at));
+  const isTallyBody = "on" in body;
+  const hadConversation = isTallyBody ? body.conversation : body.outcome === "conversation";
+  if (!hadConversation) return [];
+  const held_on = isTallyBody ? body.on : dayOf(Date.parse(body.visited_at));
   return [{ id, made_at, body: { id, unit, arena: "door", count: 1, held_on } }];
 }
 
@@ -146,7 +166,9 @@ async function* batches(size, isIncluded) {
 }
 
 /**
- * A door counts one conversation. So the one that was undone must be void before the next one arrives.
+ * Leaves out the entries that were made after the first undo. For example, a volunteer reports a conversation at door 3,
+ * undoes it, and reports it again. A door counts only one conversation, so the server would refuse the second report
+ * if it arrived before the first was void.
  * @param {Entry[]} waiting
  */
 function untilFirstUndo(waiting) {

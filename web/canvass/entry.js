@@ -6,21 +6,23 @@ import { deviceId } from "./link.js";
 import { readQueue, readState, saveState } from "./queue.js";
 
 /**
- * Opens a session on this device, and then the volunteer's page. Returns a notice if the last canvass's reports are in the way.
- * @param {(id: string) => Promise<Access["SessionResponse"]>} open
- * @param {Access["SessionResponse"] | null} canvass The session that this device has already.
+ * Opens a session on this device, and goes to the volunteer's page, in which case it never resolves.
+ * It returns only if reports from the previous canvass could not be sent first, with a notice that says so.
+ * @param {(deviceId: string) => Promise<Access["SessionResponse"]>} open Asks the server for the new session.
+ * @param {Access["SessionResponse"] | null} previous The session that this device has already.
  * @returns {Promise<{text: string}>}
  */
-export async function enterCanvass(open, canvass) {
-  const count = canvass ? await sendFirst() : 0;
-  if (count) return { text: t("problem.send_first", { count, unit: canvass?.unit_name ?? "" }) };
+export async function enterCanvass(open, previous) {
+  const count = previous ? await sendFirst() : 0;
+  if (count) return { text: t("problem.send_first", { count, unit: previous?.unit_name ?? "" }) };
   const id = await deviceId;
   await saveState("device", id);
-  const before = await readState("session");
+  const storedSession = await readState("session");
   const session = await open(id);
+  // `difference` is between the server's clock and the phone's, and is not known yet.
   await saveState("session", { ...session, difference: 0 });
-  // It may name an area of the last unit.
-  if (before?.unit !== session.unit) await saveState("today", null);
+  // "today" has the volunteer's count and current area, which belong to the previous unit.
+  if (storedSession?.unit !== session.unit) await saveState("today", null);
   location.replace(addresses.volunteer);
   return new Promise(() => {});
 }

@@ -23,7 +23,7 @@ export const readLink = () =>
   ]);
 
 /**
- * None, if the server says so. Without an answer, the device may still have one.
+ * Returns null if the server has refused the session. Other errors are raised, since the device may still have one.
  * @param {unknown} error
  */
 function noSession(error) {

@@ -1,6 +1,9 @@
 /**
- * The reports that wait to be sent, in IndexedDB. The phone chooses a report's id, and its body never
- * changes. So the server counts it once, however often it arrives.
+ * What a volunteer's phone stores in IndexedDB: the queue of reports that wait to be sent, and the page's state.
+ * The phone chooses a report's id, so the server counts the report once, however often it arrives.
+ *
+ * The state "today" has the day's count, the current area, and the last tap with what undoing it restores. It is
+ * written in the same transaction as the tap's reports, so that the screen agrees with the queue after a reload.
  */
 
 import { newId } from "../api/requests.js";
@@ -10,7 +13,7 @@ import { deleteDB, openDB } from "../lib/idb/index.js";
 
 const NAME = "samtal";
 
-/** After signing out, the page still draws and finishes its requests, but it stores nothing. */
+/** Set by signing out. The page still draws for a moment, so `saveState` and `readQueue` then skip the database. */
 let isDeleted = false;
 
 const database = openDB(NAME, 1, {
@@ -46,7 +49,7 @@ export async function deleteAll() {
 /**
  * Changes the queue in one transaction. Entries that the phone has no room for stay in memory.
  * @param {(waiting: Entry[]) => {entries?: Entry[], ids?: string[]}} decide returns what to write and to delete
- * @param {Today} [today]
+ * @param {Today} [today] is saved together with the change
  */
 export async function changeQueue(decide, today) {
   const transaction = (await database).transaction(["queue", "state"], "readwrite", { durability: "strict" });
@@ -58,6 +61,7 @@ export async function changeQueue(decide, today) {
     await Promise.all([...requests, transaction.done]);
     for (const { id } of entries) unstored.delete(id);
   } catch {
+    // The usual cause is a full storage. Nothing was written, so keep the new entries where they can still be sent.
     for (const entry of entries) unstored.set(entry.id, entry);
   }
   for (const id of ids) unstored.delete(id);
@@ -75,7 +79,7 @@ function inOrder(stored) {
 export const readQueue = async () => (isDeleted ? [] : inOrder(await (await database).getAll("queue")));
 
 /**
- * Adds the reports of one tap. Returns `today` with that tap as its last one, when all is stored.
+ * Queues the reports of one tap, and records the tap in `today.last`, so that it can be undone. Returns the new `today`.
  * @param {Report[]} reports
  * @param {Today} today
  * @param {Omit<Last, "ids">} last
@@ -83,7 +87,9 @@ export const readQueue = async () => (isDeleted ? [] : inOrder(await (await data
 export async function addReports(reports, today, last) {
   const entries = reports.map((report) => {
     const id = newId();
-    return withFields({ ...report, id, made_at: Date.now() }, { id });
+    const entry = { ...report, id, made_at: Date.now() };
+    // The queue's key is also the id that the server gets.
+    return withBodyFields(entry, { id });
   });
   const changed = { ...today, last: { ...last, ids: entries.map((entry) => entry.id) } };
   await changeQueue(() => ({ entries }), changed);
@@ -91,7 +97,7 @@ export async function addReports(reports, today, last) {
 }
 
 /** @type {<Kind extends Queued<Report>>(entry: Kind, fields: Partial<Report["body"]>) => Kind} */
-const withFields = (entry, fields) => ({ ...entry, body: { ...entry.body, ...fields } });
+const withBodyFields = (entry, fields) => ({ ...entry, body: { ...entry.body, ...fields } });
 
 /**
  * Sets the topics of a report. Returns false if it was sent already: then it never changes.
@@ -104,7 +110,7 @@ export async function setTopics(id, topics) {
     const entry = waiting.find((waitingEntry) => waitingEntry.id === id && !waitingEntry.sent);
     if (!entry || "voids" in entry) return {};
     isChanged = true;
-    return { entries: [withFields(entry, { topics })] };
+    return { entries: [withBodyFields(entry, { topics })] };
   });
   return isChanged;
 }

@@ -14,7 +14,7 @@ const SOON_MS = 18 * 3600_000;
 export const dayOf = (milliseconds) => wallClock(milliseconds).slice(0, 10);
 
 /**
- * The end of an access: the time in the next hours, and with the day later.
+ * Formats the end of a phone's access: only the time if it is near, and otherwise also the day.
  * @param {string} instant
  */
 export function formatEnd(instant) {

@@ -1,7 +1,7 @@
 /** The person in the menu: their name and roles, and the way to other roles. */
 
 import { get } from "../api/client.js";
-import { IS_DEMO, openUnits, PARTY, rememberRole, signOut } from "../api/session.js";
+import { IS_DEMO, isLinkReader, openUnits, PARTY, rememberRole, signOut } from "../api/session.js";
 import { face } from "../parts/cover.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
@@ -15,7 +15,7 @@ import { roleName } from "../subjects/roles/own_roles.js";
 import { t } from "../texts/common/index.js";
 import { nextLanguage, switchLanguage } from "../texts/language.js";
 
-/** @typedef {() => Promise<unknown>} Close Closes the dialog around a button, which would hide a failure. */
+/** @typedef {() => Promise<unknown>} Close Closes the dialog that holds a button. Left open, it would cover a failure's notice. */
 
 export const languageButton = () =>
   nextLanguage &&
@@ -56,12 +56,12 @@ const link = (path, name, label) => html`
   <a class="entry" href=${path} aria-current=${location.pathname === path ? "page" : nothing}>${icon(name)}${label}</a>`;
 
 /**
- * Returns the function that draws the foot of the menu. Without membership, it has no name.
+ * Returns the function that draws the foot of the menu. It lacks the person's name while the membership service is down.
  * @param {Session} session
  * @returns {(close?: Close) => Content}
  */
 export function accountMenu(session) {
-  const me = session.method && load(() => get("/membership/me", {}));
+  const me = isLinkReader(session) ? null : load(() => get("/membership/me", {}));
   const locked = session.roles.filter((role) => !role.is_open).length;
   const person = () => html`
     <a class="entry person" href="/me" aria-current=${/^\/me(\/|$)/.test(location.pathname) ? "page" : nothing}>

@@ -1,7 +1,7 @@
 /** What surrounds a screen: the menu for officers or for members, or a plain header for everybody else. */
 
-import { IS_DEMO } from "../api/session.js";
-import { addressOf, isKept } from "../parts/address.js";
+import { IS_DEMO, isLinkReader } from "../api/session.js";
+import { addressOf, isLowerUnit } from "../parts/address.js";
 /** @import { Content, OfficerRoute, Session, Unit } from "../types.js" */
 import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
@@ -17,8 +17,8 @@ import { formatNumber } from "../texts/formats.js";
 import { addresses } from "../texts/programme.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
 import { openHelp } from "./help.js";
-/** @import { OpenPlace } from "./places.js" */
-import { openPlaces, optionalScreens, placeTabs } from "./places.js";
+/** @import { MenuEntry } from "./places.js" */
+import { menuEntries, optionalScreens, placeTabs } from "./places.js";
 
 const SHORTCUTS = 4;
 
@@ -31,13 +31,16 @@ export const loadFrame = () => Promise.all([loadOrganisation(), loadDemoBar()]);
 
 const footer = () => html`<footer class="legal"><a href=${addresses.privacy}>${t("privacy.title")}</a></footer>`;
 
-/** @type {(view: () => Content) => () => Content} */
+/** The organisation's name, with the town if the page is about one branch. */
+const publicName = () => (organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal"));
+
+/** For a visitor who has not signed in. @type {(view: () => Content) => () => Content} */
 export const publicFrame = (view) => () =>
   html`
   <div class="public">
     ${demoBar()}
     <header>
-      <span class="brand">${logoImage()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
+      <span class="brand">${logoImage()}${publicName()}</span>
       ${languageButton()}
     </header>
     <main tabindex="-1">${view()}</main>
@@ -54,13 +57,18 @@ const ownEntries = (current) =>
       : [],
   );
 
-/** An officer's menu is taken, so their own pages are tabs. @param {OfficerRoute} current */
+/**
+ * An officer's menu lists the places, so on their own pages they get the member's menu as tabs instead.
+ * @param {OfficerRoute} current
+ */
 function ownTabs(current) {
+  // Every member may read the party's advice, so it has the scope "me" too, but it is not one of the own pages.
+  const isOwnPage = current.scope === "me" && current.path !== "/guides";
   const entries = ownEntries(current).map(({ title, path, isCurrent }) => ({ label: title, address: path, isCurrent }));
-  return current.scope === "me" && current.path !== "/guides" ? tabs(t("me.title"), entries) : nothing;
+  return isOwnPage ? tabs(t("me.title"), entries) : nothing;
 }
 
-/** @param {ReturnType<typeof ownEntries>[number] & Partial<Pick<OpenPlace, "count">>} entry */
+/** @param {ReturnType<typeof ownEntries>[number] & Partial<Pick<MenuEntry, "count">>} entry */
 const link = (entry) => html`
   <a class="entry" href=${addressOf(entry.path)} aria-current=${entry.isCurrent ? "page" : nothing}
     data-count=${entry.count?.value || nothing}>
@@ -71,7 +79,7 @@ const link = (entry) => html`
 /**
  * @param {Session} session
  * @param {Unit} unit
- * @param {OpenPlace[]} entries
+ * @param {MenuEntry[]} entries
  */
 function unitSwitch(session, unit, entries) {
   const choose = async () => {
@@ -88,8 +96,8 @@ function unitSwitch(session, unit, entries) {
 }
 
 /**
- * The bar at the bottom of a phone.
- * @param {OpenPlace[]} entries
+ * The bar at the bottom of a phone: the places with the lowest ranks, and "More" for the whole menu.
+ * @param {MenuEntry[]} entries
  * @param {ReturnType<typeof accountMenu>} account
  */
 function shortcuts(entries, account) {
@@ -112,20 +120,34 @@ const skipToContent = (/** @type {Event} */ event) => {
 };
 
 /**
+ * Gives `page`, with which every screen draws its heading, the current place's "Help", tabs and "More options".
+ * @param {Session} session
+ * @param {OfficerRoute} route
+ * @param {MenuEntry | undefined} place Undefined for a screen outside the menu.
+ */
+function setUpHeading(session, route, place) {
+  const isTab = Boolean(route.tab);
+  setPlace({
+    // "Help" also links to the party's own advice, which a link reader may not open.
+    openHelp: (advice = place?.guide) => openHelp(route.help, isLinkReader(session) ? undefined : advice),
+    tabs: () => place && placeTabs(place, route),
+    more: place && isTab ? optionalScreens(place) : [],
+  });
+}
+
+/**
+ * For an officer, or a link reader.
  * @param {Session} session
  * @param {Unit} unit
  * @param {OfficerRoute} route
  * @param {() => Content} view
  */
 export function officerFrame(session, unit, route, view) {
-  const entries = openPlaces(session, isKept(unit.code) ? unit : session.unit, route);
+  // The goals of any unit can be on screen, but the menu always leads to a unit within reach.
+  const menuUnit = isLowerUnit(unit.code) ? unit : session.unit;
+  const entries = menuEntries(session, menuUnit, route);
   const place = entries.find((entry) => entry.isCurrent);
-  setPlace({
-    // The reader of a link to the goals cannot open the party's advice.
-    openHelp: (guide = place?.guide) => openHelp(route.help, session.method ? guide : undefined),
-    tabs: () => place && placeTabs(place, route),
-    more: place && route.tab ? optionalScreens(place) : [],
-  });
+  setUpHeading(session, route, place);
   const account = accountMenu(session);
   return () =>
     html`
@@ -152,7 +174,7 @@ export function officerFrame(session, unit, route, view) {
  * @type {(session: Session, route: OfficerRoute, view: () => Content) => () => Content}
  */
 export function memberFrame(session, route, view) {
-  setPlace({ openHelp: (guide) => openHelp(route.help, guide) });
+  setPlace({ openHelp: (advice) => openHelp(route.help, advice) });
   return () =>
     html`
   <div class="office own">

@@ -11,6 +11,7 @@ import { t } from "../texts/common/index.js";
 import { language } from "../texts/language.js";
 import { programme } from "../texts/programme.js";
 
+/** An element, such as `["a", ["Fees"], "officers/fees#record-a-payment"]`, whose third item is the section that it opens. */
 /** @typedef {[tag: string, children: (string | Markup)[], linkedSection?: string]} Markup */
 /** @typedef {{name: string, language: string, blocks: [heading: Markup, ...rest: Markup[]]}} Section */
 
@@ -51,17 +52,35 @@ function build(markup, open) {
   return element;
 }
 
+/** @param {Section} section */
+function headingOf(section) {
+  const [tag, title] = section.blocks[0];
+  return { tag, title };
+}
+
+/** @param {Section} section */
+const isSubsection = (section) => headingOf(section).tag === "h3";
+
+/** Returns a section, and those of the `later` ones that are its subsections. @type {(first: Section, later: Section[]) => Section[]} */
+function withSubsections(first, later) {
+  const sections = [first];
+  if (isSubsection(first)) return sections;
+  for (const section of later) {
+    if (!isSubsection(section)) break;
+    sections.push(section);
+  }
+  return sections;
+}
+
 /** Draws a section with its subsections, and links to the rest of its guide. @type {(name: string, open: (name: string) => unknown) => Promise<unknown>} */
 async function drawSection(name, open) {
   const guide = await readGuide(name);
-  const isSubsection = (/** @type {Section} */ { blocks: [[tag]] }) => tag === "h3";
   const [first, ...later] = guide.slice(guide.findIndex((section) => section.name === name));
   if (!first) return nothing;
-  const end = isSubsection(first) ? 0 : later.findIndex((section) => !isSubsection(section));
-  const shown = [first, ...(end < 0 ? later : later.slice(0, end))];
+  const shown = withSubsections(first, later);
   const links = guide
     .filter((section) => section !== first && !isSubsection(section))
-    .map(({ name: other, blocks: [[, title]] }) => build(["li", [["a", title, other]]], open));
+    .map((section) => html`<li>${build(["a", headingOf(section).title, section.name], open)}</li>`);
   return html`
     <div class="article" lang=${first.language}>${shown.flatMap(({ blocks }) => blocks.map((block) => build(block, open)))}</div>
     <nav class="article" aria-label=${t("help.more")}><h3>${t("help.more")}</h3><ul lang=${first.language}>${links}</ul></nav>`;
@@ -69,7 +88,7 @@ async function drawSection(name, open) {
 
 /**
  * @param {string} section Such as `officers/fees#record-a-payment`.
- * @param {string | undefined} advice The key of the party's own guide to the work, as in `Place.guide`.
+ * @param {string | undefined} advice The key of the party's own advice, at `/guides`, to which the dialog links.
  */
 export function openHelp(section, advice) {
   /** @param {string} name */

@@ -2,8 +2,8 @@
 
 import { setConfirmation } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
-import { canOpen, continueSession, getUnit, goToStart, openSession } from "../api/session.js";
-import { cleanPath, findRoute, isKept, keepUnit, readQuery } from "../parts/address.js";
+import { canOpen, continueSession, getUnit, goToStart, isOfficer, openSession } from "../api/session.js";
+import { cleanPath, findRoute, readQuery, setLowerUnit } from "../parts/address.js";
 import { show } from "../parts/drawing.js";
 import { describeError } from "../parts/errors.js";
 import { html } from "../parts/html.js";
@@ -20,6 +20,8 @@ import { loadFrame, memberFrame, officerFrame, publicFrame } from "./frame.js";
 import { handOverOnTap, takeHandover } from "./handover.js";
 
 const RETRY_MS = 10_000;
+/** The fragment of a link to a canvass (`#k=`) or of an officer's invitation (`#i=`). `/start` handles both. */
+const START_TOKEN = /^#[ki]=/;
 
 const notFound = () => deadEnd(t("frame.not_found"), t("frame.not_found_about"));
 
@@ -32,13 +34,16 @@ async function openPublic(route, context) {
   show(publicFrame(screen.default(context)));
 }
 
+/** Whether the URL's `?unit=` is another unit than the session's. @type {(session: Session, code: string | null) => code is string} */
+const namesOtherUnit = (session, code) => Boolean(code) && code !== session.unit.code;
+
 /**
- * Returns the unit that the address names. Returns null if that is the session's own, or if there is no such unit.
+ * Returns the other unit that an officer's URL names. Returns null if it names none, or if there is no such unit.
  * @param {Session} session
  * @param {string | null} code
  */
 async function readNamedUnit(session, code) {
-  if (!code || !session.unit.code || code === session.unit.code) return null;
+  if (!isOfficer(session) || !namesOtherUnit(session, code)) return null;
   try {
     return await getUnit(code);
   } catch (error) {
@@ -58,17 +63,18 @@ function startScreen(route, screen, context, namedUnit) {
   const { session, query } = context;
   const unit = namedUnit ?? session.unit;
   const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedRoles(session)}`;
-  if (!session.unit.code) {
+  if (!isOfficer(session)) {
     const view = canOpen(session, route) ? screen({ ...context, unit }) : noAccess;
     return memberFrame(session, route, view);
   }
   const frame = (/** @type {() => Content} */ view) => officerFrame(session, unit, route, view);
-  const code = query.get("unit");
-  if (code && code !== session.unit.code && !namedUnit) return frame(notFound);
-  // The goals of every unit can be read, but the other screens need a unit within reach.
-  if (namedUnit?.ancestors.includes(session.unit.code)) keepUnit(unit.code);
-  const needsReach = route.tab && route.scope !== "metrics:read";
-  if (!canOpen(session, route) || (needsReach && namedUnit && !isKept(unit.code))) return frame(noAccess);
+  const isUnknownUnit = namesOtherUnit(session, query.get("unit")) && !namedUnit;
+  if (isUnknownUnit) return frame(notFound);
+  const isWithinReach = !namedUnit || namedUnit.ancestors.includes(session.unit.code);
+  if (namedUnit && isWithinReach) setLowerUnit(namedUnit.code);
+  // A tab lists the unit's own data, so it needs a unit within reach. Only the goals of every unit can be read.
+  const needsReach = Boolean(route.tab) && route.scope !== "metrics:read";
+  if (!canOpen(session, route) || (needsReach && !isWithinReach)) return frame(noAccess);
   return frame(screen({ ...context, unit }));
 }
 
@@ -80,7 +86,7 @@ async function openSignedIn(route, context) {
   const code = context.query.get("unit");
   const [session, screen] = await Promise.all([openSession(route, code), route.screen(), loadFrame()]);
   if (!session) return goToStart();
-  if (!session.unit.code && route.path === "/") return location.replace("/me");
+  if (!isOfficer(session) && route.path === "/") return location.replace("/me");
   const namedUnit = await readNamedUnit(session, code);
   const view = startScreen(route, screen.default, { ...context, session }, namedUnit);
   // Let the screen's requests leave first, so that the services work while the browser draws.
@@ -90,7 +96,8 @@ async function openSignedIn(route, context) {
 }
 
 /**
- * As `openSignedIn`, but the screen's requests travel together with the frame's own.
+ * As `openSignedIn`, after a tap in the menu. The previous page has handed over its session and unit, so the screen can
+ * request its data at once. Meanwhile the session is confirmed, and the unit is read afresh for the next handover.
  * @param {OfficerRoute} route
  * @param {PublicContext} context
  * @param {Handover} handover
@@ -155,5 +162,5 @@ addEventListener("pageshow", (event) => event.persisted && location.reload());
 // Some programs encode the # of a link, which makes its key a part of the path.
 const [path, key] = location.pathname.split(/%23/);
 if (key !== undefined) location.replace(`${location.origin}${path}#${key.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
-else if (path === "/" && /^#[ki]=/.test(location.hash)) goToStart();
+else if (path === "/" && START_TOKEN.test(location.hash)) goToStart();
 else await start();

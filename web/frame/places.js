@@ -1,4 +1,9 @@
-/** The places and tabs that a session opens, as entries for the menu. */
+/**
+ * Builds the menu from `routes.js`: an entry for each place in which the session may open a tab.
+ *
+ * A tab can have a count, such as the calls that wait. A chair may open nearly every tab, so for a chair the tabs with
+ * `isOptional` are tucked away: they are listed under "More options", and show as tabs only while they have content.
+ */
 
 import { canOpen } from "../api/session.js";
 import { addressOf } from "../parts/address.js";
@@ -9,60 +14,69 @@ import { t } from "../texts/common/index.js";
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 
 /**
- * Starts to load the counts that show. Those of other screens load after this one's first data, which they would delay.
- * Only what decides whether a tab shows loads at once, since a late tab would move the screen's content.
+ * Returns the menu's entries with their tabs, and starts to load their counts.
  * @param {Session} session
  * @param {Unit} unit
  * @param {OfficerRoute} current
  */
-export function openPlaces(session, unit, current) {
+export function menuEntries(session, unit, current) {
   const firstAnswers = afterFirstAnswers();
   const isChair = session.scopes.includes("membership:appoint");
 
   /** @param {OfficerRoute} route */
-  const isOptional = (route) => isChair && route.isOptional && route !== current;
+  const isTuckedAway = (route) => isChair && route.isOptional && route !== current;
 
   /**
+   * Other tabs' counts wait for this screen's first data, which they would delay. But what decides whether a
+   * tucked-away tab shows is loaded at once, because a tab that came late would move the screen's content.
    * @template T
    * @param {OfficerRoute} route
    * @param {((unit: Unit) => Promise<T>) | undefined} read
    */
-  const loadFor = (route, read) =>
-    read && load(() => (route === current || isOptional(route) ? read(unit) : firstAnswers.then(() => read(unit))));
+  function loadFor(route, read) {
+    if (!read) return undefined;
+    const isUrgent = route === current || isTuckedAway(route);
+    return load(() => (isUrgent ? read(unit) : firstAnswers.then(() => read(unit))));
+  }
 
   /** @param {OfficerRoute} route */
   const suitsLevel = (route) => route === current || !route.levels || route.levels.includes(unit.kind);
 
   return PLACES.flatMap((place) => {
     const isCurrent = place.routes.includes(current);
-    const showsTabs = isCurrent && current.tab;
-    const open = place.routes.filter(
+    const showsTabs = isCurrent && Boolean(current.tab);
+    const tabRoutes = place.routes.filter(
       (route) => route.tab && !route.isAbsent && suitsLevel(route) && canOpen(session, route),
     );
-    const shown = open.map((route, index) => ({
-      route,
-      label: t(route.tab ?? route.title),
-      isOptional: isOptional(route),
-      count: index === 0 || showsTabs ? loadFor(route, route.count) : undefined,
-      hasContent: showsTabs && isOptional(route) ? loadFor(route, route.hasContent) : undefined,
-    }));
-    const [first] = shown;
+    const sessionTabs = tabRoutes.map((route) => {
+      // The menu's entry leads to the first tab, and shows that tab's count.
+      const showsCount = showsTabs || route === tabRoutes[0];
+      return {
+        route,
+        label: t(route.tab ?? route.title),
+        isTuckedAway: isTuckedAway(route),
+        count: showsCount ? loadFor(route, route.count) : undefined,
+        hasContent: showsTabs && isTuckedAway(route) ? loadFor(route, route.hasContent) : undefined,
+      };
+    });
+    const [first] = sessionTabs;
     if (!first) return [];
-    // The nominating committee looks for its own tab, and not for "Board".
-    const title = shown.length === 1 && first.route !== place.routes[0] ? first.label : t(place.title);
-    return [{ ...place, title, path: first.route.path, count: first.count, isCurrent, tabs: shown }];
+    // Somebody who has only one of a place's lesser tabs sees its name: a treasurer gets "Fees", and not "Members".
+    const hasOnlyLesserTab = sessionTabs.length === 1 && first.route !== place.routes[0];
+    const title = hasOnlyLesserTab ? first.label : t(place.title);
+    return [{ ...place, title, path: first.route.path, count: first.count, isCurrent, tabs: sessionTabs }];
   });
 }
 
-/** @typedef {ReturnType<typeof openPlaces>[number]} OpenPlace */
+/** @typedef {ReturnType<typeof menuEntries>[number]} MenuEntry */
 
 /**
- * @param {OpenPlace} place
+ * @param {MenuEntry} place
  * @param {OfficerRoute} current
  */
 export function placeTabs(place, current) {
   const shown = place.tabs.filter(
-    ({ isOptional, count, hasContent }) => !isOptional || count?.value || hasContent?.value,
+    ({ isTuckedAway, count, hasContent }) => !isTuckedAway || count?.value || hasContent?.value,
   );
   if (!current.tab || shown.length < 2) return null;
   const entries = shown.map(({ route, label, count }) => ({
@@ -76,7 +90,7 @@ export function placeTabs(place, current) {
 
 /**
  * Returns the entries for "More options". They stay while their tabs show, so that the menu does not change as counts arrive.
- * @param {OpenPlace} place
+ * @param {MenuEntry} place
  */
 export const optionalScreens = (place) =>
-  place.tabs.filter(({ isOptional }) => isOptional).map(({ route, label }) => button(label, addressOf(route.path)));
+  place.tabs.filter((tab) => tab.isTuckedAway).map(({ route, label }) => button(label, addressOf(route.path)));

@@ -2,16 +2,16 @@
 
 /** @import { Route } from "../types.js" */
 
-/** The unit that links keep, or null while it is the session's own. @type {string | null} */
-let keptUnit = null;
+/** The unit on screen, if it lies below the session's own unit, and otherwise null. Every link keeps it. @type {string | null} */
+let lowerUnit = null;
 
 /** @param {string | null} code */
-export function keepUnit(code) {
-  keptUnit = code;
+export function setLowerUnit(code) {
+  lowerUnit = code;
 }
 
-/** @param {string} code */
-export const isKept = (code) => code === keptUnit;
+/** Whether this is the unit on screen, and lies below the session's own. @param {string} code */
+export const isLowerUnit = (code) => code === lowerUnit;
 
 /**
  * Returns the address of a screen, with the chosen unit. Null leaves a value out.
@@ -19,7 +19,7 @@ export const isKept = (code) => code === keptUnit;
  * @param {Record<string, string | number | null | undefined>} query
  */
 export function addressOf(path, query = {}) {
-  const pairs = Object.entries({ unit: keptUnit, ...query }).filter(([, value]) => (value ?? "") !== "");
+  const pairs = Object.entries({ unit: lowerUnit, ...query }).filter(([, value]) => (value ?? "") !== "");
   const search = new URLSearchParams(pairs.map(([name, value]) => [name, String(value)]));
   return pairs.length ? `${path}?${search}` : path;
 }

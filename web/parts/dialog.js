@@ -1,4 +1,10 @@
-/** Dialogs. An open dialog is a step in the history, so "Back" closes it and stays on the page. */
+/**
+ * Dialogs. An open dialog is a step in the history, so "Back" closes it and stays on the page.
+ *
+ * `history.state.dialogs` says how many dialogs should be open, and only the `popstate` listener removes one. A button
+ * or Escape therefore closes a dialog indirectly: `close` marks it as closing and goes back one step, and the listener
+ * then removes the topmost dialog, and goes back again until no marked dialog is left.
+ */
 
 import { t } from "../texts/common/index.js";
 /** @import { Content } from "../types.js" */
@@ -19,6 +25,7 @@ const elementAt = (index) => document.querySelectorAll("dialog")[index];
 // A reload closes the dialogs, but leaves their steps behind.
 if (history.state?.dialogs) history.go(-history.state.dialogs);
 
+/** Whether `history.back()` has been called, and its `popstate` has not come yet. */
 let isGoingBack = false;
 
 addEventListener("popstate", () => {
@@ -27,7 +34,7 @@ addEventListener("popstate", () => {
   if (history.state?.dialogs > stack.length) history.replaceState({ dialogs: stack.length }, "");
   while (stack.length > (history.state?.dialogs ?? 0)) {
     if (!mayClose(stack[stack.length - 1])) {
-      // "Back" has already left the dialog's step.
+      // The user keeps the dialog, but "Back" has already left its step, so add that again.
       history.pushState({ dialogs: stack.length }, "");
       return;
     }
@@ -47,10 +54,12 @@ function goBack() {
   history.back();
 }
 
-/** Asks if the dialog has unsaved input, unless it or a dialog below it is already closing. @param {Dialog | undefined} dialog */
+/** Returns whether the dialog may close. If it has unsaved input, the user is asked. @param {Dialog | undefined} dialog */
 function mayClose(dialog) {
   const index = dialog ? stack.indexOf(dialog) : -1;
-  return stack.slice(0, index + 1).some(({ isClosing }) => isClosing) || mayDiscard(elementAt(index));
+  const itselfAndBelow = stack.slice(0, index + 1);
+  const isAlreadyDecided = itselfAndBelow.some(({ isClosing }) => isClosing);
+  return isAlreadyDecided || mayDiscard(elementAt(index));
 }
 
 /** Closes a dialog, and those above it. Returns false if the user chose to keep its input. @param {Dialog} dialog */
@@ -62,13 +71,16 @@ function close(dialog) {
 }
 
 /**
- * Handles Escape. A browser may refuse to let the page prevent it, and the dialog then has to be opened again.
+ * Handles Escape, for which the browser sends "cancel" and then "close". If the user wants to keep the input, "cancel"
+ * is prevented. A browser does not always allow that, and the dialog is then shown again on "close".
+ * A dialog that `popstate` has removed also gets "close", which does nothing, since it is no longer on the stack.
  * @type {(dialog: Dialog) => (event: Event & {target: HTMLDialogElement}) => void}
  */
 const onEscape = (dialog) => (event) => {
-  if (event.type === "close") {
-    if (!close(dialog)) event.target.showModal();
-  } else if (event.cancelable && !close(dialog)) event.preventDefault();
+  if (event.type === "cancel" && !event.cancelable) return;
+  if (close(dialog)) return;
+  if (event.type === "cancel") event.preventDefault();
+  else event.target.showModal();
 };
 
 /**
@@ -81,19 +93,21 @@ const onEscape = (dialog) => (event) => {
 export function openDialog(title, view, { isWide = false } = {}) {
   /** @type {T | undefined} */
   let result;
+  /** @param {T} [value] */
+  function closeWith(value) {
+    // If the dialog stays open, never resolve, so that whatever was to follow its closing does not happen.
+    if (!close(dialog)) return new Promise(() => {});
+    result = value;
+    // The extra step lets the code that awaits `openDialog` continue before the code that awaits `close`.
+    return Promise.resolve().then(() => closed);
+  }
+  /** @type {Dialog} */
+  const dialog = { title, view: () => view(closeWith), isWide, onClosed() {} };
   /** @type {Promise<T | undefined>} */
   const closed = new Promise((resolve) => {
-    /** @param {T} [value] */
-    const closeWith = (value) => {
-      // If the dialog stays open, whatever was to follow its closing must not happen.
-      if (!close(dialog)) return new Promise(() => {});
-      result = value;
-      return Promise.resolve().then(() => closed);
-    };
-    /** @type {Dialog} */
-    const dialog = { title, view: () => view(closeWith), isWide, onClosed: () => resolve(result) };
-    stack.push(dialog);
+    dialog.onClosed = () => resolve(result);
   });
+  stack.push(dialog);
   history.pushState({ dialogs: stack.length }, "");
   redraw();
   const element = elementAt(stack.length - 1);

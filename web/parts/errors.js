@@ -16,7 +16,7 @@ export class Invalid extends Error {
   }
 }
 
-/** The shortest wait that a daily limit asks for, except just before the limit is lifted. */
+/** A rate limit that asks for this long a wait is taken to be a daily limit. */
 const LONG_WAIT_SECONDS = 3600;
 
 /** @param {Unreachable} error */
@@ -28,7 +28,7 @@ const describeLimit = ({ seconds }) =>
  * @param {unknown} error
  */
 export function describeError(error) {
-  if (error instanceof Unreachable) return error.isOften ? describeLimit(error) : t("error.unreachable");
+  if (error instanceof Unreachable) return error.isRateLimited ? describeLimit(error) : t("error.unreachable");
   if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
   if (!(error instanceof ApiError)) {
     reportError(error);
@@ -50,7 +50,7 @@ export function describeError(error) {
  * @param {Explain} [explain]
  */
 export function describeFailedChange(error, explain) {
-  if (error instanceof Unreachable) return error.isOften ? describeLimit(error) : t("error.not_saved");
+  if (error instanceof Unreachable) return error.isRateLimited ? describeLimit(error) : t("error.not_saved");
   return (error instanceof ApiError && explain?.(error)) || describeError(error);
 }
 

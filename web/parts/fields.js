@@ -41,7 +41,7 @@ export class Fields {
   idOf = (name) => `${this.#prefix}-${name}`;
 
   /**
-   * Returns whether every error belongs to a field.
+   * Shows each sentence at the field of its name. Returns whether all of them found a field.
    * @param {Record<string, string>} sentences
    */
   setErrors(sentences) {
@@ -51,7 +51,8 @@ export class Fields {
   }
 
   /**
-   * Returns whether there are errors, and each belongs to a field.
+   * Shows the API's errors at their fields, so that `seats.2.title` goes to `seats`.
+   * Returns whether there are errors, and all of them found a field.
    * @param {Record<string, string[]>} errors
    */
   setApiErrors(errors) {
@@ -112,8 +113,10 @@ export class Fields {
     /** @param {string} start */
     const onChange = (start) => {
       const end = /** @type {HTMLInputElement} */ (document.getElementById(this.idOf(endName)));
-      const movedMs = msOf(end.value) + msOf(start) - msOf(this.#start || String(options.value));
-      this.#start = start || this.#start || String(options.value);
+      const previousStart = this.#start || String(options.value);
+      const movedMs = msOf(end.value) + msOf(start) - msOf(previousStart);
+      // The field is empty while a time is half typed.
+      this.#start = start || previousStart;
       if (!Number.isNaN(movedMs)) end.value = new Date(movedMs).toISOString().slice(11, 16);
       options.onChange?.(start);
       endOptions.onChange?.(end.value);

@@ -62,7 +62,7 @@ export class Form {
   #summary() {
     const { errors, declared } = this.#fields;
     if (!errors.size && !this.#problem) return nothing;
-    // An error that is found while the form is filled in stands at its field, so it only needs to be announced.
+    // A screen can set an error before the form is sent. It is shown at its field, so only announce it here.
     if (!this.#wasSubmitted) return html`<p class="ds-sr-only" role="alert">${[...errors.values()].join(" ")}</p>`;
     const entries = [...errors].map(([name, error]) => {
       const id = this.#fields.idOf(name);
@@ -89,39 +89,65 @@ export class Form {
     this.#wasSubmitted = true;
     try {
       checkFields(form);
-      this.#showError(null);
+      this.#clearErrors();
       const outcome = await this.options.save(new Values(form));
       setUnsaved(form, false);
       await close?.();
+      // This also reloads the screen's data.
       await report(outcome);
     } catch (error) {
-      this.#showError(error instanceof Declined ? null : error);
-      /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
-      // The user may have closed the dialog while it was saving.
-      if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
-      this.#wasUnanswered ||= error instanceof Unreachable && !error.isOften;
-      // The page behind the dialog may be out of date. Without a session, reloading would only empty the form's choices.
-      const isRefused = error instanceof ApiError && !hasCode(error, "invalid", "unauthorized", "confirmation_needed");
-      if (close && (error instanceof Unreachable || isRefused)) reloadAll();
+      this.#handleFailure(error, form, Boolean(close));
     }
     this.#isBusy = false;
     redraw();
   }
 
+  /**
+   * @param {unknown} error
+   * @param {HTMLFormElement} form
+   * @param {boolean} isInDialog
+   */
+  #handleFailure(error, form, isInDialog) {
+    if (error instanceof Declined) this.#clearErrors();
+    else this.#showError(error);
+    /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
+    // The user may have closed the dialog while it was saving.
+    if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
+    this.#wasUnanswered ||= error instanceof Unreachable && !error.isRateLimited;
+    // The page behind the dialog may be out of date. Without a session, reloading would only empty the form's choices.
+    const isRefused = error instanceof ApiError && !hasCode(error, "invalid", "unauthorized", "confirmation_needed");
+    if (isInDialog && (error instanceof Unreachable || isRefused)) reloadAll();
+  }
+
+  #clearErrors() {
+    this.#fields.errors.clear();
+    this.#problem = null;
+    redraw();
+  }
+
   /** @param {unknown} error */
   #showError(error) {
-    const { errors } = this.#fields;
-    errors.clear();
-    let explained = error instanceof ApiError ? this.options.explain?.(error) : undefined;
-    if (this.#wasUnanswered && hasCode(error, "id_in_use", "token_in_use", "stale_revision"))
-      explained = t("form.already_saved");
-    let isAtFields = error === null;
-    if (error instanceof Invalid) isAtFields = this.#fields.setErrors(error.fields);
-    else if (error instanceof ApiError && error.code === "invalid" && !explained)
-      isAtFields = this.#fields.setApiErrors(error.errors);
-    const own = error instanceof Invalid ? Object.values(error.fields).join(" ") : explained;
-    this.#problem = isAtFields ? null : (own ?? describeFailedChange(error));
+    this.#fields.errors.clear();
+    this.#problem = this.#placeAtFields(error);
     redraw();
+  }
+
+  /** Puts an error at its fields. Returns null if that says it all, or else a sentence for the summary. @param {unknown} error */
+  #placeAtFields(error) {
+    if (error instanceof Invalid) {
+      const isPlaced = this.#fields.setErrors(error.fields);
+      return isPlaced ? null : Object.values(error.fields).join(" ");
+    }
+    if (!(error instanceof ApiError)) return describeFailedChange(error);
+    const explanation = this.options.explain?.(error);
+    // If an attempt without a response was saved after all, the next attempt conflicts with it.
+    const isConflict = hasCode(error, "id_in_use", "token_in_use", "stale_revision");
+    if (this.#wasUnanswered && isConflict) return t("form.already_saved");
+    if (error.code === "invalid" && !explanation) {
+      const isPlaced = this.#fields.setApiErrors(error.errors);
+      if (isPlaced) return null;
+    }
+    return explanation ?? describeFailedChange(error);
   }
 }
 

@@ -7,7 +7,7 @@ import { html, keyed, nothing, repeat } from "./html.js";
 import { icon } from "./icon.js";
 import { moreMenu } from "./menus.js";
 
-/** What the screens of the current place share. @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content, more?: Content[]}} */
+/** The current place's "Help", tabs and "More options". The frame sets them, and `page` draws them. @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content, more?: Content[]}} */
 let place = {};
 
 /** @param {typeof place} current */

@@ -57,12 +57,13 @@ export function load(read) {
 }
 
 /**
- * As `load`, for a dialog: it is not loaded again after a change, when the dialog has closed.
+ * As `load`, but it is not loaded again after changes. Use it in a dialog, whose data is useless once it has closed.
  * @template T
  * @param {() => Promise<T>} read
  */
 export function loadOnce(read) {
   const resource = load(read);
+  // `load` has just added it to the resources that a change reloads.
   resources.pop();
   return resource;
 }

@@ -1,4 +1,9 @@
-/** Changes, and the notice that reports them and offers to undo them. */
+/**
+ * The notice that says what a change did, and offers to undo it. There is one notice at a time.
+ *
+ * `act` runs a button's change, and shows "Waiting" if it is slow. `report` then reloads the screen's data, shows
+ * "Updating" if that is slow, and finally shows the outcome. A form saves by itself, and calls only `report`.
+ */
 
 import { forgetUnsaved } from "../api/unsaved.js";
 import { t } from "../texts/common/index.js";
@@ -14,17 +19,22 @@ import { reloadAll, reloadChanged } from "./loading.js";
 
 /**
  * What a change did, and how to take it back. `address` is the page of what it made, and `next` a button for the next step.
- * `rowId` keeps a paged list at that row. Give it only if the change affects no other row, and does not move it up.
+ * A paged list returns to its first page after a change, unless `rowId` names the changed row. Then it keeps the pages
+ * before that row as they are, so don't give it if they can change too, for example when a renamed row sorts earlier.
  * @typedef {{done: string, address?: string, next?: Content, rowId?: string, undo?: () => Promise<unknown>}} Outcome
  */
 
+/** The key under which `leaveFor` stores a notice for the next page. */
 const CARRIED = "notice";
 const SLOW_MS = 1500;
 const SLOW_RELOAD_MS = 300;
 
-/** @type {{text: Content, next?: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
+const FAILURE_COLOUR = "danger";
+
+/** The notice that is shown. @type {{text: Content, next?: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
+/** Whether `act` is running a change. */
 let isBusy = false;
 /** The dialog in which the change was made. It shows the notice, since the page behind it cannot be used. @type {Dialog | undefined} */
 let origin;
@@ -50,7 +60,7 @@ export async function report(outcome) {
 
 /** @param {Content} text */
 export function reportFailure(text) {
-  current = { text, colour: "danger" };
+  current = { text, colour: FAILURE_COLOUR };
   origin = topDialog();
   redraw();
 }
@@ -63,7 +73,7 @@ function keepFocus() {
   next?.focus({ preventScroll: true });
 }
 
-/** A screen that stays as it was would look as if the change had failed. */
+/** Says that the data is being reloaded. Otherwise the old data would suggest that the change had failed. */
 function showUpdating() {
   current ??= { text: t("action.updating"), isUpdating: true };
   redraw();
@@ -86,7 +96,7 @@ export async function act(change, explain) {
   document.body.classList.add("busy");
   const slow = setTimeout(showWaiting, SLOW_MS);
   const [result] = await Promise.allSettled([Promise.resolve().then(change)]);
-  // The screen is drawn part by part from here on, and a button that is drawn must work.
+  // Stop being busy before the reload. Its parts appear one by one, and a tap on one of their buttons must not be ignored.
   clearTimeout(slow);
   isBusy = false;
   document.body.classList.remove("busy");
@@ -125,8 +135,8 @@ async function takeBack(undo) {
     await undo();
     return { done: t("action.undone"), rowId };
   });
-  // A failed undo can be tried again.
-  if (current?.colour === "danger") current.undo = undo;
+  // If the undo failed, the notice now says so. Keep the button, so that it can be tried again.
+  if (current?.colour === FAILURE_COLOUR) current.undo = undo;
   redraw();
   keepFocus();
 }
@@ -137,9 +147,13 @@ function dismiss() {
   keepFocus();
 }
 
-/** @param {Dialog} [dialog] Without it, the page's notice. */
+/**
+ * Draws the notice in the dialog in which the change was made, or on the page if that dialog has closed.
+ * @param {Dialog} [dialog] The dialog that is being drawn, or undefined for the page.
+ */
 export function notice(dialog) {
-  if (dialog !== (isOpen(origin) ? origin : undefined)) return nothing;
+  const owner = isOpen(origin) ? origin : undefined;
+  if (dialog !== owner) return nothing;
   const { text, next, undo, isUpdating, colour = "success" } = current ?? {};
   return html`
     <div class="notice ${isUpdating ? "updating" : ""}" role="status" data-color=${colour}>

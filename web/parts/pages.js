@@ -12,6 +12,7 @@ const idOf = (item) => ("id" in item ? item.id : null);
 export class Pages {
   /** The pages that need no reading. @type {Page<T>[]} */
   #cached = [];
+  /** How many pages the user has asked for. */
   #length = 1;
   /** The first page that has had each row. A row that has left is kept, for its undo. @type {Map<unknown, number>} */
   #pageOfRow = new Map();
@@ -27,7 +28,8 @@ export class Pages {
     // Each call fills its own copy, so a late response to an earlier call is never cached.
     const pages = [...this.#cached];
     this.#cached = pages;
-    while (pages === this.#cached && pages.length < this.#length) {
+    const isLatestCall = () => pages === this.#cached;
+    while (isLatestCall() && pages.length < this.#length) {
       const last = pages.at(-1);
       if (last && !last.next) break;
       const page = await this.#readPage(last?.next ?? undefined);

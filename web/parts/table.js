@@ -51,6 +51,7 @@ export class Table {
     const { label, key, columns, empty, selectAs } = this.options;
     if (!rows.length && !more) return html`<div class="no-rows" data-total="0">${empty}</div>`;
     const shown = more ? rows : this.#sort(rows).slice(0, this.#length);
+    // Once the last page has arrived, `#length` limits the rows. Keep it well ahead, so that no loaded row is hidden then.
     if (more) this.#length = rows.length + PAGE_ROWS * 4;
     const sortable = more ? [] : columns.filter((column) => column.sortBy);
     return html`

@@ -1,4 +1,15 @@
-/** Signing a petition and joining: the two forms that are confirmed with a mailed code, or with the link beside it. */
+/**
+ * Signing a petition and joining: the two forms that are confirmed with a mailed code, or with the link beside it.
+ * A page has one of the two, and goes through these steps, each of which is a template:
+ *
+ * 1. The form is sent with a random token, and the page shows "waiting", where the visitor enters the code.
+ *    The mail's link opens "linked" instead, possibly in another tab or on another device.
+ * 2. The code is confirmed. A signer gets "signed". A joiner gets "joined", or "applied" if a registrar must approve.
+ *
+ * A browser that has just confirmed the same e-mail address sends the `proof` of that, and needs no code. A joiner then
+ * gets "mailed", since only a mail tells the result: the page must not reveal who is a member already.
+ * Somebody who is too young to join gets "young".
+ */
 
 import { confirmed, conversation, isSignedIn, Memory, receipts, via, visitor } from "../api/visitor.js";
 import {
@@ -23,6 +34,7 @@ const MAIL_CHECK_MS = 10_000;
 
 const firstForm = findForm("sign") ?? findForm("join");
 const petitionId = firstForm?.dataset.petition;
+const isPetition = Boolean(petitionId);
 const formName = petitionId ?? "joining";
 const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.documentElement.lang);
 
@@ -31,7 +43,7 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
 /** The form that waits for its code. A phone may drop the page while its owner reads mail. @type {Memory<Pending>} */
 const pending = new Memory("sessionStorage", `pending ${formName}`);
 
-/** A form that got no response is sent with the same token again. */
+/** The form that was sent last. If it is sent again unchanged, it gets the same token, so that it counts once. */
 let unanswered = { token: "", content: "" };
 
 /** @param {object} request */
@@ -44,7 +56,7 @@ function withToken(request) {
 /** Says on the page if an outage or the quota stops the mail. */
 async function checkMail() {
   if (!findForm("code") || !pending.read()) return;
-  const purpose = petitionId ? "signature" : "joining";
+  const purpose = isPetition ? "signature" : "joining";
   /** @type {Access["MailStatus"] | null} */
   const status = await send(`/access/mail-status?purpose=${purpose}`).catch(() => null);
   if (status) update({ isMailStopped: status.is_stopped });
@@ -75,7 +87,7 @@ function showInBranch(step, unit, values) {
 function thankJoiner(step, unit, values) {
   via.write(null);
   conversation.write(null);
-  // Joining ends the requests for contact, so their links would delete nothing.
+  // A receipt lets the visitor withdraw an earlier request to be contacted. Membership has replaced those requests.
   if (step !== "applied") receipts.write(null);
   showInBranch(step, unit, values);
 }
@@ -147,17 +159,18 @@ forms.join = async (form) => {
 
 /**
  * Confirms the form, and remembers the confirmed address for the next forms.
- * @param {{token: string, code: string, form_id?: string}} proof
+ * @param {{token: string, code: string, form_id?: string}} confirmation The code proves the e-mail address. The token is
+ *   the form's if this tab sent it, and otherwise a new one. A new member is then signed in with it.
  * @param {string} email
  * @param {string} [requestId] The id of the form's own request, which is repeated for the log.
  */
-async function confirm(proof, email, requestId = newId()) {
-  const result = await (petitionId
-    ? send("/membership/signatures/confirm", proof)
-    : send("/membership/joining/confirm", { ...proof, email }, { "X-Request-Id": requestId }));
+async function confirm(confirmation, email, requestId = newId()) {
+  const result = await (isPetition
+    ? send("/membership/signatures/confirm", confirmation)
+    : send("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId }));
   const hasJoined = result.status === "joined";
   // Somebody who cannot be signed in is a member all the same.
-  const session = hasJoined && (await send("/access/sign-in/joining", { token: proof.token }).catch(() => null));
+  const session = hasJoined && (await send("/access/sign-in/joining", { token: confirmation.token }).catch(() => null));
   if (session) isSignedIn.write(true);
   pending.write(null);
   history.replaceState(null, "", location.origin + location.pathname + location.search);
@@ -167,7 +180,7 @@ async function confirm(proof, email, requestId = newId()) {
     confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });
     remember({ name, email, phone: earlier?.email === email ? earlier?.phone : null });
   }
-  if (petitionId) await thankSigner();
+  if (isPetition) await thankSigner();
   else thankJoiner(hasJoined ? "joined" : "applied", result.unit, { isSignedIn: Boolean(session) });
 }
 
@@ -179,6 +192,7 @@ forms.code = (form) => {
   return confirm({ token, code: codeOf(form) }, email, requestId);
 };
 
+/** For a visitor who has sent the form elsewhere. The step then asks for the e-mail address too. */
 actions.haveCode = () => waitForCode({ token: newId(), at: Date.now() });
 
 actions.startAgain = () => {
@@ -191,7 +205,7 @@ async function openLink(form_id, code) {
   let preview;
   try {
     const body = { form_id, code };
-    preview = await (petitionId
+    preview = await (isPetition
       ? send("/membership/signatures/preview", body)
       : send("/membership/joining/preview", body));
   } catch (error) {
@@ -209,9 +223,12 @@ async function openLink(form_id, code) {
 function followOtherTab() {
   const form = pending.read();
   const latest = confirmed.read();
-  if (!form || latest?.form !== formName || latest.at < form.at || latest.email !== form.email) return;
+  if (!form || !latest) return;
+  const isSameForm = latest.form === formName && latest.email === form.email;
+  const isConfirmedSince = latest.at >= form.at;
+  if (!isSameForm || !isConfirmedSince) return;
   pending.write(null);
-  if (petitionId) thankSigner();
+  if (isPetition) thankSigner();
   else show("mailed");
 }
 

@@ -1,6 +1,11 @@
 /**
- * What the public pages' scripts share: the page's steps, its forms, requests, and the visitor's details.
- * The server has rendered every text, in `services/access/public_pages/templates`.
+ * The small framework of the public pages. They must load at once, so they use none of `parts/` or the API client, and
+ * have their own short `send`, `newId` and `linkValue`.
+ *
+ * The server has rendered every text, in `services/access/public_pages/templates`. A page shows one step at a time: first
+ * its form, and then a `<template>`, such as the one that thanks the visitor. `show` changes the step, and `update` fills
+ * in values, such as `{ email }` for `<b data-text="email">`. Other scripts add their behaviour to `actions`, `forms` and
+ * `onShow`. This module adds what every form needs: it remembers the visitor's details, fills them in, and forgets them.
  */
 
 import { forgetUnsaved, setUnsaved } from "../api/unsaved.js";
@@ -9,8 +14,8 @@ import {
   conversation,
   forgetPerson,
   forgetVisitor,
+  GENERATION_KEY,
   isSignedIn,
-  TURN,
   typed,
   via,
   visitor,
@@ -66,7 +71,10 @@ export const findForm = (name) => /** @type {HTMLFormElement | undefined} */ (al
 export const copyOf = (id) =>
   document.importNode(/** @type {HTMLTemplateElement} */ (document.querySelector(`template#${id}`)).content, true);
 
-/** Writes values into the elements that name them. @type {(root: ParentNode, values: Values) => void} */
+/**
+ * Writes values into the elements that name them. `data-if` and `data-unless` hide an element, depending on the values.
+ * @type {(root: ParentNode, values: Values) => void}
+ */
 export function fill(root, values) {
   const read = (name = "") => String(values[name] ?? "");
   for (const element of all("[data-text]", root)) element.textContent = read(element.dataset.text);
@@ -87,6 +95,7 @@ const state = {};
 
 /** Changes values, and brings the visible step up to date. @param {Values} [values] */
 export function update(values = {}) {
+  // `interest.js` draws the list of what the visitor has sent anew in `onShow`. Empty it first, or `fill` would change it.
   for (const receipts of all("[data-receipts]")) receipts.replaceChildren();
   fill(main, Object.assign(state, values));
   for (const complete of onShow) complete();
@@ -136,24 +145,36 @@ export async function send(path, body, headers = {}) {
   // Without JSON, the response is from something else, such as a Wi-Fi's sign-in page.
   if (!response || !result || response.status >= 500) throw new Refusal("not_saved");
   if (response.ok) return result;
-  if (response.status === 429) throw new Refusal(Number(response.headers.get("Retry-After")) > 60 ? "full" : "often");
+  if (response.status === 429) {
+    // A long wait means that a quota is used up ("full"), and a short one that requests come too often.
+    const waitSeconds = Number(response.headers.get("Retry-After"));
+    throw new Refusal(waitSeconds > 60 ? "full" : "often");
+  }
   throw new Refusal(result.type, Object.keys(result.errors ?? {}));
 }
 
-/** Marks a field as invalid, and returns the sentence that says why. @param {Field} field */
-function mark(field) {
+/** Marks a field as invalid, and shows the error that the server has rendered beside it. @param {Field} field */
+function markInvalid(field) {
   const [error] = all(`#${field.id}-error`);
   field.setAttribute("aria-invalid", "true");
   field.setAttribute("aria-describedby", `${field.id}-error`);
   field.closest("details")?.setAttribute("open", "");
   if (error) error.hidden = false;
+}
+
+/** Returns a field's label with its error, for the alert. @param {Field} field */
+function describeInvalid(field) {
+  const [error] = all(`#${field.id}-error`);
   const label = field.labels?.[0]?.firstChild?.textContent?.trim().replace(/\.$/, "");
   return `${label}: ${error?.textContent ?? ""}`;
 }
 
 /** Moves the focus to an alert that names each faulty field. @type {(form: HTMLFormElement, refusal: Refusal) => void} */
 function explain(form, { code, fields }) {
-  const sentences = page.errors[code] ? [] : fields.flatMap((name) => fieldOf(form, name) ?? []).map(mark);
+  const hasOwnSentence = Boolean(page.errors[code]);
+  const faulty = hasOwnSentence ? [] : fields.flatMap((name) => fieldOf(form, name) ?? []);
+  for (const field of faulty) markInvalid(field);
+  const sentences = faulty.map(describeInvalid);
   const [alert] = all("[role=alert]", form);
   if (!alert) return;
   alert.textContent = sentences.join("\n") || (page.errors[code] ?? page.errors.refused ?? "");
@@ -204,7 +225,10 @@ export function remember(person) {
   update({ firstName: name.split(" ")[0], visitor: [name, email ?? phone].filter(Boolean).join(", ") });
 }
 
-/** Keeps the tokens in the link, which the next page's URL lacks. */
+/**
+ * Stores who brought the visitor, because the next page's URL will not say: `#v=` is the token of a member's personal
+ * link, and `#c=` the id of a conversation at the door.
+ */
 export function readLink() {
   const token = linkValue("v");
   const id = linkValue("c")?.toLowerCase();
@@ -241,8 +265,9 @@ actions.forget = async () => {
   }
 };
 
+// Another tab has forgotten the visitor.
 addEventListener("storage", ({ key }) => {
-  if (key !== TURN) return;
+  if (key !== GENERATION_KEY) return;
   attempt(() => sessionStorage.clear());
   startAfresh();
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser.mjs";
-import { addressOf, addressWith, findRoute, keepUnit, linkValue } from "../../../web/parts/address.js";
+import { addressOf, addressWith, findRoute, linkValue, setLowerUnit } from "../../../web/parts/address.js";
 import { PLACES, ROUTES } from "../../../web/routes.js";
 
 const ID = "0198c0de-0000-7000-8000-000000000001";
@@ -30,8 +30,8 @@ test("findRoute ignores what a mail program adds", () => {
 });
 
 test("addressOf keeps the chosen unit and omits empty values", (context) => {
-  keepUnit("1280");
-  context.after(() => keepUnit(null));
+  setLowerUnit("1280");
+  context.after(() => setLowerUnit(null));
   assert.equal(addressOf("/calls", { list: "", page: 0 }), "/calls?unit=1280&page=0");
   assert.equal(addressOf("/calls", { unit: null }), "/calls");
 });

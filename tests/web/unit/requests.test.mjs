@@ -18,7 +18,7 @@ test("refusal carries the errors of its fields", async (context) => {
 
 test("rate limit says how long to wait", async (context) => {
   respondWith(context, { status: 429 }, { status: 429, headers: { "Retry-After": "30" } });
-  await assert.rejects(send("/a"), { seconds: 30, isOften: true });
+  await assert.rejects(send("/a"), { seconds: 30, isRateLimited: true });
 });
 
 test("refusal without a problem document counts as unreachable", async (context) => {

@@ -23,7 +23,7 @@ function explain({ code }) {
 
 /** @param {unknown} error @returns {never} */
 function explainLimit(error) {
-  throw error instanceof Unreachable && error.isOften ? new Invalid({ limit: t("me.address_limit") }) : error;
+  throw error instanceof Unreachable && error.isRateLimited ? new Invalid({ limit: t("me.address_limit") }) : error;
 }
 
 /**

@@ -2,7 +2,7 @@
 
 /** @import { Content, Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { isKept } from "../../parts/address.js";
+import { isLowerUnit } from "../../parts/address.js";
 import { cover } from "../../parts/cover.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
@@ -83,7 +83,7 @@ export default function overview(context) {
   if (list === "first_day" || list === "year_turn") return allSteps(context, list);
   if (list === "unplanned") return unplannedBranches(context);
   // Everybody may read every unit's goals, but the rest only in their own units.
-  const isOwn = unit.code === session.unit.code || isKept(unit.code);
+  const isOwn = unit.code === session.unit.code || isLowerUnit(unit.code);
   const mayRead = (/** @type {string} */ scope) => isOwn && session.scopes.includes(scope);
   const isAbove = unit.kind === "party" || unit.kind === "district";
   const board = loadBoard({ unit: unit.code });

@@ -37,7 +37,7 @@ async function saveExport(about, read) {
     saveFile(new Blob([text], { type }), `${t("rights.file")}-${today()}.${format}`);
     await report({ done: t("rights.exported") });
   } catch (error) {
-    reportFailure(error instanceof Unreachable && !error.isOften ? t("rights.incomplete") : describeError(error));
+    reportFailure(error instanceof Unreachable && !error.isRateLimited ? t("rights.incomplete") : describeError(error));
   }
 }
 

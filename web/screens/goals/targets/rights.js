@@ -1,6 +1,6 @@
 /** Who may change which of a unit's targets. */
 
-import { isKept } from "../../../parts/address.js";
+import { isLowerUnit } from "../../../parts/address.js";
 
 /** @typedef {ReturnType<typeof rightsOf>} Rights */
 
@@ -10,7 +10,7 @@ import { isKept } from "../../../parts/address.js";
  */
 export function rightsOf({ session, unit }) {
   const isOwn = unit.code === session.unit.code;
-  const isWithinReach = isOwn || isKept(unit.code);
+  const isWithinReach = isOwn || isLowerUnit(unit.code);
   const canEdit = session.scopes.includes("metrics:targets") && isWithinReach;
   const isParty = unit.kind === "party";
   return { isWithinReach, canEdit, canAssign: canEdit && (isParty || !isOwn), hasLocal: !isParty };

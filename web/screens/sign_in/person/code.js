@@ -45,7 +45,7 @@ async function ask(email) {
     const wait = new Intl.RelativeTimeFormat(language);
     const minutes = Math.max(1, Math.ceil(error.seconds / 60));
     const when = minutes > 60 ? wait.format(Math.ceil(minutes / 60), "hour") : wait.format(minutes, "minute");
-    return { text: error.isOften ? t("code.limit", { when }) : t("code.not_sent") };
+    return { text: error.isRateLimited ? t("code.limit", { when }) : t("code.not_sent") };
   }
 }
 

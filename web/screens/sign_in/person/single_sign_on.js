@@ -33,7 +33,7 @@ export async function leaveForProvider(isOwnDevice) {
     location.assign(url);
   } catch (error) {
     // With a time to wait, the service has answered, but not the provider.
-    if (error instanceof Unreachable && error.seconds && !error.isOften)
+    if (error instanceof Unreachable && error.seconds && !error.isRateLimited)
       return { text: t("single_sign_on.unavailable") };
     throw error;
   }

@@ -30,7 +30,7 @@ export const run = (action, explain) =>
     if (error instanceof ApiError)
       return explain?.(error) ?? (error.code === "invalid" ? t("problem.refused") : common(`refusal.${error.code}`));
     if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
-    return t(error instanceof Unreachable && error.isOften ? "problem.too_often" : "problem.no_answer");
+    return t(error instanceof Unreachable && error.isRateLimited ? "problem.too_often" : "problem.no_answer");
   });
 
 /** Shows another step, and moves the focus to it. @param {() => unknown} view */

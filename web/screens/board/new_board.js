@@ -1,4 +1,8 @@
-/** `/roles/new-board`: one form for everybody whom the annual meeting elected. */
+/**
+ * `/roles/new-board`: one form for everybody whom the annual meeting elected. It has a row for each seat, in which the
+ * officer says whether the holder was re-elected, who succeeds them, or that the seat is vacant. One request saves it all,
+ * and the access service then mails invitations to the new officers.
+ */
 
 /** @import { Content, Screen } from "../../types.js" */
 /** @import { Fields, Values } from "../../parts/fields.js" */
@@ -28,19 +32,21 @@ await loadStyles(new URL("roles.css", import.meta.url));
 
 /**
  * @typedef {object} Row A seat, and what the meeting decided about it.
- * @property {number} key
+ * @property {number} key Ends the names of the row's fields, as in `decision-3`.
  * @property {string} role
- * @property {string | null} title
- * @property {Membership["Mandate"]["sphere"]} sphere
- * @property {Holder | undefined} holder
+ * @property {string | null} title An elected office's title, such as "Auditor". The programme's roles have none.
+ * @property {Membership["Mandate"]["sphere"]} sphere Where an elected office is: on the board, off it, or in public life.
+ * @property {Holder | undefined} holder Who had the seat before the meeting.
  * @property {string} decision "same", "new" or "vacant".
- * @property {{id: string, name: string, address: ReturnType<typeof readAddress> | null}} [successor]
+ * @property {{id: string, name: string, address: ReturnType<typeof readAddress> | null}} [successor] `address` is the
+ *   e-mail address for the invitation, which is loaded only for a role that grants permissions.
  */
 
 /** A term with more days left than this was not up for election, so its last day is kept. */
 const RUNNING_TERM_DAYS = 183;
-/** The access service invites nobody by itself whose role started longer ago than this. */
+/** If a role started more days ago than this, the access service sends no automatic invitation. */
 const INVITATION_DAYS = 30;
+/** The offices that a party meeting fills: on the board ("party"), or outside it, such as auditor. */
 const SPHERES = /** @type {const} */ (["party", "off_board"]);
 
 /** @param {Row} row */
@@ -49,13 +55,13 @@ const titleOf = ({ role, title }) => title ?? roleTitle(role);
 const roleWords = ({ role, title }) => ({ role: title ?? roleInSentence(role) });
 /** @param {Row} row */
 const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
-/** @param {Row} row */
+/** The id of the member who has the seat after the meeting, if any. @param {Row} row */
 function electedId({ decision, holder, successor }) {
   if (decision === "same") return holder?.member_id;
   return decision === "new" ? successor?.id : undefined;
 }
 
-/** @param {Row} row */
+/** Whether the successor has no e-mail address that can take an invitation. @param {Row} row */
 function lacksAddress({ successor }) {
   const address = successor?.address?.value;
   return Boolean(address && (!address.email || address.is_shared || address.has_bounced));
@@ -64,7 +70,11 @@ function lacksAddress({ successor }) {
 /** @param {string} electedOn */
 const sendsInvitations = (electedOn) => electedOn >= addDays(today(), -INVITATION_DAYS);
 
-/** @param {Seat} seat */
+/**
+ * Whether the annual meeting fills the seat. It fills every office but public ones, such as councillor. Of the roles, it
+ * fills the chair's, those that the programme calls elected, and any whose holder has a term of office.
+ * @param {Seat} seat
+ */
 function isUpForElection({ role, holder }) {
   if (holder?.title) return holder.sphere !== "public";
   return role === FIRST_LEADER || programme.roles[role]?.elected || Boolean(holder?.mandate_until);
@@ -99,6 +109,7 @@ function successorField(fields, row, unit) {
     redraw();
   };
   const { id, name = t("board.choose"), address } = row.successor ?? {};
+  // The link opens the member's page in another tab. Read the e-mail address again when the officer comes back.
   const rereadOnReturn = () => addEventListener("focus", () => address?.reload(), { once: true });
   const remedy = html`<a href=${addressOf(`/members/${id}`)} target="_blank" @click=${rereadOnReturn}>${t("board.add_address")}</a>`;
   return html`<div class="successor stack">
@@ -184,7 +195,20 @@ function summary(rows, electedOn) {
     ${leaving.length ? html`<p>${t("board.lose_access", listed(leaving))}</p>` : nothing}</div>`;
 }
 
-/** Raises Invalid for a board that no chair could open, or with a seat for which nobody is chosen. @type {(rows: Row[], electedOn: string) => void} */
+/** Whether the user leads the unit now, and none of its present leaders will do so afterwards. @param {Row[]} rows */
+function handsOverLeadership(rows) {
+  const leaderRows = rows.filter(({ role }) => responsibilitiesOf(role).includes("leadership"));
+  const presentLeaders = leaderRows.flatMap(({ holder }) => holder?.member_id ?? []);
+  const someLeaderStays = leaderRows.some((row) => presentLeaders.includes(electedId(row) ?? ""));
+  return presentLeaders.some(isSelf) && !someLeaderStays;
+}
+
+/**
+ * Raises Invalid if a successor is not chosen, if there is no chair, or if the new chair could not sign in.
+ * For example, Anna enters on 1 May that Bo replaced her as chair on 10 March. That is too long ago for an automatic
+ * invitation, and saving would end Anna's right to invite him. So she must first appoint and invite him by hand.
+ * @type {(rows: Row[], electedOn: string) => void}
+ */
 function checkBoard(rows, electedOn) {
   const errors = rows
     .filter((row) => row.decision === "new" && !row.successor)
@@ -192,21 +216,20 @@ function checkBoard(rows, electedOn) {
   const chairs = rows.filter(({ role }) => role === FIRST_LEADER);
   if (chairs.every(({ decision }) => decision === "vacant"))
     errors.push([`decision-${chairs[0]?.key}`, t("board.refused.no_chair")]);
-  const leaders = rows.filter(({ role }) => responsibilitiesOf(role).includes("leadership"));
-  const present = leaders.flatMap(({ holder }) => holder?.member_id ?? []);
-  const isHandover = present.some(isSelf) && !leaders.some((row) => present.includes(electedId(row) ?? ""));
-  if (isHandover && !sendsInvitations(electedOn)) errors.push(["elected_on", t("board.refused.late")]);
+  if (handsOverLeadership(rows) && !sendsInvitations(electedOn)) errors.push(["elected_on", t("board.refused.late")]);
   if (errors.length) throw new Invalid(Object.fromEntries(errors));
 }
 
 /** Returns the API's refusal of a seat as an error at that row's field. @type {(error: unknown, sent: Row[]) => unknown} */
 function atField(error, sent) {
   if (!(error instanceof ApiError)) return error;
+  // The API names the field as in `seats.2.mandate_until`.
   const [list, index, name] = Object.keys(error.errors)[0]?.split(".") ?? [];
   const row = list === "seats" ? sent[Number(index)] : undefined;
   if (!row) return error;
   if (name === "mandate_until") return new Invalid({ [`mandate_until-${row.key}`]: t("board.refused.term") });
   const key = `refusal.${error.code}`;
+  // A title is refused if it has a telephone number or an e-mail address in it, as a task's description is.
   const invalid = t(name === "title" ? "tasks.no_contact" : "board.refused.member");
   const field = `${row.decision === "new" ? "member_id" : "decision"}-${row.key}`;
   return new Invalid({ [field]: error.code !== "invalid" && isTextKey(key) ? t(key) : invalid });
@@ -229,7 +252,7 @@ async function saveBoard(rows, unit, values) {
     throw atField(error, sent);
   });
   const isOwn = ending.some(({ member_id }) => isSelf(member_id));
-  // The overview would lead a former officer on to their own page, and the notice would be lost.
+  // A user whose own role has ended may no longer open the board's screen, so they get the notice on their own page.
   return leaveFor(isOwn ? "/me" : addressOf("/roles"), t("board.saved"));
 }
 

@@ -51,7 +51,9 @@ const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
 export default function officers({ session, unit, query }) {
   const own = load(() => readOwnSeats(unit));
   const chairs = load(() => readChairSeats(unit.code));
+  // How each holder can sign in: with a passkey, by an invitation that is still open, or not at all.
   const states = load(() => readStates(unit.code));
+  const statesError = () => (states.error ? part(states, () => nothing) : nothing);
   const transport = load(() => get("/mail/transport", {}));
   const contact = contactCard(unit.code);
   const pausedMailings = pausedMailingsCard(unit.code);
@@ -84,7 +86,7 @@ export default function officers({ session, unit, query }) {
       html`${isContactFirst ? contact() : nothing}
         ${pausedMailings()}
         ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
-        ${states.error ? part(states, () => nothing) : nothing}
+        ${statesError()}
         ${areChairsFirst ? below() : nothing}
         ${card(
           { title: t("roles.own") },

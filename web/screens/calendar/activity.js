@@ -127,6 +127,7 @@ function actionsOf(activity, { canInvite, invitations }) {
   const takedown = takedownButton(t("takedown.activity"), [], () =>
     post("/campaign/activities/{activity_id}/take-down", { path: { activity_id: activity.id } }),
   );
+  // A takedown has cancelled this activity and replaced its title, so it gets no button that restores it.
   if (stage === "cancelled" && isRemoved(activity.title)) return { more: [takedown] };
   if (stage === "cancelled")
     return {
@@ -178,7 +179,9 @@ function cards(activity, context) {
   const side = isHeld
     ? [detailsCard(activity, context), series]
     : [isUpcoming && activity.open ? shareCard(activity) : nothing, series];
-  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${canChange ? proposalsCard(activity) : nothing}${isRemoved(activity.title) ? nothing : context.picture?.()}</div></div>`;
+  const proposals = canChange ? proposalsCard(activity) : nothing;
+  const picture = isRemoved(activity.title) ? nothing : context.picture?.();
+  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${proposals}${picture}</div></div>`;
 }
 
 /** @param {Activity} activity */

@@ -11,7 +11,7 @@ import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { hasRule } from "../../subjects/activities/details.js";
-import { Extras } from "../../subjects/mail/message_fields.js";
+import { MessageFields } from "../../subjects/mail/message_fields.js";
 import {
   describeAudience,
   describeLetters,
@@ -25,7 +25,7 @@ import { t } from "./texts/index.js";
 /** @param {Activity} activity */
 export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only, open }) {
   const id = newId();
-  const extras = new Extras(unit);
+  const message = new MessageFields(unit);
   /** @type {Selection} */
   const selection = board_only ? { member_list: "board" } : {};
   const sent_as = hasRule(kind, "decides") ? "summons" : "invitation";
@@ -57,15 +57,15 @@ export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only,
     submit: t(board_only ? "activities.send_notice" : "activities.send_invitation"),
     fields: (fields) => html`
       ${board_only ? html`<p>${t("activities.call_board_about")}</p>` : listFields(fields)}
-      ${extras.view(fields)}
+      ${message.view(fields)}
       <div aria-live="polite">${part(audience, summary)}</div>
       <p class="soft">${t("activities.invitation_about")}</p>`,
     async save() {
       const counts = await count();
       if (!counts.recipients && !describeLetters(counts, selection))
         throw new Invalid({ member_list: t("mailings.nobody") });
-      await extras.invite({ id, unit, kind: "activity", about_id, ...selection });
-      return { done: extras.done(t("invite.done")), address: addressOf(`/mailings/${id}`) };
+      await message.invite({ id, unit, kind: "activity", about_id, ...selection });
+      return { done: message.describeSending(t("invite.done")), address: addressOf(`/mailings/${id}`) };
     },
   });
 }

@@ -33,11 +33,13 @@ const MAX_REMINDERS = 2;
 export default function calendar(context) {
   const { session, unit, query } = context;
   const isMonth = !query.has("list") && (query.has("month") || wideScreen.matches);
-  const reminders = query.has("list") || query.has("month") ? () => nothing : reminderCard(unit);
-  const hosting = query.has("list") || query.has("month") ? () => nothing : hostingCards(unit);
+  // These cards show when the calendar opens, but not once the officer has gone to a certain list or month.
+  const hasChosenView = query.has("list") || query.has("month");
+  const reminders = hasChosenView ? () => nothing : reminderCard(unit);
+  const hosting = hasChosenView ? () => nothing : hostingCards(unit);
   const { view, saveButton } = isMonth ? { view: monthView(context), saveButton: null } : stageList(context);
   const plan = button(t("activities.plan"), () => planActivity(unit), { variant: "primary", icon: "plus" });
-  // The unit's calendar has the annual plan too.
+  // The calendar to subscribe to includes the annual plan, so it is only for those who plan the unit's activities.
   const subscribe =
     session.scopes.includes("campaign:write") &&
     button(t("activities.calendar"), () => openSubscription(unit), { icon: "calendar-days" });

@@ -36,6 +36,7 @@ async function readConsultation(id, top) {
   const path = { consultation_id: id };
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
+  // Whether the unit that asks is within the officer's reach.
   const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
   const [results, counts] = await Promise.all([
     get("/campaign/consultations/{consultation_id}/results", { path }),
@@ -45,7 +46,7 @@ async function readConsultation(id, top) {
   return { ...consultation, askerName, results, members: counts?.all, isOwn };
 }
 
-/** The invitation has the consultation's id. @param {string} id */
+/** Whether the invitation, which has the consultation's id, exists. Only "not found" proves that it does not. @param {string} id */
 const wasMailed = (id) =>
   get("/mail/messages/{message_id}", { path: { message_id: id } }).then(
     () => true,
@@ -200,7 +201,11 @@ function result({ kind, status, options, statements, results }) {
   return card({ title: t("result.statements", { count: statements.length }) }, [note, rows(entries)]);
 }
 
-/** The unit that owes the answer has a button with the day, so it gets only a warning when it is late. @param {Consultation} consultation */
+/**
+ * The board's answer to the result, or when it is due. The officers who owe the answer already see that day on the
+ * page's button, so they get nothing here until the answer is late.
+ * @param {Consultation} consultation
+ */
 function reply(consultation) {
   const { isOwn, board_answer, answer_due_on, askerName } = consultation;
   if (board_answer || !isOwn) return boardAnswer(consultation, askerName);
@@ -210,7 +215,7 @@ function reply(consultation) {
 /** @type {Screen} */
 export default function consultationScreen({ path: { id = "" }, query, session }) {
   const consultation = load(() => readConsultation(id, session.unit));
-  const isMailed = load(() => wasMailed(id));
+  const mailed = load(() => wasMailed(id));
   const isCounting = () => consultation.value?.status !== "draft" && !consultation.value?.results.is_final;
   setInterval(() => !document.hidden && isCounting() && reloadAll(), REFRESH_MS);
   /** @type {ReturnType<typeof draftPage> | undefined} */
@@ -226,7 +231,7 @@ export default function consultationScreen({ path: { id = "" }, query, session }
     }
     const above = html`<a href=${back.address}>${back.label}</a> · ${standing(value)}`;
     const heading = { title: question, tabTitle: t("consultations.title"), above, seed: question };
-    const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionsOf(value, isMailed.value)}</div></div>`;
+    const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionsOf(value, mailed.value)}</div></div>`;
     const withdrawn = card(
       { title: t("consultations.status.withdrawn"), actions: takedown(value) },
       html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`,

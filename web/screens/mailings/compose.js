@@ -1,4 +1,10 @@
-/** A new mailing: who gets it, what it says, a test, and sending. */
+/**
+ * The screen for a new mailing. The officer selects the recipients, writes, can mail a test to themselves, and sends.
+ *
+ * The selection is usually a named list, such as all new members. An officer can also tick or filter members in
+ * `/members`, which stores that custom selection in the draft and opens this screen. Beside the selection, the screen
+ * shows its audience: how many will get the mail, and how many cannot.
+ */
 
 /** @import { Context, Screen } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
@@ -15,7 +21,7 @@ import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, leaveFor, reportFailure } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
-import { Extras } from "../../subjects/mail/message_fields.js";
+import { MessageFields } from "../../subjects/mail/message_fields.js";
 import {
   choiceOf,
   describeAudience,
@@ -33,6 +39,9 @@ import "./results.js";
 
 /** @typedef {{id: string, selection: Selection, subject: string, text: string, time?: string}} Draft */
 
+/** The value that stands for the custom selection among the named lists. */
+const CUSTOM = "custom";
+/** The reasons for which a selected person gets no mail. */
 const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
 
 /** @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
@@ -42,22 +51,26 @@ const summary = (audience, selection) => html`
     (reason) => html`<p class="soft">${t(`mailings.reason.${reason}`)}: ${formatNumber(audience[reason])}</p>`,
   )}`;
 
-/** The tab stores the draft. Its id makes a second attempt harmless, also after a reload. */
+/**
+ * The form and its draft, which is kept in `sessionStorage` so that it survives a reload. The draft has the mailing's id,
+ * so if the officer sends again after a lost response, the server recognises the mailing and does not send it twice.
+ */
 class Composer {
   /** @param {Context} context */
   constructor({ session, unit }) {
     this.unit = unit;
-    this.key = draftKey(session);
-    const stored = JSON.parse(sessionStorage.getItem(this.key) ?? "{}");
+    this.storageKey = draftKey(session);
+    const stored = JSON.parse(sessionStorage.getItem(this.storageKey) ?? "{}");
     /** @type {Draft} */
     this.draft = { id: newId(), selection: {}, subject: "", text: "", ...stored };
     const { member_ids, interest, competence } = this.draft.selection;
-    /** A selection from `/members` that is more than a named list. */
-    this.brought = member_ids || interest || competence ? this.draft.selection : null;
-    this.words = load(async () => (interest || competence ? readWords() : []));
+    /** Stays among the choices while the officer tries a named list. Null if there is none. */
+    this.customSelection = member_ids || interest || competence ? this.draft.selection : null;
+    /** The names of interests and competences, with which the custom selection is described. */
+    this.vocabulary = load(async () => (interest || competence ? readWords() : []));
     this.audience = load(() => this.#count());
     const { text, time } = this.draft;
-    this.extras = new Extras(unit.code, { text, time, onChange: (changes) => this.#change(changes) });
+    this.message = new MessageFields(unit.code, { text, time, onChange: (changes) => this.#change(changes) });
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
       submit: t("mailings.send"),
@@ -72,12 +85,18 @@ class Composer {
 
   /** @param {Partial<Draft>} changes */
   #change(changes) {
-    sessionStorage.setItem(this.key, JSON.stringify(Object.assign(this.draft, changes)));
+    Object.assign(this.draft, changes);
+    this.#storeDraft();
+  }
+
+  #storeDraft() {
+    sessionStorage.setItem(this.storageKey, JSON.stringify(this.draft));
   }
 
   /** @param {Selection} selection */
   #select(selection) {
     this.#change({ selection });
+    // Show "Loading" instead of the previous selection's numbers.
     this.audience.value = undefined;
     this.audience.reload();
     redraw();
@@ -86,19 +105,20 @@ class Composer {
   /** @param {Fields} fields */
   #fields(fields) {
     const { selection, subject } = this.draft;
-    const brought = this.brought
-      ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
-      : [];
-    const lists = [...brought, ...listChoices()];
-    const isToAll = selection !== this.brought && choiceOf(selection) === "all";
+    const custom = this.customSelection;
+    const customChoices = custom ? [{ value: CUSTOM, label: describeSelection(custom, this.vocabulary.value) }] : [];
+    const lists = [...customChoices, ...listChoices()];
+    const choice = selection === custom ? CUSTOM : choiceOf(selection);
+    const isToAll = choice === "all";
     return html`
       <div class="columns recipients">
         <div class="stack">
           ${fields.select("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
-            value: selection === this.brought ? "brought" : choiceOf(selection),
+            value: choice,
+            // The API's errors about `member_ids` belong at this field too.
             apiNames: ["member_ids"],
             invalid: t("invite.not_members"),
-            onChange: (value) => this.#select(selectionOf(value) ?? this.brought ?? {}),
+            onChange: (value) => this.#select(selectionOf(value) ?? custom ?? {}),
           })}
           ${roleField(fields, selection, (holders) => this.#select(holders))}
         </div>
@@ -111,7 +131,7 @@ class Composer {
         invalid: t("mailings.subject_invalid"),
         onChange: (subject) => this.#change({ subject }),
       })}
-      ${this.extras.view(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
+      ${this.message.view(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
   }
 
   #content() {
@@ -123,39 +143,49 @@ class Composer {
     if (!content.subject || !content.text) return reportFailure(t("mailings.test_needs"));
     return act(
       async () => {
-        const sent = await post("/mail/mailings/test", { body: { ...content, files: this.extras.files } });
+        const sent = await post("/mail/mailings/test", { body: { ...content, files: this.message.files } });
         return { done: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
       },
-      (error) => this.extras.explain(error),
+      (error) => this.message.explain(error),
     );
+  }
+
+  /** Counts the recipients afresh, and asks the officer. Raises Invalid if there are none. @param {Selection} selection */
+  async #confirmSending(selection) {
+    const audience = await this.#count();
+    const count = audience.recipients;
+    // Members without a working e-mail address can get a printed letter instead.
+    const letters = describeLetters(audience, selection);
+    if (!count && !letters) throw new Invalid({ member_list: t("mailings.nobody") });
+    const toProspects = selection.member_list === "prospects";
+    const words = { subject: this.#content().subject, unit: this.unit.name };
+    const about = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", words);
+    return confirm({
+      title: t(toProspects ? "mailings.send_ask_prospects" : "mailings.send_ask", { count }),
+      consequence: `${about} ${letters} ${this.message.summary()}`,
+      action: t("mailings.send_to", { count }),
+      isDestructive: false,
+    });
   }
 
   async #send() {
     const { id, selection } = this.draft;
-    const audience = await this.#count();
-    const count = audience.recipients;
-    const letters = describeLetters(audience, selection);
-    if (!count && !letters) throw new Invalid({ member_list: t("mailings.nobody") });
-    const toProspects = selection.member_list === "prospects";
-    const isConfirmed = await confirm({
-      title: t(toProspects ? "mailings.send_ask_prospects" : "mailings.send_ask", { count }),
-      consequence: `${t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", { subject: this.#content().subject, unit: this.unit.name })} ${letters} ${this.extras.summary()}`,
-      action: t("mailings.send_to", { count }),
-      isDestructive: false,
-    });
+    const isConfirmed = await this.#confirmSending(selection);
     if (!isConfirmed) throw new Declined();
-    this.#change({});
+    // Store the id before it is used, in case the response is lost.
+    this.#storeDraft();
     try {
-      await this.extras.send((extras) =>
-        post("/mail/mailings", { body: { id, ...selection, ...extras, ...this.#content() } }),
+      await this.message.send((values) =>
+        post("/mail/mailings", { body: { id, ...selection, ...values, ...this.#content() } }),
       );
     } catch (error) {
       if (!hasCode(error, "id_in_use")) throw error;
+      // An earlier attempt went out with other content. Say so, and let a further attempt be a new mailing.
       this.#change({ id: newId() });
       throw new Invalid({ id: t("mailings.already_sent") });
     }
-    sessionStorage.removeItem(this.key);
-    await leaveFor(addressOf(`/mailings/${id}`), this.extras.done(t("mailings.send_done")));
+    sessionStorage.removeItem(this.storageKey);
+    await leaveFor(addressOf(`/mailings/${id}`), this.message.describeSending(t("mailings.send_done")));
   }
 }
 
@@ -171,6 +201,7 @@ export default function compose(context) {
   const back = { label: t("mailings.title"), address: addressOf("/mailings") };
   const local = html`<p class="ds-alert" data-color="info">${t("mailings.local")}</p>`;
   const more = [button(t("mailings.other_unit"), () => chooseUnit(context))];
+  // Whether this installation keeps its mail in a local mailbox. It is remembered while the audience is being reloaded.
   let isLocal = false;
   return () => {
     isLocal = audience.value?.local_mailbox ?? isLocal;

@@ -1,4 +1,10 @@
-/** The activities near a member, and their own sign-ups. */
+/**
+ * The activities near a member, with buttons to sign up and to cancel. A series is folded to a few of its dates, which
+ * `standsForSeries` picks, and the member can sign up for one date or for all that remain.
+ *
+ * For example, a circle meets on 3, 10 and 17 May, and Anna has signed up for the 3rd. The row of the 3rd, as the first,
+ * has the link that unfolds the series. The row of the 10th, her first free date, has the button for all remaining dates.
+ */
 
 /** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
@@ -21,8 +27,9 @@ import { shortList } from "./short_list.js";
 import { t } from "./texts/index.js";
 
 /**
- * `dates` are this date and the later ones of its series. `isNext` marks the first of them without a sign-up.
- * @typedef {Campaign["OwnActivity"] & {dates: Campaign["OwnActivity"][], isNext: boolean, leader?: Membership["NamedLeader"] | undefined}} Activity
+ * `dates` are this date and the later ones of its series. `isFirstFree` marks the series' first date that the member
+ * has neither signed up for nor leads.
+ * @typedef {Campaign["OwnActivity"] & {dates: Campaign["OwnActivity"][], isFirstFree: boolean, leader?: Membership["NamedLeader"] | undefined}} Activity
  */
 
 /** @param {Activity} activity */
@@ -65,10 +72,15 @@ const askIfRemote = (activity) =>
       </div>`,
   );
 
-/** @type {(activity: Activity, series?: boolean) => Promise<void>} */
+/** Signs up for the date, and with `series` for the later dates too. @type {(activity: Activity, series?: boolean) => Promise<void>} */
 async function signUp(activity, series = false) {
-  const remote = activity.mode === "hybrid" ? await askIfRemote(activity) : null;
-  if (remote === undefined) return;
+  /** Only a hybrid activity lets the member choose. @type {boolean | null} */
+  let remote = null;
+  if (activity.mode === "hybrid") {
+    const answer = await askIfRemote(activity);
+    if (answer === undefined) return;
+    remote = answer;
+  }
   await act(async () => {
     const { id, status } = await post("/campaign/me/signups", { body: { activity_id: activity.id, remote, series } });
     const undo = () => postCancel(id, series);
@@ -114,17 +126,23 @@ function statusOf({ is_cancelled, is_leader, signup, waiting_position }) {
   return signup ? tag(t("own_activities.signed_up"), "success", "check") : null;
 }
 
-/** @type {(activity: Activity, first?: () => Promise<unknown>) => unknown} */
-function actionOf(activity, first = async () => {}) {
+/**
+ * The buttons to sign up or cancel.
+ * @param {Activity} activity
+ * @param {() => Promise<unknown>} closeDialog Closes the dialog that has the buttons, if they are in one.
+ */
+function actionOf(activity, closeDialog = async () => {}) {
   const { signup, free_seats, mode, is_cancelled } = activity;
-  const look = { about: nameOf(activity) };
+  /** @type {(label: string, action: () => unknown) => unknown} */
+  const actionButton = (label, action) => button(label, () => closeDialog().then(action), { about: nameOf(activity) });
   if (is_cancelled || (activity.is_leader && !signup)) return nothing;
-  if (signup) return button(t("own_activities.cancel"), () => first().then(() => cancel(activity, signup.id)), look);
-  const label = t(free_seats === 0 && mode !== "hybrid" ? "own_activities.wait" : "own_activities.come");
-  const one = button(label, () => first().then(() => signUp(activity)), look);
-  if (!activity.isNext || activity.dates.filter((date) => !date.signup).length < 2) return one;
-  const all = t("own_activities.come_to_series", { count: activity.dates.length });
-  return [one, button(all, () => first().then(() => signUp(activity, true)), look)];
+  if (signup) return actionButton(t("own_activities.cancel"), () => cancel(activity, signup.id));
+  const isFull = free_seats === 0 && mode !== "hybrid";
+  const thisDate = actionButton(t(isFull ? "own_activities.wait" : "own_activities.come"), () => signUp(activity));
+  const freeDates = activity.dates.filter((date) => !date.signup);
+  if (!activity.isFirstFree || freeDates.length < 2) return thisDate;
+  const seriesLabel = t("own_activities.come_to_series", { count: activity.dates.length });
+  return [thisDate, actionButton(seriesLabel, () => signUp(activity, true))];
 }
 
 /** @param {Activity} activity */
@@ -135,13 +153,18 @@ function linkOf({ link, mode, is_cancelled }) {
     : t("own_activities.no_link");
 }
 
-/** Names the leader, or else the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Activity} activity */
+/** Returns the line that says whom to ask about the activity. @param {Activity} activity */
 async function readAskLine({ unit, organiser, leader }) {
-  const [{ items }, { email }] = await Promise.all([get("/membership/me/contacts", {}), readContactAddress(unit)]);
-  const officers = items.filter((contact) => contact.relation === "officer");
-  const hosts = officers.filter((officer) => !organiser || officer.unit_name === organiser.name);
-  if (leader && (leader.phone || leader.email || email)) return askLine([leader], email);
-  return askLine(hosts.length || email ? hosts : officers, email);
+  const [contacts, { email: unitEmail }] = await Promise.all([
+    get("/membership/me/contacts", {}),
+    readContactAddress(unit),
+  ]);
+  if (leader && (leader.phone || leader.email || unitEmail)) return askLine([leader], unitEmail);
+  const ownOfficers = contacts.items.filter((contact) => contact.relation === "officer");
+  const organisersOfficers = ownOfficers.filter((officer) => !organiser || officer.unit_name === organiser.name);
+  if (organisersOfficers.length || unitEmail) return askLine(organisersOfficers, unitEmail);
+  // The organiser cannot be reached, but the officers of the member's own units can pass a question on.
+  return askLine(ownOfficers, unitEmail);
 }
 
 /** @param {Activity} activity */
@@ -160,7 +183,7 @@ function showDetails(activity) {
         [t("own_activities.free_seats"), activity.is_cancelled ? null : activity.free_seats],
         [t("own_activities.status"), statusOf(activity)],
       ])}
-      ${[...hostLines(activity), ...nameLines(activity)].map((line) => html`<p>${line}</p>`)}
+      ${[...hostLines(activity), ...privacyWarning(activity)].map((line) => html`<p>${line}</p>`)}
       ${descriptionOf(activity)
         .split(/\n+/)
         .map((text) => (text ? html`<p>${text}</p>` : nothing))}
@@ -169,8 +192,8 @@ function showDetails(activity) {
   );
 }
 
-/** The lines to read before signing up. @param {Activity} activity */
-const nameLines = ({ has_leader, is_leader, signup }) =>
+/** Warns a member who has not signed up yet that the activity's leader will see their name. @param {Activity} activity */
+const privacyWarning = ({ has_leader, is_leader, signup }) =>
   has_leader && !is_leader && !signup ? [t("hosting.sees_name")] : [];
 
 /** @typedef {Parameters<typeof rows>[0][number]} Row */
@@ -189,7 +212,7 @@ function row(activity) {
     lead: dateBadge(activity.starts_at),
     title: titleOf(activity),
     about: html`${when}<br>${[placeOf(activity), host].filter(Boolean).join(" · ")}
-      ${[...hostLines(activity), ...nameLines(activity)].map((line) => html`<br>${line}`)}
+      ${[...hostLines(activity), ...privacyWarning(activity)].map((line) => html`<br>${line}`)}
       ${activity.link && !activity.is_cancelled ? html`<br>${linkOf(activity)}` : nothing}
       ${status ? html`<br>${status}` : nothing}`,
     end: actionOf(activity),
@@ -206,8 +229,8 @@ export function shortRow(activity) {
   return {
     lead: coverTile(series_id ?? id, "messages-square"),
     title: titleOf(activity),
-    about: [all_day ? day : `${day} ${formatTime(starts_at)}`, ...nameLines(activity)].join(" · "),
-    end: statusOf(activity) ?? actionOf({ ...activity, isNext: false }),
+    about: [all_day ? day : `${day} ${formatTime(starts_at)}`, ...privacyWarning(activity)].join(" · "),
+    end: statusOf(activity) ?? actionOf({ ...activity, isFirstFree: false }),
   };
 }
 
@@ -218,8 +241,9 @@ const withSeries = (activities) =>
       (otherActivity) =>
         otherActivity.series_id && otherActivity.series_id === activity.series_id && !otherActivity.is_cancelled,
     );
+    // A cancelled date is not in `series`, but it has no buttons, so its `dates` are never used.
     const dates = series.slice(series.indexOf(activity));
-    return { ...activity, dates, isNext: series.find((date) => !date.signup && !date.is_leader) === activity };
+    return { ...activity, dates, isFirstFree: series.find((date) => !date.signup && !date.is_leader) === activity };
   });
 
 export const loadActivities = () =>
@@ -228,7 +252,7 @@ export const loadActivities = () =>
   );
 
 /**
- * Whether a date is listed while its series is folded: the next date, the member's own next date, and cancelled dates.
+ * Whether a date is listed while its series is folded: the first date, the first that the member goes to, and cancelled dates.
  * @type {(activity: Activity, all: Activity[]) => boolean}
  */
 export function standsForSeries(activity, all) {

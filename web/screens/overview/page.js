@@ -14,11 +14,12 @@ import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { loadWeek } from "../../subjects/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { comingCard } from "./coming.js";
+import { loadFirstSteps } from "./first_day_cache.js";
 import { pathCard, topicsCard } from "./people.js";
 import { searchButton } from "./search.js";
 import { supportCard } from "./support.js";
 import { t } from "./texts/index.js";
-import { allSteps, firstDayCard, loadFirstSteps, toDoCard } from "./to_do.js";
+import { allSteps, firstDayCard, toDoCard } from "./to_do.js";
 import { unplannedBranches } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));

@@ -1,8 +1,14 @@
-/** The reader's one list of things to do, and the page with all steps of the first day or of the turn of the year. */
+/**
+ * The overview's to-do list, and the pages with all steps of a checklist.
+ *
+ * The list has the things that the mail service suggests for the week, some of which are steps of the turn of the year.
+ * For those who set Samtal up, it also has the next step of the first day, which the browser works out by itself.
+ * Both a thing and a step are turned into a `Line`, so that they are drawn alike.
+ */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
 /** @import { Step } from "./first_steps.js" */
-import { get, put } from "../../api/client.js";
+import { put } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
@@ -11,18 +17,22 @@ import { bar, button, card, empty, page, rows, tag } from "../../parts/layout.js
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { loadWeek, missingNotice, opener, thingRow } from "../../subjects/week/week.js";
-import { addDays, thisYear, today } from "../../texts/formats.js";
+/** @import { loadFirstSteps } from "./first_day_cache.js" */
+import { noteIfFinished, readAllSteps } from "./first_day_cache.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {"first_day" | "year_turn"} Sequence */
-/** @typedef {ReturnType<typeof thingRow> & {key: string, state: Mail["Thing"]["state"], action: (isMain: boolean) => Content}} Line */
-/** @typedef {{steps: Step[], next?: Step["key"], until: string}} Progress */
+/** @typedef {"first_day" | "year_turn"} Sequence A checklist's name. */
+/**
+ * A row of the list. `key` is the thing's kind or the step's key. Only a step of a checklist has a `state`, such as
+ * "open", "done" or "skipped". `action` draws the row's button, which is the primary one for the first row.
+ * @typedef {ReturnType<typeof thingRow> & {key: string, state: Mail["Thing"]["state"], action: (isMain: boolean) => Content}} Line
+ */
 
 const TITLES = /** @type {const} */ ({ first_day: "first_day.title", year_turn: "year_turn.title" });
-const PROGRESS_DAYS = 7;
+/** How many lines show until the user asks for more. */
 const MAX_LINES = 3;
 const MAX_NAMES = 5;
-/** The server's things that would repeat a step of the first day. @type {Record<string, Mail["Thing"]["kind"]>} */
+/** By a step of the first day, the kind of thing that asks for the same work. @type {Record<string, Mail["Thing"]["kind"]>} */
 const SAME_THINGS = { officers: "fill_role", activity: "plan_activity", course: "plan_course", targets: "set_targets" };
 
 /** @type {(things: Mail["Thing"][], unit: Unit) => Line[]} */
@@ -34,66 +44,25 @@ const linesOf = (things, unit) =>
     action: (isMain) => opener(thing, unit, isMain),
   }));
 
-/** @param {Unit} unit */
-const finishedKey = (unit) => `first_day:${unit.code}`;
-
-/** @param {Unit} unit */
-const progressKey = (unit) => `first_steps:${unit.code}`;
-
-/** Returns what an earlier visit noted, unless it is too old. @type {(unit: Unit) => Progress | null} */
-function recallProgress(unit) {
-  const progress = JSON.parse(localStorage.getItem(progressKey(unit)) ?? "null");
-  return progress?.until > today() ? progress : null;
-}
-
-/** @type {(steps: Step[], week: Mail["WeekResponse"]) => Step["key"] | undefined} */
-const nextKey = (steps, { skipped = [] }) => steps.find(({ key, isDone }) => !isDone && !skipped.includes(key))?.key;
-
-/** @param {Step[]} steps */
-const lacksRegister = (steps) => steps.some(({ key, isDone }) => key === "register" && !isDone);
-
-/** The overview shows only the next step, so the others are not read while it remains the next. @param {Context} context */
-async function readProgress(context) {
-  const { unit } = context;
-  const recalled = recallProgress(unit);
-  // Until there is a register, the overview shows every step, so all of them must be current.
-  const noted = recalled && !lacksRegister(recalled.steps) ? recalled : null;
-  const readers = import("./first_steps.js");
-  const [week, step, unnoted] = await Promise.all([
-    // This shares the list's own request. Another officer may have skipped or restored a step.
-    get("/mail/week", { query: { unit: unit.code } }),
-    readers.then(async ({ readStep }) => (noted?.next ? readStep(noted.next, context) : null)),
-    readers.then(async ({ readSteps }) => (noted?.next ? null : readSteps(context))),
-  ]);
-  if (noted && step && !step.isDone && step.key === nextKey(noted.steps, week)) {
-    // The noted address may have been built for another role.
-    return noted.steps.map((notedStep) => (notedStep.key === step.key ? step : notedStep));
-  }
-  const all = unnoted ?? (await (await readers).readSteps(context));
-  const steps = all.map(({ key, isDone, address }) => ({ key, isDone, address }));
-  const until = addDays(today(), PROGRESS_DAYS);
-  localStorage.setItem(progressKey(unit), JSON.stringify({ steps, next: nextKey(steps, week), until }));
-  return all;
-}
-
-/** @param {Context} context */
-async function readAllSteps(context) {
-  localStorage.removeItem(progressKey(context.unit));
-  return (await import("./first_steps.js")).readSteps(context);
+/** @type {(step: Step, skipped: string[]) => Line["state"]} */
+function stateOf({ key, isDone }, skipped) {
+  if (isDone) return "done";
+  return skipped.includes(key) ? "skipped" : "open";
 }
 
 /**
- * Also notes in the browser whether any step is left, because reading the steps takes many requests.
+ * Returns the lines of the first day, and notes in the browser whether it is finished.
  * @type {(steps: Step[], week: Mail["WeekResponse"], unit: Unit) => Line[]}
  */
-function firstLines(steps, { skipped = [] }, unit) {
-  const isFinished = steps.every(({ key, isDone }) => isDone || skipped.includes(key));
-  localStorage.setItem(finishedKey(unit), isFinished ? String(thisYear()) : "");
-  return steps.map(({ key, isDone, address, words, remaining = [] }) => {
+function firstDayLines(steps, { skipped = [] }, unit) {
+  noteIfFinished(steps, skipped, unit);
+  return steps.map((step) => {
+    // `remaining` names the units that have yet to do the step, and `words` has the values for its text.
+    const { key, address, words, remaining = [] } = step;
     const units = remaining.slice(0, MAX_NAMES).join(", ") + (remaining.length > MAX_NAMES ? " …" : "");
     return {
       key,
-      state: isDone ? "done" : skipped.includes(key) ? "skipped" : "open",
+      state: stateOf(step, skipped),
       lead: icon("list-checks"),
       title: t(`first_day.${key}`),
       about: `${t(`first_day.${key}.about`, words)} ${units && t("first_day.remaining", { units })}`,
@@ -102,9 +71,13 @@ function firstLines(steps, { skipped = [] }, unit) {
   });
 }
 
-/** @type {(line: Line, list: Sequence, steps: Line[]) => Line} */
-function asStep(line, list, steps) {
-  if (!line.state || steps.length < 2) return line;
+/**
+ * Replaces a step's explanation with its position, such as step 2 of 6, and a link to the whole checklist.
+ * @type {(line: Line, list: Sequence, steps: Line[]) => Line}
+ */
+function withPosition(line, list, steps) {
+  const isStep = Boolean(line.state);
+  if (!isStep || steps.length < 2) return line;
   const words = {
     name: t(TITLES[list]),
     step: steps.findIndex(({ key }) => key === line.key) + 1,
@@ -114,13 +87,25 @@ function asStep(line, list, steps) {
   return { ...line, about: html`${t("week.step", words)} ${all}` };
 }
 
-/** A party that starts without a register skips that step. @param {Line[]} steps */
+/** Whether the step of importing the register is neither done nor skipped. @param {Line[]} steps */
 const isEmptyInstallation = (steps) => steps.some(({ key, state }) => key === "register" && state === "open");
 
-/** Starts to load the first day's steps. Returns null if they are finished, or not the reader's. @param {Context} context */
-export function loadFirstSteps(context) {
-  const isFinished = localStorage.getItem(finishedKey(context.unit)) === String(thisYear());
-  return context.session.scopes.includes("access:settings") && !isFinished ? load(() => readProgress(context)) : null;
+/**
+ * Returns the week's things, with the next step of the first day among them.
+ * @type {(week: Mail["WeekResponse"], firstSteps: Step[] | undefined, unit: Unit) => Line[]}
+ */
+function toDoLines(week, firstSteps, unit) {
+  const firstDay = firstSteps ? firstDayLines(firstSteps, week, unit) : [];
+  const nextStep = firstDay.find(({ state }) => state === "open");
+  const things = week.things.filter(({ kind }) => kind !== SAME_THINGS[nextStep?.key ?? ""]);
+  const yearTurn = linesOf(week.year_turn ?? [], unit);
+  const lines = linesOf(things, unit).map((line) => withPosition(line, "year_turn", yearTurn));
+  // An empty installation shows the whole checklist instead, in `firstDayCard`.
+  if (nextStep && !isEmptyInstallation(firstDay)) {
+    // The step takes the last of the lines that always show, so that the most urgent things stay first.
+    lines.splice(MAX_LINES - 1, 0, withPosition(nextStep, "first_day", firstDay));
+  }
+  return lines;
 }
 
 /**
@@ -133,17 +118,8 @@ export function toDoCard({ unit }, week, firstSteps) {
     showsAll = !showsAll;
     redraw();
   };
-  /** @param {Mail["WeekResponse"]} value */
-  function listLines(value) {
-    const first = firstSteps?.value ? firstLines(firstSteps.value, value, unit) : [];
-    const next = first.find(({ state }) => state === "open");
-    const things = value.things.filter(({ kind }) => kind !== SAME_THINGS[next?.key ?? ""]);
-    const lines = linesOf(things, unit).map((line) => asStep(line, "year_turn", linesOf(value.year_turn ?? [], unit)));
-    if (next && !isEmptyInstallation(first)) lines.splice(MAX_LINES - 1, 0, asStep(next, "first_day", first));
-    return lines;
-  }
   return () => {
-    const lines = week.value ? listLines(week.value) : [];
+    const lines = week.value ? toDoLines(week.value, firstSteps?.value, unit) : [];
     const count = lines.length - MAX_LINES;
     const actions =
       count > 0 && button(t(showsAll ? "week.fewer" : "week.more", { count }), toggle, { variant: "tertiary" });
@@ -151,6 +127,7 @@ export function toDoCard({ unit }, week, firstSteps) {
       ...line,
       end: line.action(n === 0),
     }));
+    // `missing` names the services that did not answer, and `not_started` means that the unit has no members.
     const list = part(week, ({ missing, not_started }) => {
       if (lines.length || missing.length) return html`${missingNotice(missing)}${rows(shown)}`;
       const none = () => empty(t(not_started ? "week.not_started" : "week.nothing"));
@@ -160,7 +137,7 @@ export function toDoCard({ unit }, week, firstSteps) {
   };
 }
 
-/** @type {(line: Line, isNext: boolean, context: Context) => Parameters<typeof rows>[0][number]} */
+/** A checklist's row, with a button that lets a chair skip or restore the step. @type {(line: Line, isNext: boolean, context: Context) => Parameters<typeof rows>[0][number]} */
 function stepRow({ key, state, lead, title, about, action }, isNext, { session, unit }) {
   if (state === "done") return { lead: icon("check"), title, end: tag(t("week.done"), "success") };
   const step = /** @type {Mail["StepChoice"]["step"]} */ (key);
@@ -168,6 +145,7 @@ function stepRow({ key, state, lead, title, about, action }, isNext, { session, 
   const save = async () => {
     await put("/mail/week/steps", { body });
   };
+  // Samtal cannot tell whether the report was printed, so skipping that step is how it gets done.
   const dismiss = step === "print_report" ? "week.mark_done" : "week.skip";
   const label = t(body.is_skipped ? dismiss : "week.restore");
   const maySkip = session.scopes.includes("membership:appoint");
@@ -190,11 +168,11 @@ function checklist(steps, context) {
  * @type {(context: Context, week: Mail["WeekResponse"], steps: Step[]) => Content}
  */
 export function firstDayCard(context, week, steps) {
-  const lines = firstLines(steps, week, context.unit);
+  const lines = firstDayLines(steps, week, context.unit);
   return isEmptyInstallation(lines) ? card({ title: t("first_day.title") }, checklist(lines, context)) : null;
 }
 
-/** @type {(context: Context, list: Sequence) => () => Content} */
+/** The page with all steps of one checklist. @type {(context: Context, list: Sequence) => () => Content} */
 export function allSteps(context, list) {
   const { unit } = context;
   const week = loadWeek(unit.code);
@@ -206,7 +184,7 @@ export function allSteps(context, list) {
   }
   /** @param {Mail["WeekResponse"]} value */
   const content = (value) =>
-    first ? part(first, (steps) => view(firstLines(steps, value, unit))) : view(linesOf(value.year_turn, unit));
+    first ? part(first, (steps) => view(firstDayLines(steps, value, unit))) : view(linesOf(value.year_turn, unit));
   const back = { label: t("overview.title"), address: addressOf("/") };
   return () => page({ title: t(TITLES[list]), back }, card({}, part(week, content)));
 }

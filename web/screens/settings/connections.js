@@ -187,14 +187,14 @@ function revoke({ name, scopes }) {
  */
 function connectionCard(connection, party, webhook, names) {
   const { name, scopes, last_used_at, suspended_at } = connection;
-  const isOperators = scopes.some((scope) => !SCOPES.includes(scope));
+  const isMadeByOperator = scopes.some((scope) => !SCOPES.includes(scope));
   const look = /** @type {const} */ ({ variant: "tertiary", about: name });
   const renew = suspended_at
     ? button(t("connections.take_over"), () => replaceSecret(connection), { about: name })
     : button(t("connections.new_secret"), () => replaceSecret(connection), look);
   const actions = html`
-    ${isOperators ? nothing : button(t("connections.change"), () => change(connection, party), look)}
-    ${isOperators ? nothing : renew}
+    ${isMadeByOperator ? nothing : button(t("connections.change"), () => change(connection, party), look)}
+    ${isMadeByOperator ? nothing : renew}
     ${button(t("connections.revoke"), () => revoke(connection), { ...look, isDestructive: true })}`;
   const ordered = [...scopes].sort((a, b) => SCOPES.indexOf(a) - SCOPES.indexOf(b));
   const rights = html`<ul class="scopes">${ordered.map((scope) => html`<li>${describeScope(scope)}</li>`)}</ul>`;
@@ -208,7 +208,7 @@ function connectionCard(connection, party, webhook, names) {
       [t("connections.last_used"), last_used_at ? formatInstant(last_used_at) : t("connections.never_used")],
       [t("connections.created_at"), formatDay(connection.created_at)],
     ])}
-    ${isOperators ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}
+    ${isMadeByOperator ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}
     ${webhook || connection.unit === PARTY ? webhookPart(name, webhook, names) : nothing}`,
   );
 }

@@ -31,7 +31,7 @@ import { t } from "./texts/index.js";
 
 const NEAREST = 2;
 const STAGES = /** @type {const} */ (["owed", "late", "due_this_year", "offered"]);
-/** The other stages are parts of "owed" that a goal leads to. They are in the menu only while they are open. */
+/** "late" and "due_this_year" narrow "owed", and are reached from a goal's page. The menu has them only while selected. */
 const MENU_STAGES = ["owed", "offered"];
 
 /** @type {Screen} */
@@ -118,7 +118,8 @@ const deadline = ({ due_on }) =>
   due_on && html`${dayCell(due_on)} ${due_on < today() ? tag(t("courses.late"), "warning") : nothing}`;
 
 /**
- * A new member's `opened_on` is not shown: it is only the first possible day, if the register has a month or a year.
+ * The column with the day that matters at this stage. It is never the day of joining (`opened_on`), which can mislead:
+ * if the register knows only the month or the year, that is its first day.
  * @type {(filter: Filter) => Column<Owed>}
  */
 const dayColumn = ({ stage }) => {
@@ -157,7 +158,7 @@ class MemberList {
     this.filter = filter;
     this.members = loadPages(async (cursor) => {
       const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
-      // The names of the units travel together with those of the members.
+      // `unitName` starts to load a missing name, so that the units' names load at the same time as the members'.
       for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
       return { items: await withNames(items, PURPOSES.owed), next };
     });

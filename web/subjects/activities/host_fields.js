@@ -1,4 +1,9 @@
-/** The fields for an activity's leader and partners, and the dialog that finds an elected representative. */
+/**
+ * Two fields of the activity form: the activity's leader, and the organisations that are its partners.
+ *
+ * The officer picks the leader by name, or searches the leader offers. With an offer, an elected representative, such as
+ * a councillor, has said that they are willing to lead activities in a district, on certain topics.
+ */
 
 /** @import { Values } from "../../parts/fields.js" */
 /** @import { Draft } from "./activity_form.js" */
@@ -26,7 +31,7 @@ import { t } from "./texts/index.js";
 
 const MAX_OFFERS = 100;
 
-/** @param {string} unit */
+/** Returns the districts and topics by which offers can be filtered, and the unit's own district. @param {string} unit */
 async function readFilters(unit) {
   const [{ ancestors }, districts, topics] = await Promise.all([
     getUnit(unit),
@@ -35,61 +40,64 @@ async function readFilters(unit) {
   ]);
   const choices = districts.map(({ code, name }) => ({ value: code, label: name }));
   return {
-    own: districts.find(({ code }) => [unit, ...ancestors].includes(code))?.code,
+    ownDistrict: districts.find(({ code }) => [unit, ...ancestors].includes(code))?.code,
     districts: choices.sort((a, b) => compareTexts(a.label, b.label)),
     topics: topicOptions(topics.filter((topic) => !topic.alias_of).map((topic) => topic.word)),
   };
 }
 
-/** @param {string} unit @returns {Promise<{id: string, name: string} | undefined>} */
+/** @typedef {{id: string, name: string}} Leader */
+
+/** The offers, as buttons that choose a leader. @type {(offers: Membership["NamedOffer"][], choose: (leader: Leader) => unknown) => unknown} */
+function offerList(offers, choose) {
+  /** @param {Membership["NamedOffer"]} offer */
+  function offerButton(offer) {
+    const name = leaderName(offer);
+    const topics = offer.topics.map(topicName).join(", ") || t("leaders.any_topic");
+    return html`<li><button type="button" @click=${() => choose({ id: offer.member_id, name })}>
+      <b>${name}</b>
+      <small class="detail">${offer.unit_name} · ${topics}</small></button></li>`;
+  }
+  const sorted = [...offers].sort((a, b) => compareTexts(a.name, b.name));
+  // `repeat` ties each button to its member, so that a list that arrives during a tap cannot put another person there.
+  return html`<ul class="hits">${repeat(sorted, (offer) => offer.member_id, offerButton)}</ul>`;
+}
+
+/** Opens the dialog that searches the offers. Returns the chosen leader, if any. @type {(unit: string) => Promise<Leader | undefined>} */
 function findRepresentative(unit) {
   const fields = new Fields();
-  const filters = readFilters(unit);
-  const choices = loadOnce(() => filters);
-  /** @type {{district?: string, topic?: string}} */
+  const pendingFilters = readFilters(unit);
+  const filters = loadOnce(() => pendingFilters);
+  /** A filter is undefined until the officer changes it, and empty for "any". @type {{district?: string, topic?: string}} */
   const chosen = {};
   const offers = loadOnce(async () => {
-    const district = (chosen.district ?? (await filters).own) || programme.root;
-    return get("/membership/leader-offers", {
-      query: { district, topic: chosen.topic || undefined, limit: MAX_OFFERS },
-    });
+    const district = chosen.district ?? (await pendingFilters).ownDistrict;
+    const query = { district: district || programme.root, topic: chosen.topic || undefined, limit: MAX_OFFERS };
+    return get("/membership/leader-offers", { query });
   });
-  /** @type {(name: "district" | "topic", label: string, all: {value: string, label: string}[], value?: string) => unknown} */
-  const filter = (name, label, all, value) =>
-    fields.select(name, label, [{ value: "", label: t("leaders.any") }, ...all], {
+  /** @type {(name: "district" | "topic", label: string, choices: {value: string, label: string}[], value?: string) => unknown} */
+  const filterField = (name, label, choices, value) =>
+    fields.select(name, label, [{ value: "", label: t("leaders.any") }, ...choices], {
       value,
       onChange(text) {
         chosen[name] = text;
         offers.reload();
       },
     });
+  const filterFields = () =>
+    part(
+      filters,
+      ({ ownDistrict, districts, topics }) => html`<div class="columns">
+        ${districts.length ? filterField("district", t("unit.district"), districts, ownDistrict) : nothing}
+        ${filterField("topic", t("leaders.topic"), topics)}</div>`,
+    );
   return openDialog(t("leaders.find"), (close) => {
-    /** @param {Membership["NamedOffer"]} offer */
-    const hit = (
-      offer,
-    ) => html`<li><button type="button" @click=${() => close({ id: offer.member_id, name: leaderName(offer) })}>
-      <b>${leaderName(offer)}</b>
-      <small class="detail">${offer.unit_name} · ${offer.topics.map(topicName).join(", ") || t("leaders.any_topic")}</small></button></li>`;
-    /** A button stays its person's when the list changes. @param {Membership["NamedOffer"][]} items */
-    const hits = (items) =>
-      repeat(
-        [...items].sort((a, b) => compareTexts(a.name, b.name)),
-        (offer) => offer.member_id,
-        hit,
-      );
-    return html`
-      ${part(
-        choices,
-        ({ own, districts, topics }) => html`<div class="columns">
-          ${districts.length ? filter("district", t("unit.district"), districts, own) : nothing}
-          ${filter("topic", t("leaders.topic"), topics)}</div>`,
-      )}
-      ${part(offers, ({ items, next }) =>
-        items.length
-          ? html`<p class="soft" role="status">${next ? t("leaders.more") : t("picker.hits", { count: items.length })}</p>
-              <ul class="hits">${hits(items)}</ul>`
-          : empty(t("leaders.no_offers")),
-      )}`;
+    const results = part(offers, ({ items, next: hasMore }) => {
+      if (!items.length) return empty(t("leaders.no_offers"));
+      const status = hasMore ? t("leaders.more") : t("picker.hits", { count: items.length });
+      return html`<p class="soft" role="status">${status}</p> ${offerList(items, close)}`;
+    });
+    return html`${filterFields()} ${results}`;
   });
 }
 
@@ -100,17 +108,19 @@ function findRepresentative(unit) {
  */
 export function hostFields(draft, unit) {
   const { id, leader_id } = draft;
-  const stored = loadOnce(async () => (id && leader_id ? (await readLeaders([{ id }])).get(id) : undefined));
+  // The draft has only the leader's id. The name is loaded for a saved activity, and comes with any new choice.
+  const savedLeader = loadOnce(async () => (id && leader_id ? (await readLeaders([{ id }])).get(id) : undefined));
   /** @type {string | undefined} */
   let chosenName;
 
-  /** @param {{id: string | null, name?: string} | undefined} leader */
+  /** @param {{id: string | null, name?: string} | undefined} leader Undefined if a dialog was dismissed. A null id removes the leader. */
   function choose(leader) {
     if (!leader) return;
     draft.leader_id = leader.id;
     chosenName = leader.name;
     noteChange();
     redraw();
+    // The button that had the focus has just been replaced.
     document.querySelector(/** @type {"button"} */ (".leader-field button"))?.focus();
   }
 
@@ -121,7 +131,7 @@ export function hostFields(draft, unit) {
     const options = { isOptional: true, hint: t("leaders.hint"), invalid: t("leaders.invalid") };
     const field = fields.declare("leader_id", t("leaders.leader"), options);
     const content = draft.leader_id
-      ? html`<b>${chosenName ?? (stored.value && leaderName(stored.value))}</b>
+      ? html`<b>${chosenName ?? (savedLeader.value && leaderName(savedLeader.value))}</b>
           ${button(t("leaders.remove"), () => choose({ id: null }), { variant: "tertiary" })}`
       : html`${button(t("leaders.pick"), async () => choose(await pickMember()))}
           ${button(t("leaders.find"), async () => choose(await findRepresentative(unit)))}`;
@@ -129,13 +139,14 @@ export function hostFields(draft, unit) {
       <legend class="ds-label">${field.label}</legend>${field.hint}<div class="buttons">${content}</div>${field.error}</fieldset>`;
   }
 
-  return (/** @type {Fields} */ fields) =>
-    hasRule(draft.kind, "board_only") || draft.board_only
-      ? nothing
-      : [leaderField(fields), partnerFields(fields, draft)];
+  return (/** @type {Fields} */ fields) => {
+    // The programme reserves some kinds of activity for the board, and an officer can reserve any other activity.
+    const isForBoard = hasRule(draft.kind, "board_only") || draft.board_only;
+    return isForBoard ? nothing : [leaderField(fields), partnerFields(fields, draft)];
+  };
 }
 
-/** @type {(fields: Fields, draft: Draft) => unknown} */
+/** Tick boxes for the programme's usual partners, and a text for others. They are folded away while empty. @type {(fields: Fields, draft: Draft) => unknown} */
 function partnerFields(fields, draft) {
   const choices = Object.entries(programme.partners).map(([value, name]) => ({ value, label: translate(name) }));
   const others = { isOptional: true, maxLength: 500, hint: t("leaders.other_partners_hint") };
@@ -147,7 +158,7 @@ function partnerFields(fields, draft) {
     </div></details>`;
 }
 
-/** @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}} */
+/** Returns the fields' values for the request that saves the activity. @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}} */
 export function hostsOf(draft, values) {
   const others = values.text("other_partners").split(";");
   return {

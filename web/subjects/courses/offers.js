@@ -13,7 +13,7 @@ import { button, empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { Extras } from "../mail/message_fields.js";
+import { MessageFields } from "../mail/message_fields.js";
 import { sessionChoice } from "./words.js";
 
 /**
@@ -47,12 +47,12 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
   // The ids are made once, so that a second attempt saves nothing twice.
   const id = newId();
   const offers = chosen.map((member_id) => ({ id: newId(), member_id }));
-  const extras = new Extras(unit);
+  const message = new MessageFields(unit);
   /** @type {Record<typeof way, (session_id: string) => Promise<Outcome>>} */
   const ways = {
     invite: async (about_id) => {
-      await extras.invite({ id, unit, kind: "course", about_id, member_ids: chosen });
-      return { done: extras.done(t("courses.invited")) };
+      await message.invite({ id, unit, kind: "course", about_id, member_ids: chosen });
+      return { done: message.describeSending(t("courses.invited")) };
     },
     talked: (session_id) => recordOffers(offers.map((offer) => ({ ...offer, session_id, offered_on: today() }))),
     enrol: (session_id) => enrolMembers(session_id, chosen),
@@ -61,7 +61,7 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
     submit: t(`courses.submit.${way}`, { count: chosen.length }),
     fields: (fields) => html`
       ${fields.select("session_id", t("courses.session"), sessions.value?.map(sessionChoice) ?? [])}
-      ${way === "invite" ? extras.view(fields) : nothing}
+      ${way === "invite" ? message.view(fields) : nothing}
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     save: async (values) => {
       const outcome = await ways[way](values.text("session_id"));

@@ -1,4 +1,11 @@
-/** A goal's name, figure, status and bar, for every screen that shows goals. */
+/**
+ * The pieces from which screens build a goal's card or row, so that all of them word it alike: its name, its result
+ * ("23 of 28"), its status tag and its bar.
+ *
+ * A goal's `counts` names its counter, and after a dot possibly one part of it, as in `obligations.welcome_call`.
+ * Its `kind` is `flow`, `stock`, `share`, `panel` (a share from the member panel), or `ceiling`, which is a flow whose
+ * target is a maximum, such as departures.
+ */
 
 import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
@@ -13,7 +20,11 @@ await loadStyles(new URL("goals.css", import.meta.url));
 
 /** @typedef {Metrics["BoardResponse"]} Board */
 /** @typedef {Metrics["GoalResponse"]} Goal */
-/** @typedef {Pick<Goal, "value" | "target" | "status"> & {provisional?: boolean, kind?: string, lapsed?: number}} Result */
+/**
+ * One unit's result for a goal. `lapsed` counts the lapsed memberships that nobody has ended yet. A number of departures
+ * is `provisional` while it will still rise, because memberships that were not renewed remain to be ended.
+ * @typedef {Pick<Goal, "value" | "target" | "status"> & {provisional?: boolean, kind?: string, lapsed?: number}} Result
+ */
 
 const COLOURS = /** @type {const} */ ({
   met: "success",
@@ -36,29 +47,35 @@ const ICONS = { met: "check", on_pace: "trending-up", behind: "clock" };
 
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
 
-/** A page that is open while a goal is added has only its key. @param {string} key */
+/** A goal's name. A goal that was added to the programme after the page loaded is shown by its key. @param {string} key */
 export const nameOf = (key) => translate(programme.goals[key]?.name) || key.replaceAll("_", " ");
 
 /** What a goal counts, if the programme says so. @param {string} key */
 export const meaningOf = (key) => translate(programme.goals[key]?.meaning);
 
-/** A goal's counter without its part. @param {{counts: string}} goal */
+/** A goal's counter without its part: `obligations` for `obligations.welcome_call`. @param {{counts: string}} goal */
 export const counterOf = ({ counts }) => counts.split(".")[0];
 
 /** Whether a goal is about offering a course that members are owed. @param {{counts: string}} goal */
 export const isOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
 
-/** A side organisation's members and activities count in the branches of its clubs. @param {{kind: string}} unit */
+/** Whether a unit has goals. A side organisation has none, since its clubs count in their branches. @param {{kind: string}} unit */
 export const isMeasured = ({ kind }) => kind !== "side_organisation";
 
 export const notMeasured = () => card({}, empty(t("goals.not_measured")));
 
+/** The counters that count units, such as the branches that have a union leader. */
+const UNIT_COUNTERS = ["roles", "conference", "commitments"];
+
 /**
- * A goal that counts units, such as those with an officer, says nothing about a unit of another kind.
+ * Whether a goal is relevant to the unit whose result this is. A goal that counts branches is irrelevant to an
+ * association, for example, which shows in that the association has neither a value nor a target for it.
  * @type {(goal: Goal, result?: Result) => boolean}
  */
-export const appliesTo = (goal, { value, status } = goal) =>
-  !["roles", "conference", "commitments"].includes(counterOf(goal) ?? "") || Boolean(value) || status !== "no_target";
+export function appliesTo(goal, { value, status } = goal) {
+  if (!UNIT_COUNTERS.includes(counterOf(goal) ?? "")) return true;
+  return Boolean(value) || status !== "no_target";
+}
 
 /** Whether a goal has a result that is worth a row on the goal board. @param {Goal} goal */
 export function hasSomethingToShow(goal) {
@@ -112,7 +129,7 @@ export const isBehind = ({ status }) => status === "behind" || status === "misse
 /** The status, or "nothing" if there is a target but no value yet. @param {Result} result */
 export const stateOf = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
 
-/** A success is not green while the number is provisional. @param {Result} result */
+/** The status as a tag. A provisional success may yet turn into a failure, so it says "so far", and is not green. @param {Result} result */
 export function statusTag(result, { hasIcon = false } = {}) {
   const text = t(`goals.state.${stateOf(result)}`);
   const colour = COLOURS[stateOf(result)];
@@ -150,7 +167,7 @@ export const ownTarget = (goal) =>
     ? html`<small class="nowrap">${t("goals.local_target")}: <b>${formatValue(goal, goal.local_target)}</b></small>`
     : nothing;
 
-/** @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure */
+/** @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure What it takes to word a result with its target. */
 
 /** A result without its target: `23`, `54%` or `Yes`. @param {Pick<Figure, "kind" | "value" | "yes_or_no">} goal */
 export function valueText(goal) {
@@ -192,10 +209,14 @@ export function figure(goal, year = null) {
   return html`<span class="figure"><b>${valueText(goal)}</b>${targetWords(goal)}${period}</span>`;
 }
 
-/** What to call those whose deadline has not passed. @param {{counts: string}} goal */
+/** The label for members who still wait for a call or an offer, but whose deadline has not passed. @param {{counts: string}} goal */
 export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offer" : "goals.not_yet_late");
 
-/** Like the status, the bar treats lapsed members as having left. @param {Result} result */
+/**
+ * The value as it would be if the lapsed memberships were ended, by which the status and the bar go.
+ * With 5 lapsed, 100 members become 95, and 20 departures (a ceiling) become 25.
+ * @param {Result} result
+ */
 export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
 
 /** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
@@ -222,7 +243,7 @@ export const valueLink = (goal, address, text) =>
 /** @type {(board: Board, goal: Goal) => import("../../types.js").Content} */
 export const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));
 
-/** @param {Metrics["WaveResponse"]} wave */
+/** Words a wave's change in percentage points, and whether it exceeds the margin of error. @param {Metrics["WaveResponse"]} wave */
 export function describeChange({ change, more_than_noise }) {
   if (change === null) return "";
   const points = `${change < 0 ? "−" : "+"}${formatNumber(100 * Math.abs(change))}`;

@@ -15,39 +15,62 @@ import { replyNotice } from "./contact_address.js";
 import { describeFile, formattedText } from "./formatted_text.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause */
+/** @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause Why a file is refused. */
 /** @typedef {{text: string, time: string}} Typed `time` is on the programme's clocks, as `2026-09-22T18:00`. */
 
 const MAX_BYTES = 5_000_000;
 const MAX_FILES = 20;
 const ACCEPT = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.odp,.jpg,.jpeg,.png,.gif,.txt,.csv";
 
-/** What each format puts before and after a line's selected text. Those with no end apply to whole lines. */
-const FORMATS = /** @type {const} */ ([
-  ["bold", "**", "**"],
-  ["italic", "*", "*"],
-  ["heading", "# ", ""],
-  ["list", "- ", ""],
-  ["link", "[", "](https://)"],
-]);
+/** @typedef {{name: "bold" | "italic" | "heading" | "list" | "link", before: string, after: string, startsLine?: boolean}} Format */
+
+/** The buttons below the text, with the Markdown that each puts around the selected text. @type {Format[]} */
+const FORMATS = [
+  { name: "bold", before: "**", after: "**" },
+  { name: "italic", before: "*", after: "*" },
+  { name: "heading", before: "# ", after: "", startsLine: true },
+  { name: "list", before: "- ", after: "", startsLine: true },
+  { name: "link", before: "[", after: "](https://)" },
+];
 
 /**
- * @param {HTMLTextAreaElement} area
- * @param {typeof FORMATS[number]} format
+ * Marks each line of the text. Spaces stay outside, as in " **word** ", because Markdown ignores "** word **".
+ * @type {(text: string, format: Format) => string}
  */
-function applyFormat(area, [name, before, after]) {
-  const { value, selectionStart, selectionEnd: end } = area;
-  const start = after ? selectionStart : value.slice(0, selectionStart).lastIndexOf("\n") + 1;
+const markLines = (text, { before, after }) => text.replace(/\S(.*\S)?/g, (line) => before + line + after);
+
+/** Puts a mark such as "- " at the start of each selected line. @type {(area: HTMLTextAreaElement, format: Format) => void} */
+function formatLines(area, format) {
+  const { value, selectionStart, selectionEnd } = area;
+  const lineStart = value.slice(0, selectionStart).lastIndexOf("\n") + 1;
+  const lines = value.slice(lineStart, selectionEnd);
+  area.setRangeText(lines.trim() ? markLines(lines, format) : format.before, lineStart, selectionEnd, "end");
+}
+
+/**
+ * Puts marks around the selected text, or around a sample word if none is selected. It then selects what the writer
+ * must replace: the sample word, or else a link's "https://".
+ * @type {(area: HTMLTextAreaElement, format: Format) => void}
+ */
+function formatWords(area, format) {
+  const { value, selectionStart: start, selectionEnd: end } = area;
   const selected = value.slice(start, end);
-  const text = selected.trim() ? selected : t("mailings.format.sample");
-  // Markdown ignores a mark with a space on its inner side.
-  const marked = text.replace(/\S(.*\S)?/g, (line) => before + line + after);
-  if (selected.trim() || after) area.setRangeText(marked, start, end, "end");
-  else area.setRangeText(before, start, end, "end");
-  const inner = start + before.length;
-  if (after && !selected.trim()) area.setSelectionRange(inner, inner + text.length);
-  else if (name === "link")
+  const usesSample = !selected.trim();
+  const text = usesSample ? t("mailings.format.sample") : selected;
+  const marked = markLines(text, format);
+  area.setRangeText(marked, start, end, "end");
+  if (usesSample) {
+    const sampleStart = start + format.before.length;
+    area.setSelectionRange(sampleStart, sampleStart + text.length);
+  } else if (format.name === "link") {
     area.setSelectionRange(start + marked.lastIndexOf("(") + 1, start + marked.lastIndexOf(")"));
+  }
+}
+
+/** @type {(area: HTMLTextAreaElement, format: Format) => void} */
+function applyFormat(area, format) {
+  if (format.startsLine) formatLines(area, format);
+  else formatWords(area, format);
   area.focus();
   area.dispatchEvent(new Event("input", { bubbles: true }));
 }
@@ -63,7 +86,8 @@ const readBase64 = (file) =>
 /** @type {(name: string, cause: Cause) => string} */
 const refusal = (name, cause) => t(`mailings.file.${cause}`, { name });
 
-export class Extras {
+/** Holds a message's text, files and time. A form draws the fields with `view`, and saves through `send` or `invite`. */
+export class MessageFields {
   /** @type {(Mail["FileRequest"] & {size: number})[]} */
   #files = [];
   /** Why files that were just chosen are not attached. @type {string[]} */
@@ -98,16 +122,24 @@ export class Extras {
   async #attach(input) {
     this.#refusals = [];
     for (const file of [...(input.files ?? [])]) {
-      const { name, size } = file;
-      const others = this.#files.filter((otherFile) => otherFile.name !== name);
-      const isTooLarge = others.reduce((sum, otherFile) => sum + otherFile.size, size) > MAX_BYTES;
-      const cause = isTooLarge ? "size" : others.length >= MAX_FILES ? "count" : null;
-      const content = cause ? null : await readBase64(file);
-      if (content === null) this.#refusals.push(refusal(name, cause ?? "unreadable"));
-      else this.#files = [...others, { name, size, content }];
+      const cause = await this.#add(file);
+      if (cause) this.#refusals.push(refusal(file.name, cause));
     }
     input.value = "";
     redraw();
+  }
+
+  /** Attaches a file, in place of any with its name. Returns why it cannot, or null. @type {(file: File) => Promise<Cause | null>} */
+  async #add(file) {
+    const { name, size } = file;
+    const others = this.#files.filter((otherFile) => otherFile.name !== name);
+    const totalBytes = others.reduce((sum, otherFile) => sum + otherFile.size, size);
+    if (totalBytes > MAX_BYTES) return "size";
+    if (others.length >= MAX_FILES) return "count";
+    const content = await readBase64(file);
+    if (content === null) return "unreadable";
+    this.#files = [...others, { name, size, content }];
+    return null;
   }
 
   /** @param {string} name */
@@ -137,7 +169,7 @@ export class Extras {
       <div>
         ${fields.textarea("text", label, { ...options, value: this.typed.text, onChange: (text) => this.#change({ text }) })}
         <div class="formats">
-          ${FORMATS.map((format) => button(t(`mailings.format.${format[0]}`), () => applyFormat(area(), format), look))}
+          ${FORMATS.map((format) => button(t(`mailings.format.${format.name}`), () => applyFormat(area(), format), look))}
           ${button(t("mailings.preview"), () => this.#preview(), look)}
         </div>
       </div>
@@ -197,14 +229,14 @@ export class Extras {
     return this.send((values) => post("/mail/invitations", { body: { ...invitation, ...values } }));
   }
 
-  /** Returns when the message will be sent, or `now` if it leaves at once. @param {string} now */
-  done(now) {
-    return this.#sendAt ? t("mailings.scheduled_about", { when: formatInstant(this.#sendAt) }) : now;
+  /** Returns a sentence that says when a scheduled message will be sent. @param {string} ifAtOnce The sentence otherwise. */
+  describeSending(ifAtOnce) {
+    return this.#sendAt ? t("mailings.scheduled_about", { when: formatInstant(this.#sendAt) }) : ifAtOnce;
   }
 
   /** The files and the time, for the question before sending. */
   summary() {
     const names = this.#files.map(({ name }) => name).join(", ");
-    return `${names && t("mailings.files_summary", { names })} ${this.done("")}`.trim();
+    return `${names && t("mailings.files_summary", { names })} ${this.describeSending("")}`.trim();
   }
 }

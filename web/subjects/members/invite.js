@@ -12,7 +12,7 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
 import { aboutSession } from "../courses/words.js";
-import { Extras } from "../mail/message_fields.js";
+import { MessageFields } from "../mail/message_fields.js";
 
 /** @typedef {string[] | {selection: Selection, count: number}} Invited Members' ids, or a whole list with its size. */
 /** @typedef {{id: string, title: string, when: string, where: string | null | undefined}} Occasion */
@@ -89,19 +89,19 @@ function invite(kind, invited, within) {
     : invited;
   const occasions = loadOnce(() => (kind === "activity" ? readActivities(unit) : readSessions(unit)));
   const id = newId();
-  const extras = new Extras(unit);
+  const message = new MessageFields(unit);
   let isSent = false;
   const form = new Form({
     submit: t("invite.send", { count }),
     fields: (fields) => html`
       ${occasionField(fields, t(`invite.which.${kind}`), occasions.value ?? [])}
-      ${extras.view(fields)}
+      ${message.view(fields)}
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
-      await extras.invite({ id, unit, kind, about_id: values.text("about_id"), ...selection });
+      await message.invite({ id, unit, kind, about_id: values.text("about_id"), ...selection });
       isSent = true;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
-      return { done: extras.done(t("invite.done")), rowId };
+      return { done: message.describeSending(t("invite.done")), rowId };
     },
     explain: ({ errors }) => (errors.member_ids ? t("invite.not_members") : undefined),
   });

@@ -1,4 +1,18 @@
-/** The words and the button of each thing to do. The rules are in services/mail/this_week/rules.py. */
+/**
+ * The title, the reason and the button of each thing to do. `services/mail/this_week/rules.py` decides what to suggest.
+ *
+ * For example, `{ kind: "call_newcomers", count: 3, day: "2026-05-03" }` gets a title that asks for three calls, a reason
+ * with the day since which they have waited, and a button that opens the call list. Most kinds simply use the texts
+ * `week.<kind>`, `week.why.<kind>` and `week.action.<kind>`, so `titleOf` and `reasonOf` list only the exceptions.
+ *
+ * Besides `count` and its key date `day`, a thing can have:
+ *
+ * - `others`: how many more people the call list has, since all calls share one line.
+ * - `branches`: the branches that it is about. Usually they have no officer for the work, so it is passed up to this unit.
+ * - `state`: set only for a step of the turn of the year. It is "later" if the step cannot be done yet.
+ * - `goal` and `remedy`, for `catch_up`: the goal that is behind, and what would help, such as "knock" on doors.
+ * - `seats`: the course session that could be offered. `sessions`: the one whose completions are not recorded.
+ */
 
 /** @import { Content, IconName, Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -60,9 +74,10 @@ const dayText = (day) =>
 /** @type {(thing: Thing) => string} */
 export function titleOf(thing) {
   const { kind, count = 0, others, role, remedy, state } = thing;
+  const isYearTurnStep = Boolean(state);
   if (others) return t("week.and_others", { title: titleOf({ ...thing, others: 0 }), count: others });
-  // The count includes this year's activities and courses, which a step of the turn of the year is not about.
-  if (state && (kind === "report_activities" || kind === "record_completions")) return t(`year_turn.${kind}`);
+  // These steps are about last year, so their titles leave out the count, which includes this year.
+  if (isYearTurnStep && (kind === "report_activities" || kind === "record_completions")) return t(`year_turn.${kind}`);
   if (kind === "end_lapses" && (!count || state === "later")) return t("year_turn.end_lapses");
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
@@ -82,7 +97,7 @@ function courseReason({ kind, day, seats }) {
 const namesOf = (codes) =>
   [...codes.slice(0, MAX_NAMED_UNITS).map(unitName), ...(codes.length > MAX_NAMED_UNITS ? ["…"] : [])].join(", ");
 
-/** The reason for a thing that the chair is asked to confirm. @param {Thing} thing */
+/** Says whose terms of office have expired: the unit's own board's since `day`, or those in `branches`. @param {Thing} thing */
 function confirmationReason({ day, count = 0, branches = [] }) {
   if (day) return t("week.why.expired", { count, day: dayText(day) });
   return t("week.why.expired_below", { units: namesOf(branches) });
@@ -104,7 +119,8 @@ function reasonOf(thing) {
   const isPast = day && day < today();
   if (kind === "confirm_board" || kind === "confirm_boards_below") return confirmationReason(thing);
   if (kind === "end_lapses" && thing.state === "later") return t("week.why.remind_first");
-  if (branches.length && kind !== "support_branches") return t("week.why.passed_up", { units: namesOf(branches) });
+  const isPassedUp = branches.length > 0 && kind !== "support_branches";
+  if (isPassedUp) return t("week.why.passed_up", { units: namesOf(branches) });
   if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(thing);
   if (kind === "catch_up") return paceReason(thing);
   if (thing.sessions) {
@@ -119,33 +135,38 @@ function reasonOf(thing) {
   return t(`week.why.${kind}`, words);
 }
 
-/** Opens the first branch that a thing is about, unless there are too many to take one at a time. @param {Thing} thing */
-const placeOf = ({ branches = [] }) =>
+/**
+ * Returns the query that makes a link open the first of a thing's branches, so that the officer takes one at a time.
+ * If there are many, or none, it is empty, and the link opens the current unit.
+ * @param {Thing} thing
+ */
+const firstBranchQuery = ({ branches = [] }) =>
   branches.length && branches.length <= MAX_NAMED_UNITS ? { unit: branches[0] } : {};
 
-/** The address of the list that a thing has counted. @param {Thing} thing */
+/** The URL of the list that a thing has counted, or null if `actionOf` handles its kind. @param {Thing} thing */
 function listOf(thing) {
   const { kind } = thing;
-  const place = placeOf(thing);
+  const branch = firstBranchQuery(thing);
   if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
   if (kind === "merge_duplicates") return addressOf("/members/duplicates");
-  // Above the branches, the call list opens with exactly the calls that are passed up.
+  // A district's own call list already has the calls of all branches without an officer, so no branch is chosen.
   if (kind.startsWith("call_")) return addressOf("/calls");
-  if (kind === "end_lapses") return addressOf("/fees", { ...place, list: "lapsed" });
-  if (kind === "reinstate_members") return addressOf("/fees", { ...place, list: "to_reinstate" });
-  if (kind === "decide_applications") return addressOf("/applications", place);
+  if (kind === "end_lapses") return addressOf("/fees", { ...branch, list: "lapsed" });
+  if (kind === "reinstate_members") return addressOf("/fees", { ...branch, list: "to_reinstate" });
+  if (kind === "decide_applications") return addressOf("/applications", branch);
   if (kind === "read_nominations") return addressOf("/roles/nominations");
   if (kind === "handle_proposals") return addressOf("/consultations/proposals");
   if (kind === "support_branches") return addressOf("/", { list: "unplanned" });
-  return kind === "offer_course" ? addressOf("/courses", place) : null;
+  return kind === "offer_course" ? addressOf("/courses", branch) : null;
 }
 
-/** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
+/** For a thing without a list: the URL of its screen, or a function that opens its form. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
 function actionOf(thing, unit) {
   const { kind, remedy, role, branches, activity_id, sessions, year } = thing;
-  const place = placeOf(thing);
+  const branch = firstBranchQuery(thing);
   if (sessions) return async () => (await import("../courses/completions.js")).openCompletions(sessions.session_id);
   if (kind === "report_activities") {
+    // As a step of the turn of the year, it opens the year of the oldest unreported activity.
     const oldestYear = thing.state ? thing.day?.slice(0, 4) : null;
     return addressOf("/activities", { list: "unreported", own: 1, year: oldestYear });
   }
@@ -156,15 +177,16 @@ function actionOf(thing, unit) {
   if (kind === "print_report") return addressOf("/annual-report", { year });
   if (kind === "set_targets") return addressOf("/goals/targets", { year });
   if (kind === "answer_hosts") return addressOf("/activities");
-  if (kind === "record_fees") return addressOf("/fees", place);
+  if (kind === "record_fees") return addressOf("/fees", branch);
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");
   if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
   if (kind === "remind_of_fee")
     return async () =>
-      (await import("../mail/fee_reminder.js")).openReminder({ ...unit, code: place.unit ?? unit.code });
+      (await import("../mail/fee_reminder.js")).openReminder({ ...unit, code: branch.unit ?? unit.code });
   if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
   if (kind === "fill_role") return async () => (await actions()).chooseWilling(unit, role);
+  // What remains is done by planning an activity: `plan_activity`, `hold_meeting`, and `catch_up` with another remedy.
   return () => openActivityForm(unit, kind === "hold_meeting");
 }
 
@@ -178,10 +200,11 @@ async function openActivityForm(unit, isAnnualMeeting) {
   return planActivity(unit, isAnnualMeeting && kind ? { kind, open: false } : {});
 }
 
-/** @type {(thing: Thing, unit: Unit, isMain: boolean) => Content} */
+/** A thing's button. @type {(thing: Thing, unit: Unit, isMain: boolean) => Content} */
 export function opener(thing, unit, isMain) {
   const { kind, count = 0, others = 0, branches = [] } = thing;
   const list = listOf(thing);
+  // A link's `count` promises the length of the list that it opens. That fails if it opens only one of several branches.
   const isWholeList = list && (branches.length < 2 || kind === "support_branches" || kind.startsWith("call_"));
   return button(t(`week.action.${kind}`), list ?? actionOf(thing, unit), {
     variant: isMain ? "primary" : "secondary",

@@ -1,11 +1,22 @@
-/** Turns a file of addresses into the lines of a list. It is a table, or GeoJSON such as OpenStreetMap's. */
+/**
+ * Turns a file of postal addresses into the text of an address list, which an officer can correct before areas are made
+ * from it. The file is a spreadsheet, or GeoJSON such as OpenStreetMap's.
+ *
+ * `openAddresses` reads the file as a table, and proposes a field for each column. `listAddresses` then reads an address
+ * from each row, and has `address_lines.js` write a line for each entrance or flat:
+ *
+ *     Street     Number  Floors  Doors
+ *     Storgatan  2       3       2       becomes  Storgatan 2; 3; 2
+ *     Storgatan  4 B                     becomes  Storgatan 4B
+ *     Storgatan  6       ?               becomes  Storgatan 6; ?     (`UNKNOWN`: nobody has counted the doors)
+ */
 
 /** @import { Borders } from "../../../canvass/outline.js" */
 /** @import { Layout, Remembered, Table } from "./tables.js" */
 import { boundsOf } from "../../../canvass/outline.js";
 import { Invalid } from "../../../parts/errors.js";
-import { compareTexts } from "../../../texts/formats.js";
 import { t } from "../texts/index.js";
+import { groupEntrances, removeSpaces, SINGLE_DOOR, writeLines } from "./address_lines.js";
 import { FLAT, MAX_LINES, UNKNOWN } from "./address_list.js";
 import { HEADERS } from "./address_words.js";
 import { readSheets } from "./sheets.js";
@@ -17,20 +28,17 @@ import { readFeatures, readText } from "./text_files.js";
  * @property {string} street
  * @property {string} number
  * @property {string} flat
- * @property {string[]} place The town, the village, other parts of the address and the postcode. Each can be empty.
- * @property {string} doors The floors and doors as the list writes them, or empty if the file does not say.
+ * @property {{town: string, village: string, other: string, postcode: string}} locality Each part can be empty.
+ * @property {string} doors The floors and the doors on each, such as "3; 2", or empty if the file does not say.
  * @property {number[]} point The longitude and latitude, or empty if the file has none.
  * @property {string[]} row All the cells of its row.
  */
 
 const MAX_MEGABYTES = 100;
-/** Two points with the same address are different homes if they are further apart than this. */
-const MAX_METRES_APART = 300;
-const METRES_PER_DEGREE = 111_000;
 /** The values of `building` that mean one door. */
 const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
 
-/** @type {Layout} */
+/** The fields that a column can hold, with the headers that suggest each. @type {Layout} */
 export const ADDRESSES = Object.fromEntries(
   /** @type {(keyof typeof HEADERS)[]} */ (Object.keys(HEADERS)).map((field) => [
     field,
@@ -38,8 +46,8 @@ export const ADDRESSES = Object.fromEntries(
   ]),
 );
 
-/** The address of a search for the addresses around the borders. @param {Borders} borders */
-export function searchAddress(borders) {
+/** The URL of an OpenStreetMap search, from which the officer can export the addresses around the borders. @param {Borders} borders */
+export function mapSearchUrl(borders) {
   const [west, south, east, north] = boundsOf(borders);
   const query = `[out:json];nwr["addr:housenumber"](${[south, west, north, east]});out center;`;
   return `https://overpass-turbo.eu/?Q=${encodeURIComponent(query)}&R`;
@@ -48,28 +56,46 @@ export function searchAddress(borders) {
 /**
  * Raises Invalid if the file is too large or unreadable.
  * @param {File} file
- * @param {Remembered} remembered
+ * @param {Remembered} remembered The fields that were chosen for the columns of earlier files.
  * @returns {Promise<Table>}
  */
 export async function openAddresses(file, remembered) {
   if (file.size > MAX_MEGABYTES * 1e6) throw new Invalid({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
-  if (/^\s*\{/.test(await readText(file.slice(0, 100)))) {
-    const features = await readFeatures(file);
-    // OpenStreetMap has hundreds of other tags, and some name people.
-    const isMap = features.some((feature) => (feature?.properties?.tags ?? feature?.properties)?.["addr:housenumber"]);
-    return featureTable(features, ADDRESSES, remembered, (name) => !isMap || name.startsWith("addr:"));
-  }
+  const isJson = /^\s*\{/.test(await readText(file.slice(0, 100)));
+  if (isJson) return openGeoJson(file, remembered);
   const sheets = await readSheets(file);
   const table = findTable(sheets, ADDRESSES, remembered);
-  if (table.columns.some(({ field }) => field)) return withoutRowNumbers(table);
+  const hasKnownHeader = table.columns.some(({ field }) => field);
+  if (hasKnownHeader) return withoutRowNumbers(table);
   const rows = sheets[0].filter((row) => row.some(Boolean));
-  if (rows[0].length > 1 && !/\d/.test(rows[0].join())) return table;
-  // A list without a header has the columns of a pasted list. With only two, the second could be a house number.
+  // A first row of several cells without any digit cannot be an address. The officer then chooses the fields.
+  const hasUnknownHeader = rows[0].length > 1 && !/\d/.test(rows[0].join());
+  return hasUnknownHeader ? table : tableWithoutHeader(rows);
+}
+
+/** A feature's properties. OpenStreetMap's own format has them one level down. @param {any} feature */
+const tagsOf = (feature) => feature?.properties?.tags ?? feature?.properties ?? {};
+
+/** Returns a table with a row for each feature, and a column for each tag. @type {(file: File, remembered: Remembered) => Promise<Table>} */
+async function openGeoJson(file, remembered) {
+  const features = await readFeatures(file);
+  const isOpenStreetMap = features.some((feature) => tagsOf(feature)["addr:housenumber"]);
+  // OpenStreetMap has hundreds of other tags, and some name people.
+  const isColumn = (/** @type {string} */ tag) => !isOpenStreetMap || tag.startsWith("addr:");
+  return featureTable(features, ADDRESSES, remembered, isColumn);
+}
+
+/**
+ * Guesses the columns. "Storgatan | 2" is a street and a number, and "Storgatan 2 | 3 | 2" an address, floors and doors.
+ * @type {(rows: string[][]) => Table}
+ */
+function tableWithoutHeader(rows) {
   const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
-  const isPaired = rows.every((row) => row.length === 2 && row[1] !== UNKNOWN && !/\d/.test(row[0]));
+  const isStreetAndNumber = rows.every((row) => row.length === 2 && row[1] !== UNKNOWN && !/\d/.test(row[0]));
+  const fields = isStreetAndNumber ? ["street", "number"] : ["street", "floors", "doors"];
   const columns = Array.from({ length: width }, (_, index) => ({
     name: t("columns.unnamed", { number: index + 1 }),
-    field: (isPaired ? ["street", "number"] : ["street", "floors", "doors"])[index] ?? "",
+    field: fields[index] ?? "",
     examples: rows.slice(0, 3).map((row) => row[index] ?? ""),
   }));
   return { columns, rows, lacksHeader: true };
@@ -92,47 +118,86 @@ function withoutRowNumbers(table) {
 }
 
 /**
- * Returns one line for each home, and counts the house numbers that have no street and the rows that repeat another.
- * `differing` names the columns that are left out, but in which those rows differ.
+ * @typedef {object} FileContent
+ * @property {string} list The text of the address list.
+ * @property {number} streetless How many addresses were left out because they have no street.
+ * @property {number} duplicates How many were left out because they repeat another.
+ * @property {string[]} differing The unused columns in which those duplicates differ, so that they may be separate homes.
+ */
+
+/**
  * Raises Invalid if the table has no address within the borders, or too many.
  * @param {Table} table
- * @param {Borders} borders Without any, all addresses count.
+ * @param {Borders} borders Only a map's addresses are compared with them. Without any, all addresses count.
+ * @returns {FileContent}
  */
 export function listAddresses(table, borders) {
-  const isRural = table.columns.some(({ field }) => field === "village");
-  const cell = cellReader(table, ADDRESSES, isRural ? [] : ["street"]);
-  const all = table.rows.flatMap((row, index) => {
-    // A semicolon would end the label's cell in the list.
+  const isGeoJson = Boolean(table.features);
+  const all = readRows(table);
+  if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
+  const inside = isGeoJson && borders.length ? all.filter(isWithin(borders)) : all;
+  const usable = inside.filter(({ street }) => street);
+  if (!usable.length) throw new Invalid({ file: t("addresses.none_inside", { count: all.length }) });
+  const entrances = groupEntrances(usable);
+  if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
+  const lines = writeLines(entrances, isGeoJson);
+  const differing = table.columns.filter(({ field }, index) => !field && entrances.some((rows) => differ(rows, index)));
+  return {
+    list: lines.join("\n"),
+    streetless: inside.length - usable.length,
+    duplicates: usable.length - lines.length,
+    differing: differing.map(({ name }) => name),
+  };
+}
+
+/** @type {(table: Table) => Address[]} */
+function readRows(table) {
+  const hasVillages = table.columns.some(({ field }) => field === "village");
+  const requiredFields = hasVillages ? [] : ["street"];
+  const cell = cellReader(table, ADDRESSES, requiredFields);
+  return table.rows.flatMap((row, index) => {
+    // In the list, a semicolon ends the address.
     const text = (/** @type {string} */ field) =>
       cell(row, field)
         .replaceAll(";", ",")
         .replace(/[\s"]+/g, " ")
         .trim();
-    return table.features ? addressesOfFeature(addressOf(text, row), table.features[index]) : [addressOf(text, row)];
+    const address = readAddress(text, row);
+    return table.features ? addressesOfFeature(address, table.features[index]) : [address];
   });
-  if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
-  const near = table.features && borders.length ? all.filter(isWithin(borders)) : all;
-  const inside = near.filter(({ street }) => street);
-  if (!inside.length) throw new Invalid({ file: t("addresses.none_inside", { count: all.length }) });
-  const entrances = groupEntrances(inside);
-  if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
-  const lines = writeLines(entrances, Boolean(table.features));
-  const streetless = near.length - inside.length;
-  const duplicates = inside.length - lines.length;
-  const differing = table.columns.filter(({ field }, index) => !field && entrances.some((rows) => differ(rows, index)));
-  return { list: lines.join("\n"), streetless, duplicates, differing: differing.map(({ name }) => name) };
 }
 
 /**
- * Returns whether two rows that count as one home have different values in a column.
+ * Returns whether two of an entrance's rows are for the same flat, but have different values in a column.
  * @param {Address[]} entrance
- * @param {number} index
+ * @param {number} column
  */
-function differ(entrance, index) {
-  const filled = entrance.filter(({ row }) => row[index]);
-  return (
-    new Set(filled.map(({ flat, row }) => `${flat};${row[index]}`)).size > new Set(filled.map(({ flat }) => flat)).size
-  );
+function differ(entrance, column) {
+  /** @type {Map<string, string>} */
+  const valueByFlat = new Map();
+  for (const { flat, row } of entrance) {
+    const value = row[column];
+    if (!value) continue;
+    if (valueByFlat.has(flat) && valueByFlat.get(flat) !== value) return true;
+    valueByFlat.set(flat, value);
+  }
+  return false;
+}
+
+/**
+ * The flat's number follows the street, as in "Storgatan 4 lgh 1101", or has a cell of its own, as "1101" or "lgh 1101".
+ * @type {(streetCell: string, flatCell: string) => {street: string, flat: string}}
+ */
+function readStreetAndFlat(streetCell, flatCell) {
+  const match = FLAT.exec(streetCell);
+  if (match) return { street: match[1], flat: match[2] };
+  return { street: streetCell, flat: flatCell.replace(/^(lgh\.?|flat) ?(?=\d{4}$)/i, "") };
+}
+
+/** @type {(floors: string, doors: string) => Address["doors"]} */
+function writeDoors(floors, doors) {
+  if (floors === UNKNOWN) return UNKNOWN;
+  return floors || doors ? `${floors || 1}; ${doors || 1}` : "";
 }
 
 /**
@@ -140,22 +205,17 @@ function differ(entrance, index) {
  * @param {string[]} row
  * @returns {Address}
  */
-function addressOf(text, row) {
-  // A village without street names numbers its houses under its own name.
-  const written = text("street") || text("village");
-  const [, street = written, flat = text("flat").replace(/^(lgh\.?|flat) ?(?=\d{4}$)/i, "")] = FLAT.exec(written) ?? [];
-  const place = [text("town"), text("street") && text("village"), text("other"), text("postcode")];
-  const isUnknown = text("floors") === UNKNOWN;
-  const doors = text("floors") || text("doors") ? `${text("floors") || 1}; ${text("doors") || 1}` : "";
-  // Entrance 1 of number 4 is not number 41.
-  const number = removeSpaces(`${text("number")} ${text("letter")}`);
+function readAddress(text, row) {
+  // A village without street names numbers its houses under its own name, which then serves as the street.
+  const { street, flat } = readStreetAndFlat(text("street") || text("village"), text("flat"));
+  const village = text("street") ? text("village") : "";
   const point = ["longitude", "latitude"].map((field) => Number.parseFloat(text(field).replace(",", ".")));
   return {
     street,
-    number,
+    number: removeSpaces(`${text("number")} ${text("letter")}`),
     flat,
-    place,
-    doors: isUnknown ? UNKNOWN : doors,
+    locality: { town: text("town"), village, other: text("other"), postcode: text("postcode") },
+    doors: writeDoors(text("floors"), text("doors")),
     point: point.every(Number.isFinite) ? point : [],
     row,
   };
@@ -171,92 +231,14 @@ function addressesOfFeature(address, feature) {
   let point = feature?.geometry?.coordinates;
   while (Array.isArray(point?.[0])) point = point[0];
   if (!Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];
-  const tags = feature.properties?.tags ?? feature.properties ?? {};
-  const isHouse = HOUSES.includes(tags.building) && !/[-–]/.test(address.number) && !(tags["building:flats"] > 1);
-  const doors = address.doors || (isHouse ? "1; 1" : "");
-  // The street's cell may hold the whole address.
+  const tags = tagsOf(feature);
+  const isRange = /[-–]/.test(address.number);
+  const hasFlats = tags["building:flats"] > 1;
+  const isOneHome = HOUSES.includes(tags.building) && !isRange && !hasFlats;
+  const doors = address.doors || (isOneHome ? SINGLE_DOOR : "");
+  // A feature without a number is an address only if its street includes one, as in "Storgatan 2".
   if (!address.number) return /\d/.test(address.street) ? [{ ...address, doors, point }] : [];
   return address.number.split(",").flatMap((number) => (number ? { ...address, number, doors, point } : []));
-}
-
-/** Keeps only a space between two numbers. @param {string} text */
-const removeSpaces = (text) => text.replace(/(\d)\s+(?=\d)|\s+/g, (_, digit) => (digit ? `${digit} ` : ""));
-
-/** Ignores case and spacing, except between two numbers. @param {string} text */
-export const plain = (text) => removeSpaces(text.toLowerCase());
-
-/** @param {Address} address */
-const keyOf = ({ street, number }) => plain(`${street} ${number}`);
-
-/** A postcode can be written with or without a space. @param {string} part */
-const compact = (part) => part.toLowerCase().replaceAll(" ", "");
-
-/** @type {(a: number[], b: number[]) => number} */
-const metresBetween = ([x1, y1], [x2, y2]) =>
-  Math.hypot((x2 - x1) * Math.cos((y1 * Math.PI) / 180), y2 - y1) * METRES_PER_DEGREE;
-
-/** Whether nothing that the file says tells two addresses apart. @type {(a: Address, b: Address) => boolean} */
-const agree = (a, b) =>
-  a.place.every((part, index) => !part || !b.place[index] || compact(part) === compact(b.place[index])) &&
-  !(a.point.length && metresBetween(a.point, b.point) > MAX_METRES_APART);
-
-/**
- * Groups the rows that describe the same entrance, such as its flats, or a shop and its building.
- * @param {Address[]} addresses
- */
-function groupEntrances(addresses) {
-  /** @type {Map<string, Address[][]>} */
-  const namesakes = new Map();
-  for (const address of addresses) {
-    const entrances = namesakes.get(keyOf(address)) ?? [];
-    const same = entrances.find((rows) => rows.every((row) => agree(row, address)));
-    if (same) same.push(address);
-    else namesakes.set(keyOf(address), [...entrances, [address]]);
-  }
-  return [...namesakes.values()].flat();
-}
-
-/**
- * Returns the list's lines. A label has as much of the address as it takes to tell the entrances apart.
- * @param {Address[][]} entrances
- * @param {boolean} isMap Whether the addresses have points. They are then ordered by street.
- */
-function writeLines(entrances, isMap) {
-  const merged = entrances.map((rows) => {
-    const place = rows[0].place.map((_, index) => rows.find((row) => row.place[index])?.place[index] ?? "");
-    return { ...rows[0], place, rows, key: keyOf(rows[0]) };
-  });
-  const hasTowns = new Set(merged.flatMap(({ place: [town] }) => compact(town) || [])).size > 1;
-  const ordered = isMap ? byStreet(merged) : merged;
-  return ordered.flatMap((entrance) => {
-    const { street, number, place, rows, key } = entrance;
-    const namesakes = merged.filter((other) => other.key === key);
-    const local = namesakes.filter((other) => compact(other.place[0]) === compact(place[0]));
-    const isDistinct = (/** @type {number} */ index) =>
-      index
-        ? local.some((other) => compact(other.place[index]) !== compact(place[index]))
-        : hasTowns || local.length < namesakes.length;
-    const parts = place.filter((part, index) => part && isDistinct(index));
-    // Only their positions tell these apart.
-    const twins = local.filter((other) => compact(other.place.join()) === compact(place.join()));
-    const numeral = twins.indexOf(entrance) ? ` (${"I".repeat(twins.indexOf(entrance) + 1)})` : "";
-    return linesOf([`${street} ${number}`.trim(), ...parts].join(", ") + numeral, rows, isMap);
-  });
-}
-
-/**
- * Returns the distinct lines of one entrance. Rows that disagree about its doors each get one, which the form refuses.
- * @param {string} label
- * @param {Address[]} rows
- * @param {boolean} isMap
- */
-function linesOf(label, rows, isMap) {
-  const lines = rows.flatMap(({ flat, doors }) => {
-    if (/^\d{4}$/.test(flat)) return `${label} lgh ${flat}`;
-    if (flat) return `${label}, ${flat}; 1; 1`;
-    return doors ? `${label}; ${doors}` : [];
-  });
-  return lines.length ? [...new Set(lines)] : [isMap ? `${label}; ${UNKNOWN}` : label];
 }
 
 /** A point is inside if a line from it crosses the rings an odd number of times. @param {Borders} borders */
@@ -271,29 +253,4 @@ function isWithin(borders) {
     );
     return crossed.length % 2 === 1;
   };
-}
-
-/**
- * Each street is followed by the one that begins nearest its end, so that short streets share an area with neighbours.
- * @template {Address} Entry
- * @param {Entry[]} addresses
- */
-function byStreet(addresses) {
-  /** @type {Map<string, Entry[]>} */
-  const streets = new Map();
-  const towns = new Map(addresses.filter(({ place }) => place[0]).map(({ street, place }) => [street, place[0]]));
-  for (const address of [...addresses].sort((a, b) => compareTexts(a.number, b.number))) {
-    // A street of the same name in another town is another street. An address without a town may be in either.
-    const key = compact(`${address.street};${address.place[0] || towns.get(address.street) || ""}`);
-    streets.set(key, [...(streets.get(key) ?? []), address]);
-  }
-  const left = [...streets.values()].sort(([a], [b]) => a.point[0] - b.point[0]);
-  const ordered = left.shift() ?? [];
-  while (left.length) {
-    const [x, y] = ordered[ordered.length - 1].point;
-    const narrowing = Math.cos((y * Math.PI) / 180);
-    const distances = left.map(([{ point }]) => Math.hypot((point[0] - x) * narrowing, point[1] - y));
-    ordered.push(...left.splice(distances.indexOf(Math.min(...distances)), 1)[0]);
-  }
-  return ordered;
 }

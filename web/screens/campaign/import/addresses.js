@@ -1,7 +1,14 @@
-/** The form that makes areas from a list of addresses. */
+/**
+ * The form that makes areas from a list of postal addresses. The officer types the list, or fills it from a file, and
+ * chooses how large an area may be. Saving cuts the list into areas, and creates them one by one.
+ *
+ * Each line is an entrance, such as "4 Main Street; 3; 2" for three floors with two doors each. An entrance without
+ * `floors` has an unknown number of doors, so its area is limited by addresses instead, and is reported as a tally.
+ */
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Area } from "../status.js" */
+/** @import { FileContent } from "./address_file.js" */
 /** @import { Listed } from "./address_list.js" */
 /** @import { Table } from "./tables.js" */
 import { getAll, patch, post, remove } from "../../../api/client.js";
@@ -12,14 +19,16 @@ import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { countDoors } from "../floors.js";
 import { t } from "../texts/index.js";
-import { ADDRESSES, listAddresses, openAddresses, plain, searchAddress } from "./address_file.js";
+import { ADDRESSES, listAddresses, mapSearchUrl, openAddresses } from "./address_file.js";
+import { plain } from "./address_lines.js";
 import { planAreas, readAddresses } from "./address_list.js";
 import { MappedFile } from "./mapped_file.js";
 
-/** @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Place What the addresses lie in. */
+/** @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Origin The area or election district from which the form is opened. */
 
 /** What one volunteer reaches in a canvass. They only set the size of areas. */
 const CANVASS = { doors: 60, addresses: 40, voters: 100 };
+const MIN_ADDRESSES = 3;
 const MAX_QUOTED = 3;
 const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat", "unknown"]);
 
@@ -42,10 +51,10 @@ const listHint = () => [
 /**
  * Opens the form. An `area`, which has no addresses yet, becomes the first of the areas.
  * @param {string} unit
- * @param {Place} place
+ * @param {Origin} origin
  */
-export function openAddressForm(unit, place = {}) {
-  const draft = new Draft(unit, place);
+export function openAddressForm(unit, origin = {}) {
+  const draft = new Draft(unit, origin);
   return openForm({
     title: t("addresses.title"),
     isWide: true,
@@ -55,37 +64,40 @@ export function openAddressForm(unit, place = {}) {
   });
 }
 
+/** @param {Listed} address */
+const hasUnknownDoors = ({ entrance }) => !entrance.floors;
+
+/** The form's fields as they stand, from which it previews the areas and finally creates them. */
 class Draft {
+  /** The text of the address list. */
   list = "";
   maxDoors = CANVASS.doors;
   /** Null until the officer changes it. @type {number | null} */
   maxAddresses = null;
-  /** The officer's answer about doubtful lines: `unknown` or `one`. */
-  answer = "";
-  /** The areas that the last attempt may have created. @type {string[]} */
-  ids = [];
-  /** How many of the file's house numbers have no street. */
-  streetless = 0;
-  /** How many of the file's rows repeated another. */
-  duplicates = 0;
-  /** The columns that are left out, but in which those rows differ. @type {string[]} */
-  differing = [];
+  /** Whether volunteers are to report each door as a visit, instead of a tally. */
   isByDoor = false;
+  /** A line such as "4-10 Main Street" is doubtful. The officer answers whether such lines are "one" door or "unknown". */
+  doubtfulAnswer = "";
+  /** What was left out when the list was filled from a file. @type {Omit<FileContent, "list">} */
+  leftOut = { streetless: 0, duplicates: 0, differing: [] };
+  /** The areas that the last attempt to save may have created. @type {string[]} */
+  createdIds = [];
   /** The id of the text area that holds the list. */
   listId = "";
 
   /**
    * @param {string} unit
-   * @param {Place} place
+   * @param {Origin} origin
    */
   constructor(unit, { area, district }) {
     this.unit = unit;
     this.area = area;
     this.district = district;
-    this.code = district?.code ?? area?.district;
+    this.districtCode = district?.code ?? area?.district;
     this.borders = district?.borders ?? (area?.polygon ? [area.polygon] : []);
     const read = (/** @type {Table} */ table) => listAddresses(table, this.borders);
     const reader = { name: /** @type {const} */ ("addresses"), layout: ADDRESSES, open: openAddresses, read };
+    // The file's field, with a choice of what each of its columns means.
     this.file = new MappedFile(unit, reader, (content) => this.showFile(content));
   }
 
@@ -95,9 +107,9 @@ class Draft {
     redraw();
   }
 
-  /** Raises Invalid for the first line that is wrong. */
+  /** Returns the list's entrances, without floors for the doubtful ones. Raises Invalid for the first line that is wrong. */
   read() {
-    const isUnknown = (/** @type {Listed} */ address) => address.isDoubtful && this.answer !== "one";
+    const isUnknown = (/** @type {Listed} */ address) => address.isDoubtful && this.doubtfulAnswer !== "one";
     return readAddresses(this.list).map((address) =>
       isUnknown(address) ? { ...address, entrance: { label: address.entrance.label } } : address,
     );
@@ -113,11 +125,33 @@ class Draft {
     }
   }
 
-  /** Blocks of flats have many voters to an address, and so get fewer addresses to an area. @param {Listed[]} listed */
+  /**
+   * Suggests how many addresses hold a canvass's 100 voters. In an election district with 1,500 voters at 90 addresses,
+   * that is 6. Without a number of voters, it suggests the most that a volunteer reaches.
+   * @param {Listed[]} listed
+   */
+  suggestAddresses(listed) {
+    const voters = this.district?.eligible ?? null;
+    if (voters === null) return CANVASS.addresses;
+    const byVoters = Math.round((CANVASS.voters * listed.length) / voters);
+    return Math.min(CANVASS.addresses, Math.max(MIN_ADDRESSES, byVoters));
+  }
+
+  /** The most doors, and the most addresses with unknown doors, that an area may have. @param {Listed[]} listed */
   size(listed) {
-    const byVoters = Math.round((CANVASS.voters * listed.length) / (this.district?.eligible ?? 1));
-    const suggested = Math.min(CANVASS.addresses, Math.max(3, byVoters));
-    return { doors: Math.max(1, this.maxDoors), addresses: Math.max(1, this.maxAddresses ?? suggested) };
+    const addresses = this.maxAddresses ?? this.suggestAddresses(listed);
+    return { doors: Math.max(1, this.maxDoors), addresses: Math.max(1, addresses) };
+  }
+
+  /** Says which addresses are left out: those without a street, and those that repeat another. @param {Listed[]} listed */
+  warnings(listed) {
+    const { streetless, duplicates, differing } = this.leftOut;
+    const repeatedFlats = listed.reduce((sum, { flats }) => sum + flats.length - new Set(flats).size, 0);
+    const count = duplicates + repeatedFlats;
+    const columns = differing.join(", ");
+    return html`
+      ${streetless ? html`<p class="ds-alert" data-color="warning">${t("addresses.streetless", { count: streetless })}</p>` : nothing}
+      ${count ? html`<p class="ds-alert" data-color=${columns ? "warning" : "info"}>${t("columns.duplicates", { count })} ${columns && t("addresses.duplicates_hint", { columns })}</p>` : nothing}`;
   }
 
   /** @param {Fields} f */
@@ -130,19 +164,16 @@ class Draft {
       invalid: t("doors.invalid_text"),
     };
     const search = this.borders.length
-      ? html`<a href=${searchAddress(this.borders)} target="_blank" rel="noreferrer">${t("addresses.search")}</a> ${t("addresses.export")}`
+      ? html`<a href=${mapSearchUrl(this.borders)} target="_blank" rel="noreferrer">${t("addresses.search")}</a> ${t("addresses.export")}`
       : t("addresses.file_hint");
     const file = { accept: ".xlsx,.csv,.txt,.tsv,.json,.geojson", isOptional: true, hint: search };
-    const count = listed.reduce((sum, { flats }) => sum + flats.length - new Set(flats).size, this.duplicates);
-    const columns = this.differing.join(", ");
     this.listId = f.idOf("list");
     return html`
       ${f.input("name", t("doors.name"), name)}
       ${this.file.view(f, t("addresses.file"), file)}
       ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
-      ${this.streetless ? html`<p class="ds-alert" data-color="warning">${t("addresses.streetless", { count: this.streetless })}</p>` : nothing}
-      ${count ? html`<p class="ds-alert" data-color=${columns ? "warning" : "info"}>${t("columns.duplicates", { count })} ${columns && t("addresses.duplicates_hint", { columns })}</p>` : nothing}
-      ${this.question(f, listed)}
+      ${this.warnings(listed)}
+      ${this.doubtfulQuestion(f, listed)}
       ${this.sizeFields(f, listed)}
       <p role="status"><b>${this.preview(listed)}</b></p>`;
   }
@@ -151,7 +182,7 @@ class Draft {
    * @param {Fields} f
    * @param {Listed[]} listed
    */
-  question(f, listed) {
+  doubtfulQuestion(f, listed) {
     const doubtful = listed.filter((address) => address.isDoubtful);
     if (!doubtful.length) return nothing;
     const quoted = doubtful
@@ -163,9 +194,9 @@ class Draft {
       t("addresses.doubtful", { count: doubtful.length }),
       answers.map((value) => ({ value, label: t(`addresses.answer.${value}`) })),
       {
-        value: this.answer,
+        value: this.doubtfulAnswer,
         hint: [quoted, t("addresses.doubtful_hint")],
-        onChange: (answer) => this.update({ answer }),
+        onChange: (doubtfulAnswer) => this.update({ doubtfulAnswer }),
       },
     );
   }
@@ -175,7 +206,7 @@ class Draft {
    * @param {Listed[]} listed
    */
   sizeFields(f, listed) {
-    const unknown = listed.filter(({ entrance }) => !entrance.floors).length;
+    const unknown = listed.filter(hasUnknownDoors).length;
     const { doors, addresses } = this.size(listed);
     const count = this.district?.eligible;
     const ofDoors = () =>
@@ -203,20 +234,20 @@ class Draft {
 
   /**
    * Puts the file's addresses into the list, where they can be corrected.
-   * @param {ReturnType<typeof listAddresses> | null} content
+   * @param {FileContent | null} content
    */
   showFile(content) {
     const list = /** @type {HTMLTextAreaElement | null} */ (document.getElementById(this.listId));
     if (!content || !list) return;
     list.value = content.list;
-    this.update(content);
+    this.update({ list: content.list, leftOut: content });
   }
 
   /** @param {Listed[]} listed */
   preview(listed) {
     if (!listed.length) return "";
     const counts = { entrances: listed.length, areas: planAreas(listed, this.size(listed), this.isByDoor).length };
-    if (listed.some(({ entrance }) => !entrance.floors)) return t("addresses.preview_unknown", counts);
+    if (listed.some(hasUnknownDoors)) return t("addresses.preview_unknown", counts);
     const doors = listed.reduce((sum, { entrance }) => sum + countDoors(entrance), 0);
     return t("addresses.preview", { ...counts, doors });
   }
@@ -225,21 +256,12 @@ class Draft {
   async save(values) {
     const all = this.read();
     await this.file.remember();
+    // An earlier attempt may have failed halfway, and have been unable to clean up.
     await this.deleteCreated();
-    const { listed, areas } = await this.withoutKnown(all);
+    const { listed, existingAreaCount } = await this.withoutKnown(all);
     const groups = planAreas(listed, this.size(all), this.isByDoor);
     try {
-      // The existing area is changed last, when nothing else can fail.
-      const order = [...groups.keys()];
-      for (const index of this.area ? [...order.slice(1), 0] : order) {
-        const number = areas + index + 1;
-        const name = areas + groups.length > 1 ? `${values.text("name")} ${number}` : values.text("name");
-        const entrances = groups[index].map(({ entrance }) => entrance);
-        /** @type {Area["mode"]} */
-        const mode = this.isByDoor && entrances.every(({ floors }) => floors) ? "visits" : "tally";
-        const body = { name, mode, entrances };
-        await this.store(body, index).catch((error) => explain(error, groups[index]));
-      }
+      await this.storeAll(groups, values.text("name"), existingAreaCount);
     } catch (error) {
       await this.deleteCreated();
       throw error;
@@ -249,17 +271,37 @@ class Draft {
   }
 
   /**
+   * Stores an area for each group of addresses. If the district has two areas already, they are "Centrum 3" and so on.
+   * @param {Listed[][]} groups
+   * @param {string} commonName
+   * @param {number} existingAreaCount
+   */
+  async storeAll(groups, commonName, existingAreaCount) {
+    const isNumbered = existingAreaCount + groups.length > 1;
+    const indexes = [...groups.keys()];
+    // The first group goes into `this.area`, if there is one. Change that last, when nothing else can fail.
+    const order = this.area ? [...indexes.slice(1), 0] : indexes;
+    for (const index of order) {
+      const group = groups[index];
+      const name = isNumbered ? `${commonName} ${existingAreaCount + index + 1}` : commonName;
+      const mode = this.isByDoor && !group.some(hasUnknownDoors) ? "visits" : "tally";
+      const entrances = group.map(({ entrance }) => entrance);
+      await this.store({ name, mode, entrances }, index).catch((error) => explain(error, group));
+    }
+  }
+
+  /**
    * Leaves out the addresses that the district's areas have, so that no door is knocked twice. Counts those areas.
    * @param {Listed[]} all
    */
   async withoutKnown(all) {
-    const stored = this.code
-      ? await getAll("/campaign/areas", { query: { unit: this.unit, district: this.code } })
+    const stored = this.districtCode
+      ? await getAll("/campaign/areas", { query: { unit: this.unit, district: this.districtCode } })
       : [];
     const known = new Set(stored.flatMap(({ entrances }) => entrances.map(({ label }) => plain(label))));
     const listed = all.filter(({ entrance }) => !known.has(plain(entrance.label)));
     if (!listed.length) throw new Invalid({ list: t("addresses.all_known") });
-    return { listed, areas: stored.filter(({ entrances }) => entrances.length).length };
+    return { listed, existingAreaCount: stored.filter(({ entrances }) => entrances.length).length };
   }
 
   /**
@@ -270,15 +312,15 @@ class Draft {
     const { area, unit } = this;
     if (area && index === 0) return patch("/campaign/areas/{area_id}", { path: { area_id: area.id }, body });
     const id = newId();
-    this.ids.push(id);
+    this.createdIds.push(id);
     return post("/campaign/areas", {
-      body: { ...body, id, unit, district: this.code, campaign_id: area?.campaign_id },
+      body: { ...body, id, unit, district: this.districtCode, campaign_id: area?.campaign_id },
     });
   }
 
   async deleteCreated() {
-    await deleteAreas(this.ids);
-    this.ids = [];
+    await deleteAreas(this.createdIds);
+    this.createdIds = [];
   }
 
   async undo() {

@@ -23,7 +23,7 @@ const BASES = /** @type {const} */ (["members", "population", "even"]);
 /** @param {number | null} value */
 const count = (value) => (value === null ? "" : formatNumber(value));
 
-/** @type {(target: number | null, year: number | null) => Content} */
+/** A target, with a note if it was carried over from an earlier year. @type {(target: number | null, year: number | null) => Content} */
 const marked = (target, year) => (year ? html`${count(target)}${carriedNote(year)}` : count(target));
 
 /**
@@ -141,6 +141,7 @@ class Editor {
       await this.draft.propose(basis);
       this.#show(null);
     } catch (error) {
+      // The API refuses `by` if it lacks the numbers to divide by, and `fixed` if the parts set by hand exceed the target.
       const { by, fixed } = error instanceof ApiError ? error.errors : {};
       if (by) this.#show(t(basis === "members" ? "targets.import_first" : "targets.no_population"));
       else this.#show(fixed ? t("targets.exceeds") : describeError(error));
@@ -165,7 +166,7 @@ class Editor {
       this.#show(null);
     };
     const total = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
-    // Parts that were carried over can be confirmed as they are.
+    // Parts that were set for an earlier year can be saved unchanged, which confirms them for this year.
     const canSave = draft.isChanged || stored.children.some((row) => row.carried_from);
     return html`<div class="buttons list-actions chosen" ?data-unsaved=${draft.typed.size > 0}>
       <p role="status"><b>${total}</b> ${remainderTag(remainder)}${carriedNote(stored.carried_from)}</p>

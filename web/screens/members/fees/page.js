@@ -1,4 +1,4 @@
-/** `/fees`: who has paid, and who has not. */
+/** `/fees`: who has paid, and who has not. It shows one of `LISTS` at a time, and an officer records payments in its rows. */
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Column } from "../../../parts/table.js" */
@@ -27,22 +27,32 @@ import { lapsesBar } from "./lapses.js";
 /** @typedef {Membership["ListedFee"]} Fee */
 
 const LISTS = /** @type {const} */ ([
-  "unpaid",
-  "due",
-  "to_reinstate",
-  "lapsed",
-  "lapsed_officers",
-  "never_paid",
-  "missing",
-  "unknown",
+  "unpaid", // Still owes the fee after the grace period.
+  "due", // Owes the fee, but is within the grace period.
+  "to_reinstate", // The membership was ended as unpaid, and has been paid for since.
+  "lapsed", // Still unpaid after the lapse period.
+  "lapsed_officers", // Lapsed, and holds an office.
+  "never_paid", // Due or unpaid, without any earlier payment.
+  "missing", // Absent from the fee system's latest complete file, so may have left.
+  "unknown", // Samtal has no information about the fee.
   "paid",
-  "exempt",
-  "ended",
+  "exempt", // Owes no fee, such as an honorary member.
+  "ended", // The membership was ended as unpaid.
 ]);
+/** @typedef {(typeof LISTS)[number]} ListName */
+
 const HIDDEN_IF_EMPTY = ["due", "lapsed", "lapsed_officers", "unknown", "to_reinstate", "exempt", "ended"];
+/** The lists of members who owe nothing. */
+const SETTLED = ["paid", "exempt"];
+/** The lists that show the day of joining, since they have no payment to show. */
+const WITHOUT_PAYMENT = ["unknown", "never_paid", "exempt"];
+const WITH_REMINDER = ["unpaid", "never_paid", "lapsed"];
 const purpose = storedText("purpose.fees");
 
-/** A payment in the last two months of a year is usually for the next. */
+/**
+ * The day until which a row's button records a payment. The officer can change it in `dayField`, above the table.
+ * It starts as the end of this year, or of the next in November and December, when payments are usually for that.
+ */
 let paidUntil = `${addDays(today(), 61).slice(0, 4)}-12-31`;
 
 /**
@@ -51,7 +61,7 @@ let paidUntil = `${addDays(today(), 61).slice(0, 4)}-12-31`;
  */
 async function save(member, day) {
   const { id, name, paid_until: before, revision } = member;
-  /** The revision lets an earlier day, or an undo, lower the fee. @param {Membership["FeeRequest"]} body */
+  /** The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`. @param {Membership["FeeRequest"]} body */
   const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
   const saved = await set({ paid_until: day, revision });
   const done = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
@@ -108,9 +118,15 @@ function openFee(member, value) {
   });
 }
 
-/** A confirmation cannot be undone, so it takes the form. @param {Fee} member */
-const recordPayment = (member) =>
-  member.is_confirmed && paidUntil >= today() ? act(() => save(member, paidUntil)) : openFee(member, paidUntil);
+/**
+ * Records a payment with one tap, except where the form is needed. A payment confirms an unconfirmed member, which
+ * cannot be undone, so the form warns of that first. The form also lets the officer check a day in the past.
+ * @param {Fee} member
+ */
+function recordPayment(member) {
+  const needsForm = !member.is_confirmed || paidUntil < today();
+  return needsForm ? openFee(member, paidUntil) : act(() => save(member, paidUntil));
+}
 
 /** @param {string} unit */
 async function findMember(unit) {
@@ -133,16 +149,16 @@ const dayField = () => html`<label class="buttons"><span class="soft">${t("fees.
   <input class="ds-input day" type="date" min=${today()} .value=${paidUntil} @input=${chooseDay}></label>`;
 
 /**
- * @param {(typeof LISTS)[number]} name
+ * @param {ListName} name
  * @param {import("../../../types.js").Unit} unit
- * @param {boolean} mayEnd
+ * @param {boolean} linksToMembers
  * @returns {Column<Fee>[]}
  */
-function columnsOf(name, unit, mayEnd) {
+function columnsOf(name, unit, linksToMembers) {
   /** @param {Fee} fee */
   const nameCell = (fee) =>
     withUnit(
-      html`${mayEnd ? html`<a href=${addressOf(`/members/${fee.id}`)}>${fee.name}</a>` : fee.name}
+      html`${linksToMembers ? html`<a href=${addressOf(`/members/${fee.id}`)}>${fee.name}</a>` : fee.name}
         ${fee.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
       fee.unit,
       unit,
@@ -151,13 +167,13 @@ function columnsOf(name, unit, mayEnd) {
   function action(fee) {
     const about = fee.name;
     if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(fee)), { about });
-    return name === "paid" || name === "exempt"
+    return SETTLED.includes(name)
       ? button(t("tasks.change"), () => openFee(fee, fee.paid_until), { variant: "tertiary", about })
       : button(t("fees.mark_paid"), () => recordPayment(fee), { about });
   }
   return [
     { label: t("roles.who"), cell: nameCell },
-    name === "unknown" || name === "never_paid" || name === "exempt"
+    WITHOUT_PAYMENT.includes(name)
       ? { label: t("fees.joined"), cell: (fee) => dayCell(fee.joined_on) ?? t("person.unknown") }
       : { label: t("fees.paid_until"), cell: (fee) => dayCell(fee.paid_until) ?? t("fees.list.never_paid") },
     name === "missing"
@@ -181,14 +197,59 @@ function missingBar(ticked, selected) {
   return html`<div class="buttons list-actions ${count ? "chosen" : ""}">${content}</div>`;
 }
 
-/** In January, most payments to record are on that other list. @param {number | undefined} count */
+/** Links from "unpaid" to "due", which has most of the payments to record in January. @param {number | undefined} count */
 const dueLink = (count) =>
   count ? html`<p>${countLink(count, addressWith({ list: "due" }), t("fees.due", { count }))}</p>` : nothing;
+
+/**
+ * The menu of lists, with their counts.
+ * @param {ListName} current
+ * @param {Membership["FeeCounts"] | undefined} counts
+ * @param {boolean} isRegistrar
+ */
+function feeListMenu(current, counts, isRegistrar) {
+  // A registrar undoes the ending of lapsed memberships on that list, which is empty by then. So it stays in the menu,
+  // unless the unit records no payments at all.
+  const keepsLapsed = isRegistrar && counts?.paid;
+  /** @param {ListName} name */
+  const isShown = (name) =>
+    !HIDDEN_IF_EMPTY.includes(name) || name === current || counts?.[name] || (name === "lapsed" && keepsLapsed);
+  const entries = LISTS.filter(isShown).map((name) => ({
+    label: t(`fees.list.${name}`),
+    address: addressWith({ list: name === "unpaid" ? null : name }),
+    isCurrent: name === current,
+    count: counts?.[name],
+  }));
+  return listMenu(t("frame.list"), entries);
+}
+
+/** Explains a list in which payments are recorded, if it needs that. @param {ListName} name */
+function explanationOf(name) {
+  if (name === "never_paid") return t("fees.never_paid_about");
+  const count = programme.fees.grace_days;
+  return name === "due" && count ? t("fees.grace", { count }) : "";
+}
+
+/**
+ * What stands between the menu and the table.
+ * @param {ListName} name
+ * @param {Fee[]} items
+ * @param {Set<string> | null} selected The ids of the ticked rows, or null if rows cannot be ticked.
+ */
+function toolsOf(name, items, selected) {
+  if (!items.length || SETTLED.includes(name)) return nothing;
+  if (name === "to_reinstate") return html`<p class="soft">${t("fees.to_reinstate_about")}</p>`;
+  const ticked = items.filter(({ id }) => selected?.has(id));
+  if (name === "missing") return missingBar(ticked, selected);
+  const about = explanationOf(name);
+  return html`${about ? html`<p class="soft">${about}</p>` : nothing}${dayField()}`;
+}
 
 /** @type {Screen} */
 export default function fees({ session, unit, query }) {
   const name = LISTS.find((listName) => listName === query.get("list")) ?? "unpaid";
   const isRegistrar = hasScope(session.scopes, "membership:write");
+  // A registrar can tick members who are missing from the fee system, and end their memberships.
   const mayEnd = name === "missing" && isRegistrar;
   const aboutLapsed = () => (name === "lapsed" ? html`<p class="soft">${t("lapses.for_registrar")}</p>` : nothing);
   const lapses = name === "lapsed" && isRegistrar ? lapsesBar(unit) : aboutLapsed;
@@ -204,41 +265,18 @@ export default function fees({ session, unit, query }) {
     empty: empty(t(`fees.empty.${name}`)),
     ...(mayEnd && { selectAs: (fee) => fee.name }),
   });
-  /** A registrar keeps an empty list of the lapsed, where an ending is undone. @param {(typeof LISTS)[number]} listName */
-  const isShown = (listName) =>
-    !HIDDEN_IF_EMPTY.includes(listName) ||
-    listName === name ||
-    counts.value?.[listName] ||
-    (listName === "lapsed" && isRegistrar && counts.value?.paid);
-  const entries = () =>
-    LISTS.filter(isShown).map((listName) => ({
-      label: t(`fees.list.${listName}`),
-      address: addressWith({ list: listName === "unpaid" ? null : listName }),
-      isCurrent: listName === name,
-      count: counts.value?.[listName],
-    }));
-  const tools = () => {
-    const items = rows.value?.items ?? [];
-    if (!items.length || name === "paid" || name === "exempt") return nothing;
-    if (name === "to_reinstate") return html`<p class="soft">${t("fees.to_reinstate_about")}</p>`;
-    const ticked = items.filter(({ id }) => table.selected.has(id));
-    if (name === "missing") return missingBar(ticked, mayEnd ? table.selected : null);
-    const count = programme.fees.grace_days;
-    const about =
-      name === "never_paid" ? t("fees.never_paid_about") : name === "due" && count && t("fees.grace", { count });
-    return html`${about ? html`<p class="soft">${about}</p>` : nothing}${dayField()}`;
-  };
+  const tools = () => toolsOf(name, rows.value?.items ?? [], mayEnd ? table.selected : null);
   const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
     ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;
-  // A treasurer has only this tab, and the menu calls it by its own name.
   const title = t("members.title");
-  const remind = ["unpaid", "never_paid", "lapsed"].includes(name)
+  const remind = WITH_REMINDER.includes(name)
     ? button(t("fee_reminder.title"), () => openReminder(unit), { icon: "mail" })
     : nothing;
-  const content = () => html`<div class="buttons">${listMenu(t("frame.list"), entries())}${remind}</div>
+  const content = () => html`<div class="buttons">${feeListMenu(name, counts.value, isRegistrar)}${remind}</div>
     ${name === "unpaid" ? dueLink(counts.value?.due) : nothing}${lapses()}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
   const mayExport = hasScope(session.scopes, "membership:export");
+  // `lacking` counts the members whose details the party's fee system has yet to get.
   return () =>
     page(
       { title, actions, more: feeSystemButtons(unit, counts.value?.lacking, mayExport) },

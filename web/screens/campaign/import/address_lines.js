@@ -1,0 +1,158 @@
+/**
+ * Groups a file's addresses into entrances, and writes them as the lines of an address list. Each entrance needs a
+ * label of its own, so a label has as much of the address as it takes to tell it from the others:
+ *
+ *     Storgatan 2; 3; 2          three floors with two doors each
+ *     Storgatan 4 lgh 1101       one flat, by its official number ("lgh" is Swedish for flat)
+ *     Storgatan 6; ?             an unknown number of doors
+ *     Kyrkvägen 1, Dalby         the file has several towns, or the same address in several villages
+ *     Kyrkvägen 3 (II); ?        a second Kyrkvägen 3, which differs only in its position on the map
+ */
+
+/** @import { Address } from "./address_file.js" */
+import { compareTexts } from "../../../texts/formats.js";
+import { UNKNOWN } from "./address_list.js";
+
+/** @typedef {Address & {rows: Address[], key: string}} Entrance The rows of one entrance, with their common address. */
+
+/** Two points with the same address are different homes if they are further apart than this. */
+const MAX_METRES_APART = 300;
+const METRES_PER_DEGREE = 111_000;
+/** One floor with one door. */
+export const SINGLE_DOOR = "1; 1";
+/** The parts of an address besides its street and number, in the order in which a label has them. */
+const LOCALITY_PARTS = /** @type {const} */ (["town", "village", "other", "postcode"]);
+
+/** Removes spaces, except between two numbers: "4 B" becomes "4B", but "4 1" stays. @param {string} text */
+export const removeSpaces = (text) => text.replace(/(\d)\s+(?=\d)|\s+/g, (_, digit) => (digit ? `${digit} ` : ""));
+
+/** Ignores case and spacing, except between two numbers. @param {string} text */
+export const plain = (text) => removeSpaces(text.toLowerCase());
+
+/** @param {Address} address */
+const keyOf = ({ street, number }) => plain(`${street} ${number}`);
+
+/** A postcode can be written with or without a space. @param {string} part */
+const compact = (part) => part.toLowerCase().replaceAll(" ", "");
+
+/** @type {(a: number[], b: number[]) => number} */
+const metresBetween = ([x1, y1], [x2, y2]) =>
+  Math.hypot((x2 - x1) * Math.cos((y1 * Math.PI) / 180), y2 - y1) * METRES_PER_DEGREE;
+
+/** @type {(a: Address, b: Address, part: (typeof LOCALITY_PARTS)[number]) => boolean} */
+const hasSame = (a, b, part) => compact(a.locality[part]) === compact(b.locality[part]);
+
+/** Whether two rows with the same street and number can be one entrance. An empty cell agrees with anything. @type {(a: Address, b: Address) => boolean} */
+function agree(a, b) {
+  const isSameLocality = LOCALITY_PARTS.every((part) => !a.locality[part] || !b.locality[part] || hasSame(a, b, part));
+  const isFarApart = a.point.length > 0 && metresBetween(a.point, b.point) > MAX_METRES_APART;
+  return isSameLocality && !isFarApart;
+}
+
+/**
+ * Groups the rows that describe the same entrance, such as its flats, or a shop and its building.
+ * @param {Address[]} addresses
+ */
+export function groupEntrances(addresses) {
+  /** The entrances so far, by street and number. @type {Map<string, Address[][]>} */
+  const byKey = new Map();
+  for (const address of addresses) {
+    const entrances = byKey.get(keyOf(address)) ?? [];
+    const same = entrances.find((rows) => rows.every((row) => agree(row, address)));
+    if (same) same.push(address);
+    else byKey.set(keyOf(address), [...entrances, [address]]);
+  }
+  return [...byKey.values()].flat();
+}
+
+/** Takes each part of the locality from the first row that has it. @type {(rows: Address[]) => Entrance} */
+function mergeRows(rows) {
+  const locality = { ...rows[0].locality };
+  for (const part of LOCALITY_PARTS) locality[part] = rows.find((row) => row.locality[part])?.locality[part] ?? "";
+  return { ...rows[0], locality, rows, key: keyOf(rows[0]) };
+}
+
+/**
+ * Returns the list's lines.
+ * @param {Address[][]} groups The rows of each entrance.
+ * @param {boolean} isGeoJson Whether the file is a map. Its features have no useful order, so they are ordered by street.
+ */
+export function writeLines(groups, isGeoJson) {
+  const entrances = groups.map(mergeRows);
+  const towns = new Set(entrances.map(({ locality }) => compact(locality.town)).filter(Boolean));
+  const ordered = isGeoJson ? byStreet(entrances) : entrances;
+  return ordered.flatMap((entrance) => {
+    const sameNumber = entrances.filter((other) => other.key === entrance.key);
+    const label = labelOf(entrance, sameNumber, towns.size > 1);
+    return linesOf(label, entrance.rows, isGeoJson);
+  });
+}
+
+/**
+ * @param {Entrance} entrance
+ * @param {Entrance[]} sameNumber The entrances with its street and number, including itself.
+ * @param {boolean} hasSeveralTowns Whether the whole file has.
+ */
+function labelOf(entrance, sameNumber, hasSeveralTowns) {
+  const sameTown = sameNumber.filter((other) => hasSame(other, entrance, "town"));
+  const neededParts = LOCALITY_PARTS.filter((part) => {
+    if (part === "town") return hasSeveralTowns || sameTown.length < sameNumber.length;
+    return sameTown.some((other) => !hasSame(other, entrance, part));
+  });
+  const words = neededParts.map((part) => entrance.locality[part]).filter(Boolean);
+  const label = [`${entrance.street} ${entrance.number}`.trim(), ...words].join(", ");
+  // Of entrances whose whole address is the same, the second gets "(II)" and the third "(III)".
+  const identical = sameTown.filter((other) => LOCALITY_PARTS.every((part) => hasSame(other, entrance, part)));
+  const ordinal = identical.indexOf(entrance) + 1;
+  return ordinal > 1 ? `${label} (${"I".repeat(ordinal)})` : label;
+}
+
+/**
+ * Returns the distinct lines of one entrance. Rows that disagree about its doors each get one, which the form refuses.
+ * @param {string} label
+ * @param {Address[]} rows
+ * @param {boolean} isGeoJson
+ */
+function linesOf(label, rows, isGeoJson) {
+  const lines = rows.flatMap(({ flat, doors }) => {
+    const isOfficialNumber = /^\d{4}$/.test(flat);
+    if (isOfficialNumber) return `${label} lgh ${flat}`;
+    if (flat) return `${label}, ${flat}; ${SINGLE_DOOR}`;
+    return doors ? `${label}; ${doors}` : [];
+  });
+  if (lines.length) return [...new Set(lines)];
+  // A label alone means one door, but a point on a map may be a whole block of flats.
+  return [isGeoJson ? `${label}; ${UNKNOWN}` : label];
+}
+
+/** Returns each street's entrances, ordered by number. @param {Entrance[]} entrances */
+function groupStreets(entrances) {
+  const withTown = entrances.filter(({ locality }) => locality.town);
+  const townOfStreet = new Map(withTown.map(({ street, locality }) => [street, locality.town]));
+  /** @type {Map<string, Entrance[]>} */
+  const streets = new Map();
+  for (const entrance of [...entrances].sort((a, b) => compareTexts(a.number, b.number))) {
+    // A street of the same name in another town is another street. An address without a town joins one of them.
+    const town = entrance.locality.town || townOfStreet.get(entrance.street) || "";
+    const key = compact(`${entrance.street};${town}`);
+    streets.set(key, [...(streets.get(key) ?? []), entrance]);
+  }
+  return [...streets.values()];
+}
+
+/**
+ * Starts with the westernmost street, and follows each street with the one that begins nearest its end. Areas are cut
+ * from the list in order, so short streets then share an area with their neighbours.
+ * @param {Entrance[]} entrances
+ */
+function byStreet(entrances) {
+  const remaining = groupStreets(entrances).sort(([a], [b]) => a.point[0] - b.point[0]);
+  const ordered = remaining.shift() ?? [];
+  while (remaining.length) {
+    const end = ordered[ordered.length - 1].point;
+    const distances = remaining.map(([first]) => metresBetween(end, first.point));
+    const [nearest] = remaining.splice(distances.indexOf(Math.min(...distances)), 1);
+    ordered.push(...nearest);
+  }
+  return ordered;
+}

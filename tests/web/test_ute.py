@@ -454,6 +454,15 @@ def test_withdrawn_phone_forgets_everything(phone: Phone) -> None:
     assert phone.page.evaluate(stored) == 0
 
 
+def test_phone_without_tls_can_sign_out(page: Page, embedded: System, new_link: NewLink) -> None:
+    join_canvass(page, embedded, new_link())
+    page.goto("/ute")
+    page.get_by_role("button", name="Meny").click()
+    page.evaluate("delete window.caches")  # Only a page with TLS has them.
+    page.get_by_role("button", name="Logga ut").click()
+    page.wait_for_url("**/start")
+
+
 def test_report_from_before_the_first_area_can_be_undone(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

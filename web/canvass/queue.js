@@ -43,6 +43,8 @@ export async function deleteAll() {
   isDeleted = true;
   (await database).close();
   await deleteDB(NAME);
+  // Only pages with TLS have caches.
+  if (!globalThis.caches) return;
   for (const name of await caches.keys()) await caches.delete(name);
 }
 

@@ -42,7 +42,7 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.petitions.signers import withdraw_all_but
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
-from services.membership.member_details.identities import ErasedIndex
+from services.membership.member_details.erased_people import ErasedIndex
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import allow_all_units

@@ -9,8 +9,8 @@ from sqlalchemy import select
 
 from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
+from services.membership.member_details.erased_people import ErasedIndex
 from services.membership.member_details.formats import other_paddings, typed_words
-from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
 

@@ -2,15 +2,18 @@
 
 - `BouncedAddress`: mail to their e-mail address has bounced.
 - `CallChoice`: they want no calls.
-- `OptOut`: when they last declined each channel. The channel `mail` stops mailings, invitations
-  and reminders, whereas `mailings` stops only mailings.
+- `OptOut`: they want no mail. A person has a row for each `channel`, with the latest time for it:
 
-The mail service owns what people choose for themselves. An opt-out that an officer, a file or
-another system reports is stored here, and sent to the mail service as `opt_out_recorded`.
+    channel      the row says that                                 reported by
+    mail         they want no mailings, invitations or reminders   an officer or a file
+    mailings     they want no mailings                             another system
+    calls        they want no calls, which also sets CallChoice    an officer, a file or a system
+    turned_off   they turned mailings off                          the mail service
+    turned_on    they turned mailings on again                     the mail service
 
-For mailings, the latest row wins. For example, an officer records Eva's opt-out from `mail` on
-1 May, and she turns mailings on again on 9 May. The mail service reports that, and it is stored as
-a second `OptOut` row, with TURNED_ON in place of a channel. She then counts as wanting mailings.
+The mail service owns people's choices. It reports the last two, and is told of the first three by
+`opt_out_recorded`. The latest row wins: if an officer records `mail` for Eva on 1 May, and she gets
+a `turned_on` row on 9 May, she wants mailings.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -44,7 +47,8 @@ from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import check_not_erased_or_merged
 
-# Values of `OptOut.channel` for a person's own choice about mailings, made in the mail service.
+# The values of `OptOut.channel`, as in the table above.
+RECORDED_CHANNELS = ("mail", "mailings", "calls")
 TURNED_OFF = "turned_off"
 TURNED_ON = "turned_on"
 
@@ -70,19 +74,12 @@ class CallChoice(Base):
 
     person_id: Mapped[UUID] = mapped_column(primary_key=True)
     do_not_call: Mapped[bool]
+    # The number of the mail service's latest event about the choice. Older events are ignored.
     version: Mapped[int] = mapped_column(BigInteger)
 
 
-RECORDED_CHANNELS = ("mail", "mailings", "calls")
-
-
 class OptOut(Base):
-    """The latest time that somebody recorded that a member wants no `mail`, `mailings` or `calls`.
-
-    The mail service owns the member's current choices, which the member may have changed since.
-    The channels TURNED_OFF and TURNED_ON say when it last turned a member's or prospect's mailings
-    off and on. No screen shows those to officers, but an exported list says who wants no mailings.
-    """
+    """When a member or prospect last declined a channel, or turned mailings off or on."""
 
     __tablename__ = "opt_out"
 
@@ -135,24 +132,27 @@ def record_opt_outs(
         upsert_all(
             session, OptOut, [dict(vars(event)) for event in events], overwrite=["recorded_at"]
         )
-    # `version` numbers the mail service's events about the choice. A new row gets 0, and an old row
-    # keeps its number, so that in both cases the mail service's next event replaces the row.
-    calls = [
-        {"person_id": member_id, "do_not_call": True, "version": 0}
-        for member_id, channel in opt_outs
-        if channel == "calls"
-    ]
-    upsert_all(session, CallChoice, calls, overwrite=["do_not_call"])
+    _stop_calls(session, [member_id for member_id, channel in opt_outs if channel == "calls"])
     outbox.append(session, *events)
+
+
+def _stop_calls(session: Session, member_ids: Sequence[UUID]) -> None:
+    """Take members off the call lists at once, without waiting for the mail service's event."""
+    # A new row gets version 0 and an old row keeps its version, so that event still replaces it.
+    rows = [{"person_id": member_id, "do_not_call": True, "version": 0} for member_id in member_ids]
+    upsert_all(session, CallChoice, rows, overwrite=["do_not_call"])
 
 
 def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
     """Record an opt-out that a locked member has given to an officer or to another system."""
     check_not_erased_or_merged(member)
     member.check_no_code_name()
-    channels = [channel for channel, is_declined in vars(request).items() if is_declined]
-    if context.current().is_connection:
-        channels = ["mailings" if channel == "mail" else channel for channel in channels]
+    channels = []
+    if request.mail:
+        # Another system can stop only mailings, and not invitations or reminders.
+        channels.append("mailings" if context.current().is_connection else "mail")
+    if request.calls:
+        channels.append("calls")
     record_opt_outs(session, [(member.id, channel) for channel in channels])
 
 
@@ -160,7 +160,7 @@ def mail_opt_out_times(
     session: Session, member_ids: Collection[UUID], channel: str | None = None
 ) -> dict[UUID, datetime]:
     """Return when each member last opted out of all mail, or of `channel`, such as `mailings`."""
-    channels = ("mail", channel or "mail")
+    channels = ("mail", channel) if channel else ("mail",)
     query = select(OptOut).where(OptOut.member_id.in_(member_ids), OptOut.channel.in_(channels))
     oldest_first = session.scalars(query.order_by(OptOut.recorded_at))
     # A member's later row overwrites the earlier one.
@@ -214,6 +214,10 @@ def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, 
     return {person_id: person_id in opted_out for person_id in person_ids}
 
 
+def calls_refused_condition(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
+    return exists().where(CallChoice.person_id == person_id, CallChoice.do_not_call)
+
+
 def bounced_condition(
     person_id: InstrumentedAttribute[UUID], email_index: InstrumentedAttribute[bytes | None]
 ) -> ColumnElement[bool]:
@@ -245,10 +249,6 @@ def remove_bounces_of_address(session: Session, email_index: bytes | None, unit:
     elsewhere_condition = exists().where(Member.id == BouncedAddress.person_id, Member.unit != unit)
     flagged = update(BouncedAddress).filter_by(removed_at=None, email_index=email_index)
     session.execute(flagged.where(~elsewhere_condition).values(removed_at=clock.now()))
-
-
-def calls_refused_condition(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
-    return exists().where(CallChoice.person_id == person_id, CallChoice.do_not_call)
 
 
 def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:

@@ -1,23 +1,21 @@
 """Recognises people by keyed hashes (blind indexes) of their details, without decrypting anybody.
 
-The module has three parts, one for each use of the hashes:
+Each member's row has a hash of their personal number, of their name and e-mail address, and so on.
+`Matches` compares a person's hashes with those, to find out that they are already a member. A match
+does not always refuse the request, because a refusal tells the caller that the person is in the
+register. `blocks_registration` has that rule, and `erased_people.py` applies it to erased people.
 
-1. `Matches` finds out that somebody who is being registered or changed is already a member.
-2. `ErasedPeople` finds out that they were erased, so that an old file cannot bring them back.
-3. `NameWord` stores the first letters of each name, for the search.
-
-In the first two, a match does not always refuse the request, because a refusal tells the caller
-that the person is in the register. `blocks_registration` has that rule, with an example.
+The last part of the module hashes the first letters of names, for the search (`NameWord`).
 """
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from datetime import date, timedelta
+from datetime import date
 from operator import attrgetter
 from typing import Protocol
-from uuid import UUID, uuid4
+from uuid import UUID
 
-from sqlalchemy import LargeBinary, String, delete, or_, select, update
+from sqlalchemy import LargeBinary, delete, or_, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
 
 from infra.core.chunks import in_chunks
@@ -26,10 +24,8 @@ from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert
 from infra.database.changes import UNWATCHED
 from infra.database.queries import among_condition, get_row
 from infra.domain.organisation.units import load_tree
-from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
-from infra.validation.partial_dates import PartialDate, first_day, last_day
 from services.membership.member_details.formats import (
     birth_date_of,
     fold_name,
@@ -83,19 +79,6 @@ Match = tuple[str, Member]
 """A duplicate match, as (name of the matching index column, matching member)."""
 
 
-SHORT_PREFIX = 2
-"""The length, in letters, of the shorter name prefix that is indexed for searching."""
-
-LONG_PREFIX = 4
-"""The length of the longer one. Only these two are indexed.
-
-Indexing every prefix would leak too much about each name.
-"""
-
-
-WORDS_PER_INSERT = 5000
-
-
 class Record(Protocol):
     """The fields that `Member` and `ErasedIndex` have in common."""
 
@@ -121,6 +104,17 @@ class Duplicate(Conflict):
         super().__init__("person_registered", "This person is already registered.", {field: [text]})
         self.member_id = first.id
         self.member_ids = {member.id for _, member in matches}
+
+
+class Erased(Conflict):
+    """Raised on an attempt to register a person who has been erased or pseudonymised."""
+
+    def __init__(self) -> None:
+        text = (
+            "This person was erased after that day. Remove them from your source. "
+            "If they have joined again, use the day of the new join."
+        )
+        super().__init__("person_erased", "This person has been erased.", {"joined_on": [text]})
 
 
 class Matches:
@@ -258,11 +252,10 @@ def update_identity_indexes(
     visible_unit: str | None,
     apart_from: UUID | None = None,
 ) -> None:
-    """Recompute a member's blind indexes from their personal data.
+    """Recompute a member's blind indexes after their personal data has changed.
 
-    Raises Duplicate if a changed value matches another member in `visible_unit`. `apart_from` is
-    the id of a member to ignore in that check. If an identifying value changes, `visible_unit` is
-    stored in the member's `identified_by`, unless it is None, which stands for the whole party.
+    Raises Duplicate if a new value belongs to another member (see `blocks_registration`). A merge
+    and its undoing pass the other record as `apart_from`, because the two may share values.
     """
     lock_identities(session)
     member = get_row(session, Member, member_id)
@@ -271,7 +264,8 @@ def update_identity_indexes(
     indexes = identity_indexes_of(vault, personal)
     has_new_name_or_phone = indexes["name_phone_index"] != member.name_phone_index
     if has_new_name_or_phone and _is_unverified_change(member):
-        # Both could be a stranger's, whose own registration would then be refused as a duplicate.
+        # A member could enter Eva's name and phone number, which nobody verifies. If they were
+        # indexed, the real Eva's registration would be refused as a duplicate.
         indexes["name_phone_index"] = None
     new_values = {
         column: indexes[column]
@@ -279,24 +273,38 @@ def update_identity_indexes(
         if indexes[column] is not None and indexes[column] != stored
     }
     if new_values:
-        matches = Matches(session, [new_values])
-        # Only a job skips the check when nothing matched. If a request did, its shorter response
-        # time would tell the caller whether the person is a member of some other unit.
-        is_job = not visible_unit and not context.current().unit
-        if matches or not is_job:
-            blocking = matches.blocking(load_tree(session), member.unit, indexes, visible_unit)
-            others = [
-                (column, other)
-                for column, other in blocking
-                if column in new_values and other.id not in (member_id, apart_from)
-            ]
-            if others:
-                raise Duplicate(others)
-        # Head office's change keeps the old unit, since that unit's other values may remain.
+        _check_not_taken(session, member, indexes, new_values, visible_unit, apart_from)
+        # The record now has details that this unit's officer entered. After a change by head office
+        # (None), `identified_by` stays, because details from the earlier unit may remain.
         if visible_unit:
             member.identified_by = visible_unit
     change = update(Member).where(Member.id == member_id).values(**indexes)
     session.execute(change, execution_options=UNWATCHED)
+
+
+def _check_not_taken(
+    session: Session,
+    member: Member,
+    indexes: Indexes,
+    new_values: Indexes,
+    visible_unit: str | None,
+    apart_from: UUID | None,
+) -> None:
+    """Raise Duplicate if another member has one of `new_values`, which are part of `indexes`."""
+    matches = Matches(session, [new_values])
+    is_job = not visible_unit and not context.current().unit
+    if is_job and not matches:
+        # A request must not take this shortcut. Its faster response would tell the caller that the
+        # person is not a member of any other unit either.
+        return
+    blocking = matches.blocking(load_tree(session), member.unit, indexes, visible_unit)
+    others = [
+        (column, other)
+        for column, other in blocking
+        if column in new_values and other.id not in (member.id, apart_from)
+    ]
+    if others:
+        raise Duplicate(others)
 
 
 def _is_unverified_change(member: Member) -> bool:
@@ -312,109 +320,12 @@ def erase_identity_indexes(
     session.execute(update(Member).where(Member.id == member_id).values(dict.fromkeys(names)))
 
 
-class ErasedIndex(Base):
-    """A blind index (keyed hash) of an erased person, stored without the member id.
+# Searching by name. "Eva Lindgren" is stored as the hashes of "ev", "eva", "li" and "lind". Only
+# two lengths are stored, because the hashes of every prefix would leak too much about each name.
+SHORT_PREFIX = 2
+LONG_PREFIX = 4
 
-    The row prevents an old import from registering the person again. A registration is still
-    allowed if its join date is `new_from` or later.
-
-    `unit` and `identified_by` limit the units in which the registration is refused: see
-    `blocks_registration`.
-    """
-
-    __tablename__ = "erased_index"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
-    blind_index: Mapped[bytes] = mapped_column(LargeBinary)
-    new_from: Mapped[date]
-    unit: Mapped[str] = mapped_column(String(64))
-    identified_by: Mapped[str | None] = mapped_column(String(64))
-    was_pseudonymised: Mapped[bool]
-
-    def refuses(self, tree: Tree, unit: str, joined_on: date, visible_unit: str | None) -> bool:
-        """Return whether this row forbids a membership in `unit` that began on `joined_on`."""
-        if joined_on >= self.new_from:
-            return False
-        # A caller who can see a pseudonymised person's unit is refused in every unit. Otherwise
-        # head office could find the person's branch by trying to register them in each branch.
-        if self.was_pseudonymised and tree.within(self.unit, visible_unit or ROOT):
-            return True
-        return blocks_registration(tree, self, unit, visible_unit)
-
-
-class Erased(Conflict):
-    """Raised on an attempt to register a person who has been erased or pseudonymised."""
-
-    def __init__(self) -> None:
-        text = (
-            "This person was erased after that day. Remove them from your source. "
-            "If they have joined again, use the day of the new join."
-        )
-        super().__init__("person_erased", "This person has been erased.", {"joined_on": [text]})
-
-
-class ErasedPeople:
-    """Looks up which people in a batch have previously been erased."""
-
-    def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
-        self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
-        blind_indexes = {indexes[column] for indexes in people for column in IDENTIFYING_INDEXES}
-        blind_indexes.discard(None)
-        if blind_indexes:
-            match_condition = among_condition(session, ErasedIndex.blind_index, blind_indexes)
-            for row in session.scalars(select(ErasedIndex).where(match_condition)):
-                self._rows[row.blind_index].append(row)
-
-    def includes(
-        self, tree: Tree, member: Member, joined_on: date, visible_unit: str | None
-    ) -> bool:
-        """Return whether registering this member would bring back a person who was erased.
-
-        A new membership that begins after the erased one ended is allowed.
-        """
-        return any(
-            row.refuses(tree, member.unit, joined_on, visible_unit)
-            for blind_index in identifying_indexes(member).values()
-            for row in self._rows.get(blind_index, ())
-        )
-
-
-def check_not_backdated_into_erasure(
-    session: Session, tree: Tree, member: Member, joined: PartialDate | None
-) -> None:
-    """Raise Erased if `joined` moves the joining day into an earlier membership that was erased."""
-    # "2025" is certainly earlier than 1 May 2026, whereas "2026" or an unknown date is not.
-    is_certainly_earlier = last_day(joined) < member.joined_on
-    if is_certainly_earlier:
-        erased = ErasedPeople(session, [identifying_indexes(member)])
-        if erased.includes(tree, member, first_day(joined), caller_unit()):
-            raise Erased
-
-
-def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
-    """Save hashes of a member's details before erasure, so that no import can restore them.
-
-    `records` holds the member and any duplicates merged into that member. Hashes that include the
-    name are saved too, because an imported list may lack personal numbers and member numbers.
-    """
-    # Only pseudonymising erases somebody who is still a member.
-    was_pseudonymised = member.status == "member"
-    ended_on = member.left_on or clock.today()
-    for record in records:
-        blind_indexes = set(identifying_indexes(record).values()) - {None}
-        last_joined_on = max(member.joined_on, record.joined_on)
-        # The old joining day must be refused even if the person left on that same day.
-        new_from = max(ended_on, last_joined_on + timedelta(days=1))
-        session.add_all(
-            ErasedIndex(
-                blind_index=blind_index,
-                new_from=new_from,
-                unit=record.unit,
-                identified_by=record.identified_by,
-                was_pseudonymised=was_pseudonymised,
-            )
-            for blind_index in blind_indexes
-        )
+WORDS_PER_INSERT = 5000
 
 
 class NameWord(Base):

@@ -59,10 +59,6 @@ HOME_KINDS = ("branch", "association", "club")
 NOTHING_PAID = date.min
 """Stands for "no payment" where a last paid day is needed. It is earlier than any real day."""
 
-# The scopes that `FIELDS` requires for changing a column.
-WELCOME = "membership:welcome"
-WRITE = "membership:write"
-
 
 def check_departure_not_future(left_on: date | None) -> None:
     if left_on is not None and left_on > clock.today():
@@ -103,61 +99,38 @@ class Joining:
 
 
 class Member(Joining, Base):
-    """A current or former member, with their latest membership. See also FIELDS.
-
-    `joined_unit` is the unit they joined. `unit` is their current unit, or the unit that keeps a
-    former member's record (see `transfers.py`). `moved_on` is the day of their latest transfer,
-    other than by a merge of units. `previous_left_on` is the end of the previous membership.
-    `departure_recorded_on` is the day on which `left_on` was entered or last corrected.
-    `unlisted_on` is the day on which it was first entered, which took them off the voting roll.
-    `erasure_unit` is the unit of the officer whose request to erase the member is waiting.
-
-    `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
-    hash of the registration request. Columns ending in `_index` are blind indexes.
-
-    If a unit-scoped token set the member's identifying details, `identified_by` is that token's
-    unit. `registered_by` is the subject of the token that registered the member.
-
-    `invited_by` is the member whose personal link they followed. It is never shown or exported,
-    because it would reveal one member to another.
-
-    `has_code_name` marks a placeholder record that stands in for a pseudonymised member.
-
-    `revision` increases with each correction. Memberships that ended on or before
-    `unpublished_until` were imported from another register, and have no published events.
-    `imported_on` is the day on which a membership that began outside Samtal was registered.
-
-    `filed_on` is the day on which a fee file first listed a member who lacks a member number or a
-    payment. `missing_since` is the day since which imported files have lacked the member.
-
-    `fee_recorded_on` is the day on which the member's latest payment was recorded.
-    `once_paid_until` is the latest `paid_until` that was afterwards lowered or removed.
-    `own_paid_until` is set by a merge: the last day paid for without duplicates, or `date.min`.
-    `is_fee_exempt` marks an honorary, life or exempt member, for the latest membership only.
-
-    `confirmed_at` is None until the party has verified a member who joined through the public form.
-    `notice_version` is the version of the privacy notice that this form showed.
-    """
+    """A current or former member, with their latest membership. See also FIELDS."""
 
     __tablename__ = "member"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
+    # The current unit, or the unit that keeps a former member's record.
     unit: Mapped[str] = mapped_column(String(64))
     joined_unit: Mapped[str] = mapped_column(String(64))
     status: Mapped[str] = mapped_column(String(10))
     source: Mapped[str] = mapped_column(String(20))
     recruited_by: Mapped[UUID | None]
+    # The member whose personal link they followed. It is never shown or exported, because it would
+    # reveal one member to another.
     invited_by: Mapped[str | None] = mapped_column(String(64))
+    # The unit whose officer entered the name, e-mail address or numbers. None for head office.
     identified_by: Mapped[str | None] = mapped_column(String(64))
+    # The officer's id or the system's name, from the token that registered the member.
     registered_by: Mapped[str | None] = mapped_column(types.Text)
     prospect_id: Mapped[UUID | None]
+    # The day of the latest transfer, other than by a merge of units.
     moved_on: Mapped[date | None]
+
+    # Leaving. The example at the top shows the three dates.
     left_on: Mapped[date | None]
     departure_reason: Mapped[str | None] = mapped_column(String(20))
     departure_recorded_on: Mapped[date | None]
     unlisted_on: Mapped[date | None]
+    # The unit of the officer whose request to erase the member is waiting.
     erasure_unit: Mapped[str | None] = mapped_column(String(64))
+    # The end of the previous membership, if the member has rejoined.
     previous_left_on: Mapped[date | None]
+
     paid_until: Mapped[date | None]
     # If a fee paid for 2027 is corrected to 2026, this keeps 31 December 2027.
     once_paid_until: Mapped[date | None]
@@ -165,24 +138,38 @@ class Member(Joining, Base):
     # becomes 2027 and this keeps 2026, for undoing the merge. It is NOTHING_PAID if she had not
     # paid, and None if no duplicate was ever merged into her.
     own_paid_until: Mapped[date | None]
+    # True for an honorary or life member, for example.
     is_fee_exempt: Mapped[bool] = mapped_column(server_default=false())
+    # The day on which the latest payment was entered.
     fee_recorded_on: Mapped[date | None]
+
     merged_into: Mapped[UUID | None]
-    # Sent in events. The `revision` in the API's responses is something else: a hash of the row.
+    # Rises with each correction, and is sent in events. The API's `revision` is a hash of the row.
     revision: Mapped[int | None]
+    # Memberships that ended by this day were imported as history, and have no events.
     unpublished_until: Mapped[date | None]
+    # The day on which a membership that began outside Samtal was entered.
     imported_on: Mapped[date | None]
-    # Shows that the fee system knows the member. An imported member with no payment owes the fee
-    # from this day, because nothing is known about earlier years.
+    # The day on which a fee file first listed the member without a payment or a member number. An
+    # imported member who has not paid owes the fee from this day, as earlier years are unknown.
     filed_on: Mapped[date | None]
+    # The day since which files that should list all members have lacked this one.
     missing_since: Mapped[date | None]
+
+    # None until the party has verified somebody who joined through the public form.
     confirmed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    # The version of the privacy notice that the public form showed.
     notice_version: Mapped[int | None]
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
+    # True if the record stands in for a pseudonymised member.
     has_code_name: Mapped[bool] = mapped_column(server_default=false())
+    # The encrypted name and other details. Empty in an erased or merged record.
     personal: Mapped[bytes] = mapped_column(LargeBinary)
+    # A hash of the request that registered the member, to recognise a repetition of it.
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
+
+    # The blind indexes, which `identities.py` computes from `personal`.
     personal_number_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
     name_email_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
     name_phone_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
@@ -231,7 +218,7 @@ class Member(Joining, Base):
 
     @property
     def may_pay(self) -> bool:
-        """Whether the person is a member, or their membership was ended as unpaid."""
+        """Whether a fee file may record a payment: for a member, or one who left as unpaid."""
         return self.status == "member" or (self.status, self.reason) == ("left", "unpaid")
 
     @property
@@ -264,11 +251,15 @@ class Member(Joining, Base):
             )
 
     def is_published(self, left_on: date | None) -> bool:
-        """Whether the membership ending on `left_on` has events. Imported history may not."""
+        """Whether the membership that ended on `left_on` has events. An ongoing one always has."""
         return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
 
     def imported_since(self, joined: PartialDate | None) -> date | None:
-        """Return the import date of the membership begun on `joined`, or None if not imported."""
+        """Return `imported_on` if the membership that began on `joined` was imported.
+
+        If Eva was imported in 2025 and rejoined in 2026, her membership from 2019 gives the day of
+        the import, and the one from 2026 gives None.
+        """
         is_imported = self.imported_on is not None and first_day(joined) <= self.imported_on
         return self.imported_on if is_imported else None
 
@@ -387,6 +378,11 @@ class Transfer(Base):
     from_unit: Mapped[str] = mapped_column(String(64))
     to_unit: Mapped[str] = mapped_column(String(64))
     on: Mapped[date]
+
+
+# The scopes that `FIELDS` requires for changing a column.
+WELCOME = "membership:welcome"
+WRITE = "membership:write"
 
 
 def combine(value: Any, other: Any) -> Any:
@@ -511,7 +507,8 @@ def scope_to_update(name: str) -> str:
 
     Encrypted fields also need `membership:personal`.
     """
-    return (COLUMNS[name].update if name in COLUMNS else None) or WRITE
+    column_scope = COLUMNS[name].update if name in COLUMNS else None
+    return column_scope or WRITE
 
 
 def personal_values(personal: Mapping[str, object]) -> dict[str, Any]:
@@ -531,6 +528,7 @@ def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[
 
 
 def erase_columns(member: Member, *, keep: str | None = None) -> None:
+    """Reset every column that FIELDS marks as `erased`, except the column named `keep`."""
     for name, rule in COLUMNS.items():
         if rule.erased and name != keep:
             setattr(member, name, rule.empty())

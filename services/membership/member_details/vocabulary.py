@@ -1,4 +1,9 @@
-"""The party's shared vocabulary of interests and competences."""
+"""The words that may be used as interests and competences, such as the interest `skola`.
+
+The vocabulary has the programme's words, and those that were added later, by a request or as a
+topic for conversations. Members, prospects and tasks store lists of the words, so `check_words`
+checks a request that sets such a list, and `word_condition` filters by a word.
+"""
 
 import json
 import unicodedata
@@ -28,13 +33,6 @@ Words = set[tuple[str, str]]
 """A set of (kind, word) pairs."""
 
 
-_cached: WeakKeyDictionary[object, Words] = WeakKeyDictionary()
-"""A cache of vocabulary words per database.
-
-Words are never removed, so it needs no invalidation.
-"""
-
-
 class WordKind(StrEnum):
     """The kind of a vocabulary word.
 
@@ -47,11 +45,18 @@ class WordKind(StrEnum):
 
 WORD_KINDS = tuple(kind.value for kind in WordKind)
 
-PROGRAMME_LABELS = {
-    (kind.value, word): names[PROGRAMME.language][0].upper() + names[PROGRAMME.language][1:]
-    for kind, words in zip(WordKind, (PROGRAMME.topics, PROGRAMME.competences), strict=True)
-    for word, names in words.items()
-}
+
+def _programme_labels() -> dict[tuple[str, str], str]:
+    labels = {}
+    for kind, words in (("interest", PROGRAMME.topics), ("competence", PROGRAMME.competences)):
+        for word, name_by_language in words.items():
+            name = name_by_language[PROGRAMME.language]
+            labels[kind, word] = name[0].upper() + name[1:]
+    return labels
+
+
+PROGRAMME_LABELS = _programme_labels()
+"""The label of each of the programme's own words, by (kind, word)."""
 
 
 class VocabularyWord(Base):
@@ -83,14 +88,15 @@ def is_word(text: str) -> bool:
     return plain and text != "" and unicodedata.is_normalized("NFC", text) and all(letters)
 
 
-def _check_word(text: str) -> None:
+def _check_spelling(text: str) -> None:
     if not is_word(text):
         raise ValidationError("Write it in lower case, with letters, digits and - _ or a space.")
 
 
-VocabularyText = Annotated[str, Text(max_length=50), _check_word]
+VocabularyText = Annotated[str, Text(max_length=50), _check_spelling]
 
 
+# The payload of the campaign service's event `topic_added`.
 @dataclass(frozen=True, kw_only=True)
 class TopicData:
     word: Annotated[str, Text(1, 50)]
@@ -119,6 +125,20 @@ class WordResponse:
 class VocabularyQuery(Paging):
     kind: Annotated[str | None, ChoiceField(*WORD_KINDS)] = None
     """Only words of this kind."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterestQuery:
+    interest: Annotated[VocabularyText, Text(max_length=50, post_load=current_word)] | None = None
+    """Only people who have this interest."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WordsQuery(InterestQuery):
+    competence: VocabularyText | None = None
+    """Only members with this competence."""
+    mapped: QueryBool | None = None
+    """Whether the member has at least one interest or competence."""
 
 
 def add_word(session: Session, request: WordRequest) -> Created[VocabularyWord]:
@@ -154,56 +174,55 @@ def _all_words(session: Session) -> dict[tuple[str, str], VocabularyWord]:
 
 
 def check_words(session: Session, request: object, stored: object = None) -> None:
-    """Raise Invalid if `interests` or `competences` has a word outside the vocabulary.
+    """Raise Invalid if a request's `interests` or `competences` has a word outside the vocabulary.
 
-    Words that the `stored` record already has are accepted, even if they are now obsolete.
+    `stored` is the member, prospect or task that the request changes, if any. It may keep the words
+    that it has, even if the programme no longer has them.
     """
-    kept = {word for field in KIND_OF_FIELD for word in _words(stored, field)}
-    check_known_words(known_words(session, [request]) | kept, request)
+    allowed = known_words(session, [request]) | _both_kinds_in(stored)
+    check_known_words(allowed, request)
+
+
+_cached: WeakKeyDictionary[object, Words] = WeakKeyDictionary()
+"""A cache of vocabulary words per database.
+
+Words are never removed, so it needs no invalidation.
+"""
 
 
 def known_words(session: Session, requests: Iterable[object]) -> Words:
     """Return the words in these requests that exist in the vocabulary.
 
-    Runs at most one query.
+    A batch of requests calls this once, and then `check_known_words` for each request.
     """
-    used = {
-        word for request in requests for field in KIND_OF_FIELD for word in _words(request, field)
-    }
+    used = {word for request in requests for word in _both_kinds_in(request)}
     cached = _cached.setdefault(session.get_bind(), set(PROGRAMME_LABELS))
-    if not used <= cached:
+    if not used.issubset(cached):
         words = session.execute(select(VocabularyWord.kind, VocabularyWord.word))
         cached.update((kind, word) for kind, word in words)
     return used & cached
 
 
 def check_known_words(known: Words, request: object) -> None:
-    """Like `check_words`, but check against a precomputed result of `known_words`."""
-    wrong = [field for field in KIND_OF_FIELD if not _words(request, field) <= known]
+    """Raise Invalid, naming each of the request's fields that has a word outside `known`."""
+    wrong = [field for field in KIND_OF_FIELD if not _words_in(request, field).issubset(known)]
     if wrong:
         message = "Holds a word that is not in the vocabulary. GET /vocabulary lists the words."
         raise _unknown_words(message, wrong, has_interests="interests" in wrong)
 
 
-def _words(request: object, field: str) -> Words:
-    return {(KIND_OF_FIELD[field], word) for word in getattr(request, field, None) or ()}
+def _words_in(record: object, field: str) -> Words:
+    """Return the words in a request's or a row's field. A missing or unset field has none."""
+    words = getattr(record, field, None) or ()
+    return {(KIND_OF_FIELD[field], word) for word in words}
 
 
-@dataclass(frozen=True, kw_only=True)
-class InterestQuery:
-    interest: Annotated[VocabularyText, Text(max_length=50, post_load=current_word)] | None = None
-    """Only people who have this interest."""
+def _both_kinds_in(record: object) -> Words:
+    return _words_in(record, "interests") | _words_in(record, "competences")
 
 
-@dataclass(frozen=True, kw_only=True)
-class WordsQuery(InterestQuery):
-    competence: VocabularyText | None = None
-    """Only members with this competence."""
-    mapped: QueryBool | None = None
-    """Whether the member has at least one interest or competence."""
-
-
-def check_word(session: Session, kind: str, word: str | None) -> None:
+def check_filter_word(session: Session, kind: str, word: str | None) -> None:
+    """Raise Invalid if a list is filtered by a word outside the vocabulary. None is no filter."""
     if word is None or (kind, word) in PROGRAMME_LABELS:
         return
     if session.get(VocabularyWord, (kind, word)) is None:
@@ -212,7 +231,8 @@ def check_word(session: Session, kind: str, word: str | None) -> None:
 
 
 def _unknown_words(message: str, fields: list[str], *, has_interests: bool) -> Invalid:
-    # An unknown interest may be a new campaign topic that has not yet arrived here.
+    # An unknown interest may be a new topic whose event has not arrived yet. Naming campaign as the
+    # owner makes the request wait for that service's events, and run again.
     owner = "campaign" if has_interests else "membership"
     return unknown_reference("unknown_word", message, *fields, owner=owner)
 
@@ -224,7 +244,7 @@ def word_condition(
 
     If `word` is None, every row matches. Raises Invalid if the word is not in the vocabulary.
     """
-    check_word(session, kind, word)
+    check_filter_word(session, kind, word)
     if word is None:
         return true()
     # The stored JSON may have letters such as å escaped or unescaped, so match both forms.

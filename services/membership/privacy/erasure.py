@@ -31,13 +31,13 @@ from services.membership.joining.prospects.retention import (
 )
 from services.membership.member_details.audit_log import erase_from_changes, record
 from services.membership.member_details.contact_flags import erase_flags
+from services.membership.member_details.erased_people import keep_erased_indexes
 from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
     erase_identity_indexes,
     erase_name,
-    keep_erased_indexes,
 )
 from services.membership.member_details.member import Member, erase_columns
 from services.membership.member_details.permissions import UnitAccessCheck

@@ -57,23 +57,22 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
         if member.erasure_unit:
             _erase_as_officer(session, tree, vault, member, member.erasure_unit)
         else:
-            # There is no caller whose access could be checked. An automatic erasure uses the check
-            # only to decide which units lose the member's e-mail address as their contact address.
-            loses_address = partial(_loses_contact_address, session, tree, member)
-            erase_records(session, vault, member, can_access=loses_address, is_automatic=True)
+            _erase_automatically(session, tree, vault, member)
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
 
 
 def _applicants(session: Session, vault: Vault, members: Select[Member]) -> list[UUID]:
-    """Return the ids of the `members` whose own application waits, and not only a relative's."""
-    waiting = select(Application.email_index).where(Application.status == "waiting")
-    with_same_email = session.scalars(members.where(Member.email_index.in_(waiting))).all()
-    return [
-        member.id
-        for member in with_same_email
-        if session.scalar(waiting.where(same_sender_condition(vault, member)))
-    ]
+    """Return the ids of the `members` who have applied to rejoin, and wait for an answer."""
+    waiting_emails = select(Application.email_index).where(Application.status == "waiting")
+    with_same_email = session.scalars(members.where(Member.email_index.in_(waiting_emails))).all()
+    applicant_ids = []
+    for member in with_same_email:
+        # A relative can share the e-mail address, so this condition also compares the first name.
+        own_application = waiting_emails.where(same_sender_condition(vault, member))
+        if session.scalar(own_application):
+            applicant_ids.append(member.id)
+    return applicant_ids
 
 
 def _erase_as_officer(
@@ -85,6 +84,16 @@ def _erase_as_officer(
     # The functions that erase forms, signatures and files read the caller's unit from the context.
     with context.use_context(replace(context.current(), unit=reach)):
         erase_records(session, vault, member, can_access=lambda other: tree.within(other, reach))
+
+
+def _erase_automatically(session: Session, tree: Tree, vault: Vault, member: Member) -> None:
+    """Erase a member whose retention period has passed.
+
+    A unit may use the member's e-mail address as its contact address. `erase_records` deletes that
+    in each unit for which `can_access` is true, and uses the argument for nothing else here.
+    """
+    loses_address = partial(_loses_contact_address, session, tree, member)
+    erase_records(session, vault, member, can_access=loses_address, is_automatic=True)
 
 
 def _loses_contact_address(session: Session, tree: Tree, member: Member, unit: str) -> bool:
@@ -104,28 +113,36 @@ def _loses_contact_address(session: Session, tree: Tree, member: Member, unit: s
 
 
 def _expired_members(session: Session, tree: Tree) -> Select[Member]:
-    """Select the former members who are due to be erased.
-
-    A member waits while a mistake can still be undone, which is after their departure was recorded
-    and after a duplicate was merged into them. They also wait while an import may concern them.
-    After MAX_WAIT_FOR_IMPORTS they are erased anyway, and such an import skips only their row.
-    An officer's request has a shorter wait, which no import extends.
-    """
+    """Select the former members who are due to be erased, for either of the two reasons."""
     today = clock.today()
-    # A `MergeDetails` row exists for as long as the merge can be undone.
-    recent_merge_condition = exists().where(MergeDetails.into_id == Member.id)
+    due_condition = _automatic_condition(session, tree, today) | _requested_condition(today)
+    return select(Member).where(Member.status == "left", due_condition)
+
+
+def _requested_condition(today: date) -> ColumnElement[bool]:
+    """SQL condition: an officer has asked for the erasure, and the wait is over."""
+    # The wait starts on the day on which the departure, or a later merge, was recorded.
+    latest_start = today - RETENTION.requested_erasures
+    return Member.erasure_unit.is_not(None) & (latest_start >= ERASURE_WAIT_START)
+
+
+def _automatic_condition(session: Session, tree: Tree, today: date) -> ColumnElement[bool]:
+    """SQL condition: the retention period has passed, and nothing postpones the erasure.
+
+    A merge into the member postpones it for as long as the merge can be undone. An unfinished
+    import that may list the member postpones it for at most MAX_WAIT_FOR_IMPORTS.
+    """
+    undoable_merge_condition = exists().where(MergeDetails.into_id == Member.id)
     no_import_condition = ~in_running_import_condition(session, tree)
-    long_overdue_condition = _due_condition(today - MAX_WAIT_FOR_IMPORTS)
-    expired_condition = and_(
-        _due_condition(today), ~recent_merge_condition, no_import_condition | long_overdue_condition
+    long_overdue_condition = _retention_over_condition(today - MAX_WAIT_FOR_IMPORTS)
+    return and_(
+        _retention_over_condition(today),
+        ~undoable_merge_condition,
+        no_import_condition | long_overdue_condition,
     )
-    # ERASURE_WAIT_START is SQL for the day on which the departure, or a later merge, was recorded.
-    wait_over_condition = today - RETENTION.requested_erasures >= ERASURE_WAIT_START
-    requested_condition = Member.erasure_unit.is_not(None) & wait_over_condition
-    return select(Member).where(Member.status == "left", expired_condition | requested_condition)
 
 
-def _due_condition(day: date) -> ColumnElement[bool]:
+def _retention_over_condition(day: date) -> ColumnElement[bool]:
     """SQL condition: the former member's retention period has passed on `day`.
 
     The period starts at the departure. A fee that lasts longer postpones the start, but not beyond

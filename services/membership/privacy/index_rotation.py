@@ -23,10 +23,10 @@ from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.contact_flags import BouncedAddress
+from services.membership.member_details.erased_people import ErasedIndex
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
-    ErasedIndex,
     NameWord,
     ProspectNameWord,
 )

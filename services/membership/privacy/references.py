@@ -1,5 +1,11 @@
-"""Exports, erases and expires references to a member in other people's records."""
+"""Exports, erases and expires references to a member in other people's records.
 
+For example, Eva has recruited Bo and made a welcome call to Cilla. Her id is then in Bo's row and
+in the call. Her export says how many people she recruited and called, but not whom, and her
+erasure removes the id.
+"""
+
+from collections.abc import Mapping
 from uuid import UUID
 
 from sqlalchemy import case, func, select, update
@@ -19,6 +25,8 @@ from services.membership.register.addresses import AddressChange, MembershipNoti
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
 ERASED_CALLER = "forgotten"
+"""Replaces the id of whoever called a member, or asked a prospect to join."""
+
 CALLS_PER_BATCH = 500
 
 _COUNT = func.count().label("count")
@@ -26,6 +34,8 @@ _NEW_MEMBERS = select(Member.joined_text(), _COUNT).group_by(
     Member.joined_on, Member.joined_precision
 )
 
+# The parts of a member's export. Each has a query, and then the columns in which to look for the
+# member's id. A section with `is_secret` is left out when an officer makes the export.
 SECTIONS = {
     # Omit `invited_by`, or a member could register a stranger by link and see whether they join.
     "recruited": Section(_NEW_MEMBERS, Member.recruited_by),
@@ -78,25 +88,29 @@ def erase_references(session: Session, member_id: UUID) -> None:
 def anonymise_expired_calls(session: Session) -> bool:
     """Remove the caller, and what a member said, from a batch of old calls.
 
-    The statistics still need the day, and whether the person answered. An empty `sender` marks a
-    call as done. Returns whether more may remain.
+    The statistics still need the day, and whether the person answered. Returns whether more may
+    remain.
     """
-    nobody = {"who": ERASED_CALLER, "who_roles": None, "who_unit": None, "sender": b""}
-    of_member = {
+    without_what_was_said = {
         "answer": case((MemberCall.answer.in_(TALKED_ANSWERS), "reached"), else_=MemberCall.answer),
         "call_again_on": MemberCall.called_on,
         "paid_until": None,
     }
-    counts = []
-    for model, values in ((MemberCall, of_member), (RecruitmentContact, {"by": ERASED_CALLER})):
-        expired = select(model.id).where(
-            model.recorded_at < clock.now() - RETENTION.calls, model.sender.is_distinct_from(b"")
-        )
-        ids = take_batch(
-            session,
-            expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True),
-            id_column=model.id,
-        )
-        session.execute(update(model).where(model.id.in_(ids)).values({**nobody, **values}))
-        counts.append(len(ids))
-    return CALLS_PER_BATCH in counts
+    member_calls = _anonymise_batch(session, MemberCall, without_what_was_said)
+    prospect_calls = _anonymise_batch(session, RecruitmentContact, {"by": ERASED_CALLER})
+    return member_calls == CALLS_PER_BATCH or prospect_calls == CALLS_PER_BATCH
+
+
+def _anonymise_batch(
+    session: Session, model: type[MemberCall | RecruitmentContact], values: Mapping[str, object]
+) -> int:
+    """Remove the caller from a batch of old rows, and set `values`. Returns the number of rows."""
+    # `sender` is a hash of the caller. Once it is empty, the row is not selected again.
+    no_caller = {"who": ERASED_CALLER, "who_roles": None, "who_unit": None, "sender": b""}
+    expired = select(model.id).where(
+        model.recorded_at < clock.now() - RETENTION.calls, model.sender.is_distinct_from(b"")
+    )
+    batch = expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True)
+    ids = take_batch(session, batch, id_column=model.id)
+    session.execute(update(model).where(model.id.in_(ids)).values({**no_caller, **values}))
+    return len(ids)

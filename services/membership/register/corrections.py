@@ -25,9 +25,9 @@ from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.erased_people import check_not_backdated_into_erasure
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import birth_date_of
-from services.membership.member_details.identities import check_not_backdated_into_erasure
 from services.membership.member_details.member import (
     HOME_KINDS,
     Member,

@@ -37,13 +37,13 @@ from services.membership.joining.prospects.linking import (
     mark_joined,
 )
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.erased_people import ErasedPeople
 from services.membership.member_details.events import MemberJoined
 from services.membership.member_details.fee_status import check_paid_until
 from services.membership.member_details.formats import birth_date_of
 from services.membership.member_details.identities import (
     Duplicate,
     Erased,
-    ErasedPeople,
     Indexes,
     Matches,
     caller_unit,

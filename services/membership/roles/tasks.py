@@ -25,7 +25,7 @@ from services.membership.member_details.formats import Note, VocabularyWords
 from services.membership.member_details.vocabulary import (
     InterestQuery,
     VocabularyText,
-    check_word,
+    check_filter_word,
     check_words,
     word_condition,
 )
@@ -172,7 +172,7 @@ def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page
     Each task suggests members of its unit and sub-units who have offered to help, newest first.
     They share an interest with the task or, if `query.competence` is set, have that skill.
     """
-    check_word(session, "competence", query.competence)
+    check_filter_word(session, "competence", query.competence)
     statement = select_open_tasks(tree, query.unit).where(
         word_condition(session, LocalTask.interests, "interest", query.interest)
     )

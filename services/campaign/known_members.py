@@ -70,24 +70,13 @@ class MemberConfirmation(Base):
     confirmed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
-# Whoever changes a member's e-mail address could sign in and vote as that member. The member
-# therefore cannot answer the consultations that were already open at the change.
-class ImposedAddress(Base):
-    """When somebody else changed the e-mail address or number with which a member signs in."""
+class MergeOrErasure(Base):
+    """What has become of a member's or prospect's id. Most ids have no row.
 
-    __tablename__ = "imposed_address"
-
-    member_id: Mapped[UUID] = mapped_column(primary_key=True)
-    changed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
-
-
-# Despite its name, this table is not about members who have left, who are in `MemberDeparture`.
-# It says what has become of an id. An id that was never merged or erased has no row.
-class FormerMember(Base):
-    """A member who was merged or erased, or a prospect who was erased.
-
-    `into_id` is the surviving member's id after a merge, and None after an erasure. If the merge is
-    voided, `into_id` is set to the member's own id.
+    the person was             `into_id`
+    merged into Bo             Bo's id
+    merged, which was undone   the person's own id
+    erased                     None
     """
 
     __tablename__ = "former_member"
@@ -95,8 +84,8 @@ class FormerMember(Base):
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     into_id: Mapped[UUID | None]
     merged_on: Mapped[date | None]
-    # The member's revision in the latest merge or undoing. An undoing has a higher revision than
-    # the merge that it undoes, and the next merge can have the same revision as that undoing.
+    # Orders a member's merges and undoings, whose events can arrive in any order. Only an undoing
+    # raises the revision, so the true order is: merge 0, undoing 1, merge 1, undoing 2.
     revision: Mapped[int] = mapped_column(server_default="0")
 
     @property
@@ -108,6 +97,99 @@ class FormerMember(Base):
 # from which they came back, or `date.min`. The member has left if `left_on` is the later date.
 class MemberDeparture(Departure, Base):
     __tablename__ = "member_departure"
+
+
+# Merges and erasures
+
+
+def lock_merges(session: Session) -> None:
+    """Take a shared lock that blocks member departures, merges and erasures until commit.
+
+    Call this before locking any rows.
+    """
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES, shared=True)
+
+
+def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
+    """Map each member id to its current id after merges, or to None if it was erased."""
+    current_ids: dict[UUID, UUID | None] = {}
+    # Merges form chains, such as Anna into Bo and Bo into Cilla, so follow each to its last member.
+    for member_id, chain_end in follow_merges(session, MergeOrErasure, ids).items():
+        is_last_member_erased = chain_end.has_null_target
+        current_ids[member_id] = None if is_last_member_erased else chain_end.last_id
+    return current_ids
+
+
+def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
+    """Return these member ids, plus the ids of all duplicates that were merged into them."""
+    return with_duplicates(session, MergeOrErasure, ids)
+
+
+def own_ids(session: Session, member_id: UUID) -> set[UUID]:
+    """Return the ids whose secret data, such as written proposals, the member may see as their own.
+
+    This is `with_merged_ids` without the merges that can still be undone, because a mistaken merge
+    would show the member another person's data.
+    """
+    final_merge_condition = MergeOrErasure.merged_on < clock.today() - RETENTION.merged_duplicates
+    return with_duplicates(session, MergeOrErasure, [member_id], final_merge_condition)
+
+
+def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
+    """Mark these members as erased. Members merged into them count as erased too."""
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
+    upsert_all(session, MergeOrErasure, rows, overwrite=["into_id"])
+
+
+def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    row = {
+        "member_id": member_id,
+        "into_id": into_id,
+        "revision": revision,
+        "merged_on": clock.today(),
+    }
+    upsert_all(session, MergeOrErasure, [row], overwrite=["into_id", "revision", "merged_on"])
+
+
+def lock_and_check_erased(session: Session, member_id: UUID) -> bool:
+    """Block erasures until the commit, and return whether this member or prospect was erased."""
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    return resolve_member_ids(session, [member_id])[member_id] is None
+
+
+def is_merge_outdated(session: Session, member_id: UUID, revision: int) -> bool:
+    """Return whether the member was erased, or the merge with this `revision` was undone.
+
+    Blocks merges until this transaction ends, so that the result stays valid.
+    """
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    member = session.get(MergeOrErasure, member_id, populate_existing=True)
+    if member is None:
+        return False
+    # Merge 0 is outdated after undoing 1, but merge 1 is not.
+    return member.is_erased or member.revision > revision
+
+
+def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
+    """Undo a merge, so that the member's id no longer resolves to the surviving member.
+
+    Returns False, and does nothing, if the member was erased or `revision` is outdated.
+    """
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    member = session.get(MergeOrErasure, member_id, populate_existing=True)
+    if member is not None:
+        # Undoing 1 is outdated if undoing 1 or merge 1 is stored, or anything later.
+        is_outdated = member.revision >= revision
+        if member.is_erased or is_outdated:
+            return False
+    row = {"member_id": member_id, "into_id": member_id, "revision": revision}
+    upsert_all(session, MergeOrErasure, [row], overwrite=["into_id", "revision"])
+    return True
+
+
+# Units, departures and confirmations
 
 
 def store_membership_changes(
@@ -128,93 +210,6 @@ def has_left(session: Session, member_id: UUID) -> bool:
     if current_id is None:
         return True
     return current_id in departed(session, MemberDeparture, [current_id])
-
-
-def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
-    """Mark these members as erased. Members merged into them count as erased too."""
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
-    upsert_all(session, FormerMember, rows, overwrite=["into_id"])
-
-
-def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    row = {
-        "member_id": member_id,
-        "into_id": into_id,
-        "revision": revision,
-        "merged_on": clock.today(),
-    }
-    upsert_all(session, FormerMember, [row], overwrite=["into_id", "revision", "merged_on"])
-
-
-def lock_and_check_erased(session: Session, member_id: UUID) -> bool:
-    """Block erasures until the commit, and return whether this member or prospect was erased."""
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    return resolve_member_ids(session, [member_id])[member_id] is None
-
-
-def is_merge_outdated(session: Session, member_id: UUID, revision: int) -> bool:
-    """Return whether the member was erased, or the merge with this `revision` was undone.
-
-    Blocks merges until this transaction ends, so that the result stays valid.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    member = session.get(FormerMember, member_id, populate_existing=True)
-    if member is None:
-        return False
-    # An equal revision is not outdated, because a new merge can follow an undoing at its revision.
-    return member.is_erased or member.revision > revision
-
-
-def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
-    """Undo a merge, so that the member's id no longer resolves to the surviving member.
-
-    Returns False, and does nothing, if the member was erased or `revision` is outdated.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    member = session.get(FormerMember, member_id, populate_existing=True)
-    if member is not None:
-        # An equal revision means that this undoing, or the merge after it, is already stored.
-        is_outdated = member.revision >= revision
-        if member.is_erased or is_outdated:
-            return False
-    row = {"member_id": member_id, "into_id": member_id, "revision": revision}
-    upsert_all(session, FormerMember, [row], overwrite=["into_id", "revision"])
-    return True
-
-
-def lock_merges(session: Session) -> None:
-    """Take a shared lock that blocks member departures, merges and erasures until commit.
-
-    Call this before locking any rows.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES, shared=True)
-
-
-def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
-    """Map each member id to its current id after merges, or to None if it was erased."""
-    current_ids: dict[UUID, UUID | None] = {}
-    # Merges form chains, such as Anna into Bo and Bo into Cilla, so follow each to its last member.
-    for member_id, chain_end in follow_merges(session, FormerMember, ids).items():
-        is_last_member_erased = chain_end.has_null_target
-        current_ids[member_id] = None if is_last_member_erased else chain_end.last_id
-    return current_ids
-
-
-def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
-    """Return these member ids, plus the ids of all duplicates that were merged into them."""
-    return with_duplicates(session, FormerMember, ids)
-
-
-def own_ids(session: Session, member_id: UUID) -> set[UUID]:
-    """Return the ids whose secret data, such as written proposals, the member may see as their own.
-
-    This is `with_merged_ids` without the merges that can still be undone, because a mistaken merge
-    would show the member another person's data.
-    """
-    final_merge_condition = FormerMember.merged_on < clock.today() - RETENTION.merged_duplicates
-    return with_duplicates(session, FormerMember, [member_id], final_merge_condition)
 
 
 def store_units(
@@ -241,45 +236,6 @@ def store_units(
 def store_confirmations(session: Session, times: Iterable[tuple[UUID, datetime | None]]) -> None:
     rows = [{"member_id": member_id, "confirmed_at": at} for member_id, at in set(times) if at]
     insert_ignore(session, MemberConfirmation, rows, returning="member_id")
-
-
-def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
-    rows = [{"member_id": member_id, "changed_at": at} for member_id, at in set(times)]
-    insert_ignore(session, ImposedAddress, rows, returning="member_id")
-
-
-_LAST_IMPOSED = select(func.max(ImposedAddress.changed_at)).where(
-    ImposedAddress.member_id == bindparam("id")
-)
-
-
-def has_imposed_address(session: Session, member_ids: Collection[UUID], since: datetime) -> bool:
-    """Return whether somebody else has changed how one of these members signs in, after `since`.
-
-    The member's own later changes do not undo this, because the other person could have made them.
-    """
-    times = (session.scalar(_LAST_IMPOSED, {"id": member_id}) for member_id in member_ids)
-    return any(at is not None and at > since for at in times)
-
-
-def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
-    for model in (MemberUnit, MemberConfirmation, MemberDeparture, ImposedAddress):
-        session.execute(delete(model).where(model.member_id.in_(member_ids)))
-
-
-def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
-    """Delete the rows that late events have stored about any erased members among `member_ids`.
-
-    A handler calls this after it has stored its events, as its last step, because the exclusive
-    lock makes requests wait from here until the commit.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    query = select(FormerMember.member_id).where(
-        FormerMember.member_id.in_(member_ids), FormerMember.into_id.is_(None)
-    )
-    erased_ids = session.scalars(query).all()
-    if erased_ids:
-        delete_known_members(session, erased_ids)
 
 
 def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID, str]:
@@ -311,6 +267,7 @@ def resolve_known_members(
     return current_ids
 
 
+# These queries run in most of a member's requests, so they are built only once.
 _LATEST_UNIT = (
     select(MemberUnit.unit)
     .where(MemberUnit.member_id == bindparam("id"))
@@ -384,3 +341,59 @@ def signed_in_member(session: Session, caller: Caller) -> CurrentMember:
             )
         )
     return member
+
+
+# E-mail addresses that somebody else has changed
+
+
+# Whoever changes a member's e-mail address could sign in and vote as that member. The member
+# therefore cannot answer the consultations that were already open at the change.
+class ImposedAddress(Base):
+    """When somebody else changed the e-mail address or number with which a member signs in."""
+
+    __tablename__ = "imposed_address"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
+
+
+def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
+    rows = [{"member_id": member_id, "changed_at": at} for member_id, at in set(times)]
+    insert_ignore(session, ImposedAddress, rows, returning="member_id")
+
+
+_LAST_IMPOSED = select(func.max(ImposedAddress.changed_at)).where(
+    ImposedAddress.member_id == bindparam("id")
+)
+
+
+def has_imposed_address(session: Session, member_ids: Collection[UUID], since: datetime) -> bool:
+    """Return whether somebody else has changed how one of these members signs in, after `since`.
+
+    The member's own later changes do not undo this, because the other person could have made them.
+    """
+    times = (session.scalar(_LAST_IMPOSED, {"id": member_id}) for member_id in member_ids)
+    return any(at is not None and at > since for at in times)
+
+
+# Deleting the copies of an erased member
+
+
+def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
+    for model in (MemberUnit, MemberConfirmation, MemberDeparture, ImposedAddress):
+        session.execute(delete(model).where(model.member_id.in_(member_ids)))
+
+
+def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
+    """Delete the rows that late events have stored about any erased members among `member_ids`.
+
+    A handler calls this after it has stored its events, as its last step, because the exclusive
+    lock makes requests wait from here until the commit.
+    """
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    query = select(MergeOrErasure.member_id).where(
+        MergeOrErasure.member_id.in_(member_ids), MergeOrErasure.into_id.is_(None)
+    )
+    erased_ids = session.scalars(query).all()
+    if erased_ids:
+        delete_known_members(session, erased_ids)

@@ -293,7 +293,7 @@ def test_return_after_a_crash_gives_no_former_seat_back(party: Party) -> None:
 
 
 def assert_merge_leads_to(party: Party, member_id: UUID) -> None:
-    assert party.read("campaign", select(campaign.FormerMember.into_id)) == [member_id]
+    assert party.read("campaign", select(campaign.MergeOrErasure.into_id)) == [member_id]
     assert party.read("training", select(training.MergedMember.into_id)) == [member_id]
     assert party.read("mail", select(MergedPerson.into_id)) == [member_id]
 

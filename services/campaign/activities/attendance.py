@@ -47,11 +47,7 @@ REGULARS_PERIOD = timedelta(days=365)
 
 
 class Attendance(Base):
-    """A member's attendance. A merge changes `member_id`, whereas events name `recorded_for`.
-
-    If two merged members both attended, both rows stay, so that the merge can be undone. Only the
-    row with the lowest `recorded_for` then counts.
-    """
+    """A member's attendance. A merge changes `member_id`, whereas events name `recorded_for`."""
 
     __tablename__ = "attendance"
 

@@ -40,6 +40,7 @@ from services.campaign.activities.schemas import (
     ActivityResponse,
 )
 from services.campaign.activities.series import SeriesRequest
+from services.campaign.activities.series_changes import change_series
 from services.campaign.activities.signups.use_cases import (
     SignupCounts,
     count_signups,
@@ -335,7 +336,7 @@ class ActivityEntrypoints(Service):
         activity that was moved is not moved again, but does get a new title. If a monthly series
         moves to another week of the month, the later activities move to that week too.
         """
-        series.change_series(session, tree, activity, body)
+        change_series(session, tree, activity, body)
         if body.entry_id is not UNSET:
             check_entry(session, tree, body.entry_id, activity.unit)
         return activity

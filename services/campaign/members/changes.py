@@ -14,7 +14,7 @@ If event 3 arrives before event 2, its revision shows that the first merge was u
 Anna's records back from Bo before it moves them to Cilla, and event 2 is ignored when it arrives.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
@@ -137,27 +137,33 @@ def move_prospect_records(session: Session, links: Sequence[tuple[UUID, UUID]]) 
     # Take the lock exclusively, so that attendance that is recorded concurrently is not missed.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_ids = resolve_member_ids(session, {member_id for _, member_id in links})
-    erased_prospects = set()
-    joined_as: dict[UUID, UUID] = {}  # The member id in each prospect's first link.
-    current_member: dict[UUID, UUID] = {}  # The same member's id after any merges.
-    for prospect_id, member_id in links:
-        current_id = current_ids[member_id]
-        if current_id is None:
-            erased_prospects.add(prospect_id)
-        elif prospect_id not in joined_as:
-            joined_as[prospect_id] = member_id
-            current_member[prospect_id] = current_id
-
+    erased_prospects = {prospect for prospect, member in links if current_ids[member] is None}
     if erased_prospects:
         erase_signups(session, erased_prospects)
-    with_signups = select(Signup.prospect_id).where(Signup.prospect_id.in_(current_member))
-    for prospect_id in sorted(current_member.keys() & session.scalars(with_signups).all()):
-        transfer_prospect_signups(session, prospect_id, current_member[prospect_id])
-    # The link is permanent, whereas a merge can be undone, so it gets the id from before merges.
+
+    # Suppose that a prospect joined as Anna, who has since been merged into Bo. The sign-ups go to
+    # Bo. The link names Anna, because it is permanent, whereas the merge can be undone.
+    joined_as: dict[UUID, UUID] = {}  # {prospect: Anna}
+    current_member: dict[UUID, UUID] = {}  # {prospect: Bo}
+    for prospect_id, member_id in links:
+        current_id = current_ids[member_id]
+        if current_id is not None:
+            joined_as.setdefault(prospect_id, member_id)
+            current_member.setdefault(prospect_id, current_id)
+    _move_signups(session, current_member)
     link_prospects(session, joined_as)
+
     departed_ids = departed(session, MemberDeparture, set(current_member.values()))
     if departed_ids:
         release_signups(session, departed_ids)
+
+
+def _move_signups(session: Session, member_by_prospect: Mapping[UUID, UUID]) -> None:
+    query = select(Signup.prospect_id).where(Signup.prospect_id.in_(member_by_prospect))
+    prospects_with_signups = set(session.scalars(query))
+    for prospect_id in sorted(member_by_prospect):
+        if prospect_id in prospects_with_signups:
+            transfer_prospect_signups(session, prospect_id, member_by_prospect[prospect_id])
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
@@ -183,18 +189,19 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
-    revoke_and_replace_creator(session, member_ids, None)
+    revoke_and_replace_creator(session, member_ids, None)  # Their calendar subscriptions.
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
     """Store a merge, and move the merged member's records to the surviving member, `into_id`."""
     if is_merge_outdated(session, member_id, revision):
         return
-    # This may be event 3 of the example above, so first do the work of event 2. That is skipped if
-    # event 2 has arrived, and finds no records to return if the member was never merged before.
-    may_follow_undone_merge = revision > 0
-    if may_follow_undone_merge and void_merge(session, member_id, revision):
-        _return_records(session, member_id)
+    if revision > 0:
+        # This may be event 3 of the example above, so first do the work of event 2. If the member
+        # was never merged before, there are no records to return.
+        is_voided_now = void_merge(session, member_id, revision)
+        if is_voided_now:
+            _return_records(session, member_id)
     store_merge(session, member_id, into_id, revision)
     move_to_survivor(session, member_id)
 
@@ -205,8 +212,9 @@ def undo_merge(session: Session, member_id: UUID, into_id: UUID, revision: int) 
     if not is_voided_now:
         return
     _return_records(session, member_id)
-    # Suppose that Anna's merge into Bo was undone, and Bo was then merged into Anna. If that second
-    # merge arrived before this undoing, Bo's records may not have moved yet, so move them now.
+    # Suppose that Anna's merge into Bo was undone, Bo was then merged into Anna, and that second
+    # merge arrived first. The two then seemed merged into each other, in which case the lower id
+    # survives. If that was Bo's, his records have not moved yet.
     move_to_survivor(session, into_id)
 
 

@@ -83,20 +83,19 @@ def _return_at_activity(
 ) -> None:
     """Take one activity's `moved` sign-ups from the surviving member, and give them back."""
     survivor_ids = {signup.member_id for signup in moved if signup.member_id}
-    seat_by_survivor = {
-        signup.member_id: signup for signup in moved if signup.status == "signed_up"
-    }
+    # In the example, this is {Bo: sign-up 1}: the seat that Bo has held since the merge.
+    borrowed_seats = {signup.member_id: signup for signup in moved if signup.status == "signed_up"}
     for signup in moved:
         signup.member_id = member_id
         if signup.merged_from == member_id:
             signup.merged_from = None
     session.flush()
 
-    # The merge may have cancelled the sign-up of either person. In the example, it was Bo's.
+    # Whoever now lacks a sign-up may have had one that the merge cancelled, as Bo did.
     for person_id in sorted({member_id, *survivor_ids}):
         if _has_active_signup(session, activity, person_id) or has_left(session, person_id):
             continue
-        _restore_or_release(session, activity, person_id, seat_by_survivor.get(person_id))
+        _restore_or_release(session, activity, person_id, borrowed_seats.get(person_id))
 
 
 def _has_active_signup(session: Session, activity: Activity, member_id: UUID) -> bool:
@@ -105,26 +104,27 @@ def _has_active_signup(session: Session, activity: Activity, member_id: UUID) ->
 
 
 def _restore_or_release(
-    session: Session, activity: Activity, member_id: UUID, returned_seat: Signup | None
+    session: Session, activity: Activity, member_id: UUID, borrowed_seat: Signup | None
 ) -> None:
     """Restore the member's sign-up that the merge cancelled, and tell them if they lose a seat.
 
-    `returned_seat` is the other person's seated sign-up, if this member held it during the merge.
-    The member had a seat if there is one, or if their own sign-up was seated before the merge.
+    `borrowed_seat` is the other person's sign-up, if it gave this member a seat during the merge.
     """
     own = select(Signup).filter_by(activity_id=activity.id, member_id=member_id)
     cancelled_by_merge = own.where(Signup.status_before_merge.is_not(None))
     signup = session.scalar(cancelled_by_merge.order_by(Signup.number))
-
-    former_seat = returned_seat
-    if signup is not None:
-        if signup.status_before_merge == "signed_up":
-            former_seat = signup
+    if signup is None:
+        # The member never signed up, and only had the other person's seat, if any.
+        lost_seat = borrowed_seat
+    else:
+        had_own_seat = signup.status_before_merge == "signed_up"
         _undo_cancellation(session, activity, signup)
-
-    has_seat = signup is not None and signup.status == "signed_up"
-    if former_seat is not None and not has_seat:
-        announce_release(session, activity, former_seat, member_id=member_id)
+        if signup.status == "signed_up":
+            return
+        # The member is on the waiting list, like Bo in the example.
+        lost_seat = signup if had_own_seat else borrowed_seat
+    if lost_seat is not None:
+        announce_release(session, activity, lost_seat, member_id=member_id)
 
 
 def _undo_cancellation(session: Session, activity: Activity, signup: Signup) -> None:

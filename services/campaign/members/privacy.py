@@ -127,6 +127,7 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
             kind=kinds[activity.id],
             title=activity.title,
             about_id=activity.id,
+            # An entry with a unit is shown only to officers with access to that unit.
             unit=None if activity.open else activity.unit,
         )
         for activity in session.scalars(query.order_by(Activity.starts_at, Activity.id))

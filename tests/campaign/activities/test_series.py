@@ -19,13 +19,9 @@ from services.campaign.activities.mail_lookups.queries import later_dates, parti
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.own_activities import OwnSignupRequest
 from services.campaign.activities.schemas import ActivityChange
-from services.campaign.activities.series import (
-    SeriesRequest,
-    cancel_series,
-    change_series,
-    nth_day,
-    plan_series,
-)
+from services.campaign.activities.series import SeriesRequest, cancel_series, plan_series
+from services.campaign.activities.series_changes import change_series
+from services.campaign.activities.series_dates import nth_day
 from services.campaign.activities.signups import public_signups
 from services.campaign.activities.use_cases import cancel_activity, change_activity
 from services.campaign.members.signups import release_signups

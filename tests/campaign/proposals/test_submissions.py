@@ -18,7 +18,7 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.hosting.led_activities.use_cases import get_accepted
-from services.campaign.known_members import CurrentMember, FormerMember
+from services.campaign.known_members import CurrentMember, MergeOrErasure
 from services.campaign.members.changes import merge_members
 from services.campaign.proposals import submissions
 from services.campaign.proposals.authors import (
@@ -196,7 +196,7 @@ def test_merge_hands_over_proposals_only_when_it_is_final(session: Session) -> N
     assert find_authors(session, CIPHER, ids) == {}
 
     merged_on = clock.today() - RETENTION.merged_duplicates - timedelta(days=1)
-    session.execute(update(FormerMember).values(merged_on=merged_on))
+    session.execute(update(MergeOrErasure).values(merged_on=merged_on))
     assert len(own_proposals(session, BO)) == 1
     assert find_authors(session, CIPHER, ids) == {str(ids[0]): BO}
 

@@ -53,7 +53,9 @@ class SignupEntrypoints(Service):
         If the activity is open to the public, callers from other units can also sign up their own
         members.
         """
-        if not self._can_access_signup(session, tree, activity, body.member_id):
+        if body.member_id is None:  # Only the organisers sign up a prospect.
+            self.caller.require_access(tree, activity.unit)
+        elif not self._can_manage_member(session, tree, activity, body.member_id):
             raise unknown_member("member_id")
         return use_cases.sign_up(session, activity, body)
 
@@ -88,7 +90,9 @@ class SignupEntrypoints(Service):
     ) -> Signup:
         """Cancel a sign-up. The seat goes to the first person on the waiting list."""
         signup = use_cases.get_signup(session, activity, signup_id)
-        if not self._can_access_signup(session, tree, activity, signup.member_id):
+        if signup.member_id is None:  # Only the organisers cancel for a prospect.
+            self.caller.require_access(tree, activity.unit)
+        elif not self._can_manage_member(session, tree, activity, signup.member_id):
             text = "The token does not reach the member's unit. Use one that does."
             raise recheck_after_pending_events(Forbidden(text))
         return use_cases.cancel_signup(session, activity, signup_id)
@@ -156,16 +160,11 @@ class SignupEntrypoints(Service):
                 session, event.data.activity_id, event.data.signup_id
             )
 
-    def _can_access_signup(
-        self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
+    def _can_manage_member(
+        self, session: Session, tree: Tree, activity: Activity, member_id: UUID
     ) -> bool:
-        """Return whether the caller may manage this member's sign-up for the activity.
-
-        That needs access to the activity's unit or to the member's unit. If `member_id` is None, a
-        lack of access raises Forbidden instead of returning False.
-        """
-        if member_id is None or self.caller.can_access(tree, activity.unit):
-            self.caller.require_access(tree, activity.unit)
+        """Return whether the caller has access to the activity's unit or to the member's unit."""
+        if self.caller.can_access(tree, activity.unit):
             return True
         unit = units_of_members(session, [member_id]).get(member_id)
         return unit is not None and self.caller.can_access(tree, unit)

@@ -1,8 +1,11 @@
 """Stores the sign-ups that guests make on the public page, and their withdrawals.
 
 The membership service receives the form, stores the guest as a prospect, and publishes an event
-with a `signup_id`. A sign-up for a series gets one row for each date. The first row has `signup_id`
-as its id, and every row has it as `first_signup_id`.
+with a `signup_id`. A sign-up for a series gets one row for each date. For the `signup_id` S:
+
+    date       id         first_signup_id
+    3 March    S          S
+    10 March   a new id   S
 
 A public sign-up can end in two ways:
 
@@ -35,7 +38,7 @@ from services.campaign.activities.signups.use_cases import (
 from services.campaign.known_members import lock_and_check_erased
 
 event_signup_id = func.coalesce(Signup.first_signup_id, Signup.id)
-"""SQL for the `signup_id` of the event from which a row was made."""
+"""SQL for a row's S. It is the row's own id if there is no `first_signup_id`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,22 +79,21 @@ def sign_up_prospect(
     is_repeated = session.get(Signup, signup_id) is not None
     has_date_to_restore = any(signup.cancelled_by_guest for signup in stored_by_activity.values())
     if is_repeated and not has_date_to_restore:
-        return
+        return  # The form was merely sent twice, or the sign-up was withdrawn for good.
 
-    with grouped_announcements(session):
+    with grouped_announcements(session):  # The guest gets one mail about all the dates.
         for activity in dates:
             stored = stored_by_activity.get(activity.id)
             if stored is None:
                 row_id = signup_id if activity is first else new_id()
+                _sign_up_for_date(session, activity, prospect_id, signup_id, row_id)
             elif stored.cancelled_by_guest:
-                row_id = stored.id
-            else:
-                continue
-            _sign_up_for_date(session, activity, prospect_id, signup_id=signup_id, row_id=row_id)
+                # Restore the date by overwriting its cancelled row.
+                _sign_up_for_date(session, activity, prospect_id, signup_id, stored.id)
 
 
 def _sign_up_for_date(
-    session: Session, activity: Activity, prospect_id: UUID, *, signup_id: UUID, row_id: UUID
+    session: Session, activity: Activity, prospect_id: UUID, signup_id: UUID, row_id: UUID
 ) -> None:
     """Store the sign-up for one date if it is valid, overwriting any row with the id `row_id`."""
     replaced = _cancel_older_signups(session, activity, prospect_id, signup_id)
@@ -113,7 +115,7 @@ def _sign_up_for_date(
         for older in replaced:
             announce_release(session, activity, older)
         return
-    session.merge(signup)
+    session.merge(signup)  # Inserts the row, or overwrites the one with the same id.
     announce_signup(session, activity, signup)
 
 

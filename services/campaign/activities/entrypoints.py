@@ -153,7 +153,7 @@ class ActivityEntrypoints(Service):
         )
         if self.caller.can_access(tree, activity.unit):
             return response
-        return replace(response, leader_id=None, leader_answer=None)
+        return replace(response, link=None, leader_id=None, leader_answer=None)
 
     @http("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
     def get_activity_summary(

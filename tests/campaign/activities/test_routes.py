@@ -217,6 +217,17 @@ def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> Non
     assert campaign.post(f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
 
 
+def test_other_units_do_not_get_the_link_to_an_open_meeting(campaign: Client) -> None:
+    link = "https://meet.example.org/malmo"
+    path = create_planned_activity(campaign, mode="remote", link=link)
+
+    _, for_organiser = campaign.get(path, token=campaign.token(unit="1280"))
+    _, for_neighbour = campaign.get(path, token=campaign.token(unit="1281"))
+
+    assert for_organiser["link"] == link
+    assert for_neighbour["link"] is None
+
+
 def test_adding_activity_kind_requires_party_wide_token(campaign: Client) -> None:
     kind = {"word": "book_circle", "label": "Bokcirkel"}
     token = campaign.token(unit="1280")

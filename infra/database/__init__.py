@@ -13,15 +13,8 @@ from infra.database.bulk import (
     upsert_all,
 )
 from infra.database.columns import Base, BigKey, UtcDateTime
-from infra.database.engine import (
-    BACKGROUND,
-    DATABASE_ERRORS,
-    STARTED_AT,
-    UNCHANGED,
-    Database,
-    is_outage,
-    repeatable_read,
-)
+from infra.database.engine import BACKGROUND, STARTED_AT, UNCHANGED, Database, repeatable_read
+from infra.database.failures import DATABASE_ERRORS, is_outage
 from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
 from infra.database.results import Created, Updated
 

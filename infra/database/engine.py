@@ -1,143 +1,65 @@
-"""Connections and transactions on SQLite and PostgreSQL.
+"""A service's `Database`, which opens transactions on SQLite or PostgreSQL.
 
-Each service has one `Database`. Code writes in `with database.transaction() as session`, and reads
-in `with database.read_only() as session`. `is_outage` tells whether an error is the database's
-fault, so that the work should wait, or the fault of the work itself.
+Code writes in `with database.transaction() as session`, and reads in
+`with database.read_only() as session`.
+
+A transaction can set keys in the dict `session.info`, to say what should follow from its commit:
+
+    an ordinary request        no key                 Caches expire, and loops keep polling.
+    a batch of events          BACKGROUND             Caches stay, and loops keep polling.
+    a loop that found no work  BACKGROUND, UNCHANGED  Caches stay, and loops may rest.
+
+Other modules define keys of their own, and register callbacks for them with `after_commit`.
 """
 
-import json
-import os
-import re
-import sqlite3
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
-from pathlib import Path
-from typing import ClassVar, NamedTuple
+from typing import ClassVar
 from uuid import uuid4
 
-from sqlalchemy import Connection, Engine, create_engine, event, make_url, text
-from sqlalchemy.engine.interfaces import DBAPIConnection, DBAPICursor, ExceptionContext
-from sqlalchemy.exc import InterfaceError, OperationalError
-from sqlalchemy.exc import TimeoutError as PoolTimeout
+from sqlalchemy import text
 from sqlalchemy.orm import Session
 from sqlalchemy.pool import QueuePool
 
+from infra.database.disk_space import DiskWatch, Shortage, has_written
 from infra.database.fair_semaphore import FairSemaphore
-
-DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
-"""The errors that can mean that the database is unavailable. `is_outage` checks more closely.
-
-The work can be retried, but if the connection was lost during a commit, it may already be stored.
-"""
-
-OUTAGE_SQLSTATES = (
-    "08",  # The connection failed.
-    "25006",  # The server is read-only.
-    "28",  # The server refused the user or password.
-    "40",  # A deadlock, or another conflict with a concurrent transaction.
-    "530",  # The server is out of resources.
-    "531",  # The disk is full.
-    "532",  # The server is out of memory.
-    "533",  # There are too many connections.
-    "55P03",  # A lock was not released in time.
-    "57P",  # The server is stopping or starting.
-    "58",  # The server's operating system reported an error.
+from infra.database.postgresql_engine import (
+    MAX_TRANSACTIONS,
+    POOL_TIMEOUT_SECONDS,
+    create_postgresql_engine,
 )
-"""How PostgreSQL's error codes begin if the work is not to blame.
-
-An exceeded limit and a statement that timed out are left out, because less work might succeed.
-"""
-
-CANCELLED_SQLSTATE = "57014"
-DISK_FULL_SQLSTATE = "53100"
-
-WAITING_FOR_ROW = re.compile(r"^while .* tuple", re.MULTILINE)
-"""Matches the context of an error in a statement that was waiting for another transaction's row."""
-
-HAS_WRITTEN_QUERY = text("SELECT pg_current_xact_id_if_assigned() IS NOT NULL")
+from infra.database.sqlite_engine import create_sqlite_engine
 
 BACKGROUND = "background"
-"""Set this key in `session.info` to leave a transaction out of `Database.commits`.
+"""Set this key to leave a transaction out of the count `Database.commits`.
 
-Event delivery sets it, so that a steady flow of events does not keep emptying the goal board's
-cache, which watches that number.
+The goal board empties its cache whenever that count changes. Event delivery sets the key, because
+a steady flow of events would otherwise keep the cache empty.
 """
 
 UNCHANGED = "unchanged"
-"""Set this key in `session.info` if a transaction found no work, or only saved a loop's progress.
+"""Set this key if a transaction found no work, or only saved a loop's progress.
 
-Any other transaction keeps the background loops polling often (see `Database.should_poll`).
+Any other commit keeps the background loops polling often (see `Database.should_poll`).
 """
 
 OPENING = "opening"
-"""The `session.info` key for a random id, which is new each time that the database is opened.
+"""Under this key, a writing session has a random id, which is new each time the database is opened.
 
 A SQLite file may have been replaced by a backup while it was closed, so the event feed begins a new
 epoch whenever it sees a new id.
 """
+
+STARTED_AT = "started_at"
+"""Under this key, a reading session has its start time, according to `time.monotonic()`."""
 
 ACTIVE_SECONDS = 15.0
 """For how long after a write the background loops keep polling at their own intervals."""
 
 RESTING_POLL_SECONDS = 15.0
 """How often the background loops poll while nothing is written."""
-
-STARTED_AT = "started_at"
-"""The `session.info` key for the start time of a read-only transaction.
-
-The value comes from `time.monotonic()`. The transaction may not see data committed after that time.
-"""
-
-MAX_TRANSACTIONS = 20
-"""The maximum number of concurrent PostgreSQL transactions (connections) per process."""
-
-POOL_TIMEOUT_SECONDS = 10.0
-
-SQLITE_SLICE_SECONDS = 0.02
-"""Time after which a connection to SQLite lets other green threads run."""
-
-SQLITE_MMAP_BYTES = 2**30
-"""How many bytes of a database file SQLite maps into memory. Its own cache holds only 2 MB."""
-
-READ_ONLY_SQLSTATE = "25006"
-"""PostgreSQL's error for a write on a standby, as during a failover."""
-
-SESSION_SETTINGS = {
-    "idle_in_transaction_session_timeout": "15s",
-    "lock_timeout": "12s",
-    "tcp_keepalives_idle": 10,
-    "tcp_keepalives_interval": 5,
-    "tcp_keepalives_count": 3,
-    "jit": "off",
-}
-"""The PostgreSQL settings of every connection.
-
-The timeouts make PostgreSQL release the locks of a killed or frozen client. JIT is off, because
-compiling a count over the whole register takes seconds, far longer than running it.
-
-`lock_timeout` is shorter than the time for which a service waits for an answer, so that a lock is
-reported as a lock, and not as a silent server.
-"""
-
-
-def is_outage(error: Exception) -> bool:
-    """Return whether the database failed for a reason that has nothing to do with the work."""
-    if not isinstance(error, DATABASE_ERRORS):
-        return False
-    cause = getattr(error, "orig", None)
-    code = getattr(cause, "pgcode", None)
-    if cause and code == CANCELLED_SQLSTATE:
-        # `lock_timeout` applies to each wait separately. If several statements queue for one row,
-        # a statement waits first for its turn and then for the row. It can thus be cancelled as too
-        # slow before either wait times out, although another transaction is to blame.
-        return bool(WAITING_FOR_ROW.search(cause.diag.context or ""))
-    if code:
-        return str(code).startswith(OUTAGE_SQLSTATES)
-    # What remains is a lost connection, a wait for the pool, or an error from SQLite. Of these,
-    # only SQLITE_ERROR, which stands for a faulty statement, is the work's fault.
-    return getattr(cause, "sqlite_errorname", None) != "SQLITE_ERROR"
 
 
 def repeatable_read(session: Session) -> None:
@@ -147,13 +69,6 @@ def repeatable_read(session: Session) -> None:
     """
     if session.get_bind().dialect.name == "postgresql":
         session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"))
-
-
-class Shortage(NamedTuple):
-    """PostgreSQL's lack of disk space. `since` is a `time.monotonic()`."""
-
-    error: str
-    since: float
 
 
 class WriteSession(Session):
@@ -166,27 +81,24 @@ class WriteSession(Session):
 
 class Database:
     waits_for_disk: ClassVar[bool] = True
-    """Whether this process's commits to SQLite wait for the disk, to survive a power failure."""
+    """Whether commits to SQLite wait for the disk. Only the demo turns this off, for speed."""
 
     def __init__(self, url: str, service: str) -> None:
         self.service = service
-        self.engine = _sqlite_engine(url) if url.startswith("sqlite") else _engine(url, service)
-        self.is_sqlite = self.engine.dialect.name == "sqlite"
-        if self.is_sqlite and not self.waits_for_disk:
-            event.listen(self.engine, "connect", _skip_sync)
+        self.is_sqlite = url.startswith("sqlite")
+        if self.is_sqlite:
+            self.engine = create_sqlite_engine(url, waits_for_disk=self.waits_for_disk)
+            # Writers queue here, because waiting on SQLite's own lock blocks all green threads.
+            self._semaphore = FairSemaphore(1)
+        else:
+            self.engine = create_postgresql_engine(url, service)
+            self._semaphore = FairSemaphore(MAX_TRANSACTIONS, POOL_TIMEOUT_SECONDS)
         self.commits = 0
         """The number of transactions this process has committed, excluding background ones."""
         self.written_at = time.monotonic()
         """When this process last committed a change, according to `time.monotonic()`."""
-        self.shortage: Shortage | None = None
-        """Set when PostgreSQL runs out of disk space, until this process has committed a change."""
-        event.listen(self.engine, "handle_error", self._note_shortage)
-        # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
-        self._semaphore = (
-            FairSemaphore(1)
-            if self.is_sqlite
-            else FairSemaphore(MAX_TRANSACTIONS, POOL_TIMEOUT_SECONDS)
-        )
+        self._disk = DiskWatch(self.engine)
+        # With this option, SQLite takes its write lock when the transaction begins.
         self._writer = self.engine.execution_options(writing=True)
         self._info = {OPENING: uuid4().hex}
         self._after_commit: dict[str, list[Callable[[], None]]] = defaultdict(list)
@@ -200,9 +112,9 @@ class Database:
         ):
             with session.begin():
                 yield session
-                has_disk_space_again = self.shortage is not None and _has_written(session)
-            if has_disk_space_again:
-                self.shortage = None
+                writes_despite_shortage = self._writes_despite_shortage(session)
+            if writes_despite_shortage:
+                self._disk.shortage = None  # The commit succeeded, so there is space again.
             self._note_commit(session)
             callbacks = self._callbacks_for(session)
         for callback in callbacks:
@@ -232,6 +144,11 @@ class Database:
         return now - self.written_at < ACTIVE_SECONDS or now - polled_at >= RESTING_POLL_SECONDS
 
     @property
+    def shortage(self) -> Shortage | None:
+        """Set from when PostgreSQL's disk is full, until this process has committed a change."""
+        return self._disk.shortage
+
+    @property
     def busy(self) -> int:
         """The number of connections in use."""
         pool = self.engine.pool
@@ -259,122 +176,9 @@ class Database:
                 callbacks += registered
         return callbacks
 
-    def _note_shortage(self, context: ExceptionContext) -> None:
-        error = context.original_exception
-        if getattr(error, "pgcode", None) == DISK_FULL_SQLSTATE and self.shortage is None:
-            self.shortage = Shortage(str(error).partition("\n")[0], time.monotonic())
-
-
-def _has_written(session: Session) -> bool:
-    """Return whether a PostgreSQL transaction has changed anything. An empty one needs no space."""
-    session.flush()
-    return not session.info.get(UNCHANGED) and bool(session.scalar(HAS_WRITTEN_QUERY))
-
-
-def _engine(url: str, service: str) -> Engine:
-    engine = create_engine(
-        url,
-        pool_size=MAX_TRANSACTIONS,
-        max_overflow=0,
-        pool_timeout=POOL_TIMEOUT_SECONDS,
-        pool_use_lifo=True,
-        hide_parameters=True,
-        connect_args={
-            "connect_timeout": 3,
-            "application_name": f"samtal-{service}",
-            # Override the URL's `options`, which PgBouncer refuses. `configure` sets them instead.
-            "options": "",
-        },
-    )
-    settings = url_options(url) | SESSION_SETTINGS
-
-    @event.listens_for(engine, "connect", insert=True)
-    def configure(connection: DBAPIConnection, _record: object) -> None:
-        connection.cursor().execute(
-            "SELECT set_config(key, value, false) FROM json_each_text(%s)", [json.dumps(settings)]
-        )
-        connection.commit()
-
-    event.listen(engine, "handle_error", _disconnect_if_read_only, retval=True)
-    return engine
-
-
-def _disconnect_if_read_only(context: ExceptionContext) -> OperationalError | None:
-    """Treat a read-only server as a lost connection, so we reconnect after a failover."""
-    error = context.original_exception
-    if getattr(error, "pgcode", None) != READ_ONLY_SQLSTATE:
-        return None
-    context.is_disconnect = True
-    return OperationalError("The database takes no writes.", None, error)
-
-
-def url_options(url: str) -> dict[str, str]:
-    """Return the settings in a database URL's `options`, which are written as `-c name=value`."""
-    options = " ".join(make_url(url).normalized_query.get("options", ()))
-    return dict(re.findall(r"(?:-c\s*|--)([\w.]+)=(\S*)", options))
-
-
-def _sqlite_engine(url: str) -> Engine:
-    engine = create_engine(url, hide_parameters=True)
-    event.listen(engine, "before_cursor_execute", _yield_on_sqlite)
-    event.listen(engine, "connect", _restrict_sqlite_file)
-    event.listen(engine, "connect", _prepare_sqlite)
-    event.listen(engine, "begin", _begin_sqlite)
-    return engine
-
-
-def _restrict_sqlite_file(connection: sqlite3.Connection, _record: object) -> None:
-    """Make the database file readable only by its owner.
-
-    SQLite creates the write-ahead log with the same mode.
-    """
-    [(_, _, file)] = connection.execute("PRAGMA database_list")
-    # Only the owner can change the mode, and a database in memory has no file.
-    if file and os.access(file, os.W_OK) and Path(file).stat().st_uid == os.getuid():
-        Path(file).chmod(0o600)
-
-
-def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
-    connection.isolation_level = None  # `_begin_sqlite` begins the transactions.
-    cursor = connection.cursor()
-    # With FULL, a commit survives a power failure. Bulk inserts would spill to temporary files.
-    for pragma in ("busy_timeout=5000", "synchronous=FULL", "foreign_keys=ON", "temp_store=MEMORY"):
-        cursor.execute(f"PRAGMA {pragma}")
-    cursor.execute("PRAGMA secure_delete=ON")  # Otherwise deleted rows stay in free pages.
-    _enable_wal(cursor)
-    cursor.execute(f"PRAGMA mmap_size={SQLITE_MMAP_BYTES}")
-    cursor.close()
-
-
-def _skip_sync(connection: sqlite3.Connection, _record: object) -> None:
-    """Skip the fsync at each commit. A power failure can then undo the latest commits."""
-    connection.execute("PRAGMA synchronous=NORMAL")
-
-
-def _enable_wal(cursor: DBAPICursor) -> None:
-    """Enable the write-ahead log, retrying while another process is enabling it.
-
-    The retry is needed because this pragma ignores SQLite's busy timeout.
-    """
-    while True:
-        try:
-            cursor.execute("PRAGMA journal_mode=WAL")
-        except sqlite3.OperationalError as error:
-            if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
-                raise
-            cursor.execute("BEGIN EXCLUSIVE")  # Raises after the busy timeout.
-            cursor.execute("ROLLBACK")
-        else:
-            return
-
-
-def _begin_sqlite(connection: Connection) -> None:
-    writing = connection.get_execution_options().get("writing", False)
-    connection.exec_driver_sql("BEGIN IMMEDIATE" if writing else "BEGIN")
-
-
-def _yield_on_sqlite(connection: Connection, *_statement: object) -> None:
-    """Let other green threads run between SQLite statements, as they do on PostgreSQL."""
-    if time.monotonic() > connection.info.get("yield_at", 0):
-        time.sleep(0)
-        connection.info["yield_at"] = time.monotonic() + SQLITE_SLICE_SECONDS
+    def _writes_despite_shortage(self, session: Session) -> bool:
+        """Whether the disk was full, and this transaction has changes, which need space."""
+        if self.shortage is None:
+            return False
+        session.flush()
+        return not session.info.get(UNCHANGED) and has_written(session)

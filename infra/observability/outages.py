@@ -10,8 +10,8 @@ other work still fails. For example, somebody locks a table that only one job us
     10:00:01  A request succeeds. Nothing is logged, because the job is still awaited.
     10:00:30  The job succeeds.   `outage_ended` is logged.
 
-`Recovery` lists which success a failure needs. The outage ends at the first success after which
-none of its failures needs more.
+`FailedWork` decides when an outage is over, and `Dependency` logs it. The functions at the end,
+such as `database(service)`, return the one `Dependency` for each thing that a service needs.
 """
 
 import math
@@ -29,7 +29,7 @@ from psycopg2.errors import DeadlockDetected, LockNotAvailable, ReadOnlySqlTrans
 
 from infra.config import is_external
 from infra.database import DATABASE_ERRORS
-from infra.database.engine import Shortage
+from infra.database.disk_space import Shortage
 from infra.observability.error_text import summary
 from infra.observability.remedies import DISCONNECTED, STOPPED, is_compose, start_command
 
@@ -63,14 +63,56 @@ UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which looks for the cause of `error
 
 
 class Recovery(Enum):
-    """Which success shows that a failure is over. That of the failed reporter always does."""
+    """Which success shows that a failure is over."""
 
     SAME_WORK = auto()
-    """No other success does."""
+    """Only a success of the reporter that failed."""
     SAME_WORK_OR_EXPIRY = auto()
-    """After EXPIRY_SECONDS, the outage stops waiting for that work, and any success does."""
+    """A success of the reporter that failed, or any success after EXPIRY_SECONDS."""
     ANY_WORK = auto()
-    """After SETTLE_SECONDS, any success does."""
+    """A success of the reporter that failed, or any success after SETTLE_SECONDS."""
+
+
+class FailedWork:
+    """The reporters whose failures keep an outage open, each until a `time.monotonic()`."""
+
+    def __init__(self) -> None:
+        self.awaited_until: dict[Hashable, float] = {}
+        """The reporters that must themselves succeed, because they may still be failing."""
+        self.settling_until: dict[Hashable, float] = {}
+        """The reporters with an ANY_WORK failure, which only delays the end of the outage."""
+
+    def add(self, reporter: Hashable, recovery: Recovery, now: float) -> None:
+        match recovery:
+            case Recovery.SAME_WORK:
+                self.awaited_until[reporter] = math.inf
+            case Recovery.SAME_WORK_OR_EXPIRY:
+                self.awaited_until[reporter] = now + EXPIRY_SECONDS
+            case Recovery.ANY_WORK:
+                self.settling_until[reporter] = now + SETTLE_SECONDS
+
+    def remove(self, reporter: Hashable) -> None:
+        # Two tries without a reporter may be different work, so one cannot clear the other.
+        if reporter is not None:
+            self.awaited_until.pop(reporter, None)
+            self.settling_until.pop(reporter, None)
+
+    def is_any_awaited(self, now: float) -> bool:
+        return any(now < until for until in self.awaited_until.values())
+
+    def is_any_settling(self, now: float) -> bool:
+        return any(now < until for until in self.settling_until.values())
+
+
+@dataclass
+class Timeline:
+    """The times of one outage, according to `time.monotonic()`."""
+
+    started_at: float = 0.0
+    last_failed_at: float = 0.0
+    remind_at: float = 0.0
+    recovered_at: float | None = None
+    """When work began to succeed again, if no failure has followed."""
 
 
 @dataclass(frozen=True)
@@ -90,9 +132,11 @@ class Outage:
 class Dependency:
     """Tracks and logs the outages of something that a service needs, such as its database.
 
-    `causes` are this dependency's own dependencies. While one of them is down, this dependency's
-    failures are not logged. The operator is told `if_stopped` if the connection was refused, and
-    `otherwise` after any other error.
+    Each log line has a *remedy*, which tells the operator what to do. It is `if_stopped` if the
+    connection was refused, and `otherwise` after any other error.
+
+    While one of the `causes` is down, failures are not logged. For example, calls to a service fail
+    whenever the broker is down, and then only the broker's outage is worth logging.
     """
 
     def __init__(
@@ -108,20 +152,12 @@ class Dependency:
         self._otherwise = otherwise
         self._fields = {"service": service, "down": name}
         self._lock = Lock()
-        # All times are values of `time.monotonic()`.
-        self._awaited_until: dict[Hashable, float] = {}
-        """For each failed reporter whose own success is needed, when we stop waiting for it."""
-        self._settling_until: dict[Hashable, float] = {}
-        """For each reporter with an ANY_WORK failure, when its SETTLE_SECONDS are over."""
+        self._failed_work = FailedWork()
+        self._times = Timeline()
         self._diagnosis: dict[str, str] = {}
         """The latest failure's `error` and `remedy`."""
         self._known_remedies: set[str] = set()
         """The remedies that would tell the operator nothing new about this outage."""
-        self._started_at = 0.0
-        self._last_failed_at = 0.0
-        self._remind_at = 0.0
-        self._recovered_at: float | None = None
-        """When work succeeded again, with no reporter awaited. None if a failure has followed."""
 
     @property
     def is_down(self) -> bool:
@@ -143,7 +179,9 @@ class Dependency:
             now = time.monotonic()
             remedy = self._remedy_for(error)
             self._diagnosis = {"remedy": remedy, "error": _describe(error)}
-            self._remember_failure(self._recovery_from(error, reporter), reporter, now)
+            self._failed_work.add(reporter, self._recovery_from(error, reporter), now)
+            self._times.last_failed_at = now
+            self._times.recovered_at = None
             if not self.is_down:
                 self._start_outage(now)
             elif remedy not in self._known_remedies:
@@ -154,18 +192,16 @@ class Dependency:
     def succeeded(self, reporter: Hashable = None) -> None:
         """Record a success, and end the outage unless another reporter's failure keeps it open."""
         with self._lock:
-            if reporter is not None:
-                self._awaited_until.pop(reporter, None)
-                self._settling_until.pop(reporter, None)
+            self._failed_work.remove(reporter)
             now = time.monotonic()
-            is_work_awaited = any(now < until for until in self._awaited_until.values())
-            if not self.is_down or is_work_awaited:
+            if not self.is_down or self._failed_work.is_any_awaited(now):
                 return
-            if self._recovered_at is None:
-                self._recovered_at = now
-            is_settling = any(now < until for until in self._settling_until.values())
-            if not is_settling:
-                self._end_outage(seconds=round(self._recovered_at - self._started_at, 1))
+            if self._times.recovered_at is None:
+                self._times.recovered_at = now
+            if self._failed_work.is_any_settling(now):
+                return
+            # The time spent waiting for further failures does not count as part of the outage.
+            self._end_outage(seconds=round(self._times.recovered_at - self._times.started_at, 1))
 
     def succeeded_if_awaited(self, reporter: Hashable) -> None:
         """Record a success only if the outage awaits `reporter`.
@@ -173,7 +209,7 @@ class Dependency:
         This is for work that may not have used the dependency at all. For example, a route that
         runs no query says nothing about the database.
         """
-        if reporter in self._awaited_until:
+        if reporter in self._failed_work.awaited_until:
             self.succeeded(reporter)
 
     def describe_for(self, service: str) -> Outage | None:
@@ -182,37 +218,26 @@ class Dependency:
         If nothing has failed for a while, the dependency may be back although nothing has used it.
         """
         now = time.monotonic()
-        has_failed_recently = now - self._last_failed_at < RECENT_FAILURE_SECONDS
+        has_failed_recently = now - self._times.last_failed_at < RECENT_FAILURE_SECONDS
         if self._fields["service"] != service or not has_failed_recently:
             return None
         return Outage(
             self._fields["down"],
             **self._diagnosis,
-            seconds=int(now - self._started_at),
-            is_lasting=self._last_failed_at - self._started_at >= LASTING_SECONDS,
+            seconds=int(now - self._times.started_at),
+            is_lasting=self._times.last_failed_at - self._times.started_at >= LASTING_SECONDS,
         )
 
     def remind(self) -> None:
         with self._lock:
             now = time.monotonic()
-            if self.is_down and now >= self._remind_at and not self._is_cause_down():
+            if self.is_down and now >= self._times.remind_at and not self._is_cause_down():
                 self._log_reminder(now)
-
-    def _remember_failure(self, recovery: Recovery, reporter: Hashable, now: float) -> None:
-        self._last_failed_at = now
-        self._recovered_at = None
-        match recovery:
-            case Recovery.SAME_WORK:
-                self._awaited_until[reporter] = math.inf
-            case Recovery.SAME_WORK_OR_EXPIRY:
-                self._awaited_until[reporter] = now + EXPIRY_SECONDS
-            case Recovery.ANY_WORK:
-                self._settling_until[reporter] = now + SETTLE_SECONDS
 
     def _start_outage(self, now: float) -> None:
         _down.add(self)
-        self._started_at = now
-        self._remind_at = now + REMINDER_INTERVAL_SECONDS
+        self._times.started_at = now
+        self._times.remind_at = now + REMINDER_INTERVAL_SECONDS
         # These two remedies name no cause, so they never deserve an extra line in the log.
         self._known_remedies = {self._otherwise, STARTING_REMEDY}
         if self._diagnosis["remedy"] == STARTING_REMEDY:
@@ -223,8 +248,8 @@ class Dependency:
     def _end_outage(self, seconds: float) -> None:
         _down.remove(self)
         # A reporter that is still listed has not succeeded. We only stopped waiting for it.
-        has_expired = bool(self._awaited_until)
-        self._awaited_until.clear()
+        has_expired = bool(self._failed_work.awaited_until)
+        self._failed_work.awaited_until.clear()
         if has_expired:
             log.info("outage_expired", **self._fields, seconds=seconds)
         else:
@@ -232,8 +257,8 @@ class Dependency:
             log.info("outage_ended", **self._fields, remedy=remedy, seconds=seconds)
 
     def _log_reminder(self, now: float) -> None:
-        self._remind_at = now + REMINDER_INTERVAL_SECONDS
-        seconds = round(now - self._started_at, 1)
+        self._times.remind_at = now + REMINDER_INTERVAL_SECONDS
+        seconds = round(now - self._times.started_at, 1)
         log.warning("outage_continued", **self._fields, **self._diagnosis, seconds=seconds)
 
     def _is_cause_down(self) -> bool:
@@ -283,6 +308,8 @@ class Startup:
 
 
 _down: set[Dependency] = set()
+"""The dependencies that have an outage now, for all services in this process."""
+
 _startup = Startup()
 
 

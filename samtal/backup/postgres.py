@@ -15,7 +15,7 @@ from psycopg2.extensions import make_dsn, parse_dsn
 from sqlalchemy import Connection, text
 
 from infra.config import Config
-from infra.database.engine import url_options
+from infra.database.postgresql_engine import url_options
 from samtal.installation.migrate import open_database
 from services.metrics.rebuilds import shadow_database
 

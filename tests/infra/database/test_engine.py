@@ -15,7 +15,7 @@ from sqlalchemy import event, text
 from sqlalchemy.exc import OperationalError
 
 from infra.database import DATABASE_ERRORS, Database
-from infra.database.engine import MAX_TRANSACTIONS
+from infra.database.postgresql_engine import MAX_TRANSACTIONS
 from tests.servers import PostgresServer
 
 OWN = text("SELECT pg_backend_pid()")
@@ -109,7 +109,7 @@ def test_sqlite_transaction_does_not_yield_until_time_slice_ends(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clock = Mock(**{"monotonic.return_value": 1.0})
-    monkeypatch.setattr("infra.database.engine.time", clock)
+    monkeypatch.setattr("infra.database.sqlite_engine.time", clock)
     database = Database(f"sqlite:///{tmp_path}/long.db", "campaign")
     with closing(database), database.transaction() as session:
         # The connection's first statement yields, and starts the first slice.

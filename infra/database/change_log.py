@@ -48,9 +48,12 @@ _WRITE_CURSORS = "write_cursors"
 class ActorMixin:
     """Mixin for rows that record who performed an action.
 
-    `who` and `who_unit` are the subject and the unit of the access token. For a person, `who` is
-    the member id, and `who_roles` is the token's roles, separated by spaces, or
-    PERSON_WITHOUT_ROLES. For a system, `who` is its name, and `who_roles` is SYSTEM_ROLES.
+    `who` and `who_unit` are the subject and the unit of the access token. For example:
+
+                                    who            who_roles          who_unit
+        an officer                  her member id  "chair secretary"  "1280"
+        the same, without roles     her member id  ""                 "1280"
+        the fee system              "fees"         NULL               "SE"
     """
 
     who: Mapped[str] = mapped_column(Text)
@@ -129,19 +132,22 @@ def recording(action: Action | None) -> Iterator[None]:
 
 
 @contextmanager
-def on_behalf_of(session: Session, operation: str, request: ActorMixin | None) -> Iterator[None]:
+def on_behalf_of(session: Session, operation: str, asked_by: ActorMixin | None) -> Iterator[None]:
     """In a job, attribute the block's `record_effects` to the officer who asked for the work.
 
-    `request` is a row that says who asked, such as an uploaded import, and `operation` names the
-    route that they called. Without such a row, the membership service is named as the author.
+    For example, an officer calls the route `apply_import`, and a job later changes the
+    memberships. The job passes that `operation`, and the upload's row as `asked_by`.
     """
-    who = request.who if request else "service:membership"
-    unit = request.who_unit if request else None
-    is_person = request is not None and request.actor_id is not None
+    if asked_by is None:
+        action = Action(operation, "service:membership", who_unit=None, is_person=False)
+    else:
+        is_person = asked_by.actor_id is not None
+        action = Action(operation, asked_by.who, asked_by.who_unit, is_person)
+    action.needs_entry = False
     # Membership calls `record_effects` whenever the session flushes. The two flushes ensure that
     # the action gets exactly the changes that were made in the block.
     session.flush()
-    with recording(Action(operation, who, unit, is_person, needs_entry=False)):
+    with recording(action):
         yield
         session.flush()
 
@@ -149,7 +155,11 @@ def on_behalf_of(session: Session, operation: str, request: ActorMixin | None) -
 def record_effects(session: Session, effects: Iterable[tuple[str | None, str | None, str]]) -> None:
     """Add an entry for each (record, effect, unit), if an action is being recorded.
 
-    The entries have the action's operation and author, and are never routine.
+    For example, `(member_id, "member_renamed", "1280")` says what a request did to a member. The
+    entry has the action's operation and author, and is never routine.
+
+    An entry about the action's own record replaces the action's entry, which would say less. The
+    record of a batch is None, so its entry is replaced if it adds `(None, None, unit)` for a unit.
     """
     action = _ACTION.get()
     if action is None:
@@ -158,8 +168,6 @@ def record_effects(session: Session, effects: Iterable[tuple[str | None, str | N
     for record, effect, unit in effects:
         about = {"record": record, "effect": effect, "unit": unit, "is_routine": False}
         entries.append({**action.as_entry(), **about, "id": new_id()})
-        # The action's own entry would repeat this one with less detail. That also holds if neither
-        # names a record, as when a batch request adds an entry for each of its units.
         if record == action.record:
             action.needs_entry = False
     insert_all(session, ChangeEntry, entries)

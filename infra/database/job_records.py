@@ -51,37 +51,41 @@ class JobRecords:
         """When each skipped record is to be retried, according to `time.monotonic()`."""
         self.batch_size: int | None = None
         """The most records that `take_batch` returns, or None for all that its query finds."""
-        self.is_shortened = False
-        """Whether `take_batch` held records back, so that the job must be called again."""
+        self.has_held_back = False
+        """Whether `batch_size` made `take_batch` leave records for the next call."""
 
     def run(self, call: Callable[[], bool]) -> Iterator[Exception | None]:
         """Call a job until it has no more work, which `call` reports by returning False.
 
-        This yields after every call, so that the timer can stop between two calls. The value is
-        the error if the call led to a record being skipped, and otherwise None.
+        This yields after every call, so that the timer can stop between two calls. In the module's
+        example, it yields B's error after the fifth call, for the log, and None after the others.
 
         Raises an error that no record can be blamed for.
         """
-        self.skipped = {key: at for key, at in self.skipped.items() if at > time.monotonic()}
+        self._release_due_records()
         self.batch_size = None
         has_more = True
         while has_more:
             self.in_hand = set()
-            self.is_shortened = False
+            self.has_held_back = False
             try:
-                has_more = call() or self.is_shortened
+                has_more = call() or self.has_held_back
             except Exception as error:
                 if is_outage(error) or not self._can_blame_a_record():
                     raise
+                has_failed_alone = len(self.in_hand) == 1
                 self.batch_size = max(len(self.in_hand) // 2, 1)
-                if len(self.in_hand) > 1:
-                    yield None
-                else:
+                if has_failed_alone:
                     self.skipped[self.in_hand.pop()] = time.monotonic() + RETRY_SECONDS
-                    yield error
+                yield error if has_failed_alone else None
             else:
                 self._grow_batch()
                 yield None
+
+    def _release_due_records(self) -> None:
+        """Stop skipping the records whose time for a retry has come."""
+        now = time.monotonic()
+        self.skipped = {key: retry_at for key, retry_at in self.skipped.items() if retry_at > now}
 
     def _can_blame_a_record(self) -> bool:
         # There is no suspect if the job had taken no record, or only records already skipped.
@@ -89,11 +93,10 @@ class JobRecords:
         return bool(suspects) and len(self.skipped) < MAX_SKIPPED
 
     def _grow_batch(self) -> None:
-        """After a success, double the batch size. Remove the limit once it holds nothing back."""
-        if self.is_shortened and self.batch_size is not None:
-            self.batch_size *= 2
-        else:
-            self.batch_size = None
+        """After a success, double the limit, or remove it if it no longer holds records back."""
+        if self.batch_size is None:
+            return
+        self.batch_size = self.batch_size * 2 if self.has_held_back else None
 
 
 CURRENT: ContextVar[JobRecords | None] = ContextVar("job_records", default=None)
@@ -110,7 +113,9 @@ def take_batch(session: Session, query: Select[Record], *, id_column: Column) ->
     query_with_ids = query.add_columns(id_column).where(not_skipped_condition(id_column))
     found = session.execute(query_with_ids).all()
     rows = found[: records.batch_size]
-    records.is_shortened |= len(rows) < len(found)
+    if len(rows) < len(found):
+        records.has_held_back = True
+    # If a job's second query finds nothing, the records of its first query remain the suspects.
     if rows:
         records.in_hand = {(str(id_column), value) for _, value in rows}
     return [record for record, _ in rows]

@@ -68,7 +68,8 @@ REMOVAL_EVENTS = {
 }
 """The event types that can remove a right or a consent, or erase a person.
 
-`discard` keeps those that can be decoded, because no later event would repeat the removal.
+The operator cannot discard them. For example, if `role_ended` were discarded, this service would
+believe for good that the member has the role, because no later event repeats the removal.
 """
 
 _NAMESPACE = UUID("6f1f0f5e-8f0b-4c3e-9d7e-3a51d3a0c0de")
@@ -136,18 +137,9 @@ def store(
 
     An undecodable message is not retried.
     """
-    now = clock.now()
-    dead_letter = DeadLetter(
-        id=_id_of(subscription, body, has_type=bool(event_type)),
-        subscription=subscription,
-        type=event_type,
-        body=body,
-        error=_error_text(error),
-        attempts=1,
-        first_failed_at=now,
-        failed_at=now,
-        retry_at=None if isinstance(error, DecodeError) else now + RETRY_DELAYS[0],
-    )
+    dead_letter = _new_dead_letter(subscription, body, event_type, _error_text(error))
+    if not isinstance(error, DecodeError):
+        dead_letter.retry_at = dead_letter.failed_at + RETRY_DELAYS[0]
     return dead_letter if insert_ignore(session, DeadLetter, [dead_letter]) else None
 
 
@@ -157,15 +149,30 @@ def store_suspect(session: Session, subscription: str, body: bytes, event_type: 
     If the handler succeeds, it deletes the dead letter. If the process crashes, the dead letter
     remains, with no retry that would crash the next process too.
     """
-    # The dead letter may exist already, so its error and retry are set in a second step.
-    placeholder_error = RuntimeError()
-    store(session, subscription, body, placeholder_error, event_type)
-    dead_letter_id = _id_of(subscription, body, has_type=True)
     error = "The process ended several times while it was handling this event and others."
-    session.execute(
-        update(DeadLetter).filter_by(id=dead_letter_id).values(error=error, retry_at=None)
+    suspect = _new_dead_letter(subscription, body, event_type, error)
+    insert_ignore(session, DeadLetter, [suspect])
+    # If the event was a dead letter already, its scheduled retry must be cancelled.
+    session.execute(update(DeadLetter).filter_by(id=suspect.id).values(error=error, retry_at=None))
+    return suspect.id
+
+
+def _new_dead_letter(
+    subscription: str, body: bytes, event_type: str | None, error: str
+) -> DeadLetter:
+    """Build the dead letter for a message's first failure, with no retry scheduled."""
+    now = clock.now()
+    return DeadLetter(
+        id=_id_of(subscription, body, has_type=bool(event_type)),
+        subscription=subscription,
+        type=event_type,
+        body=body,
+        error=error,
+        attempts=1,
+        first_failed_at=now,
+        failed_at=now,
+        retry_at=None,
     )
-    return dead_letter_id
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
@@ -204,6 +211,7 @@ def lock(session: Session, dead_letter_id: UUID, *, only_if_due: bool) -> DeadLe
 def record_failure(dead_letter: DeadLetter, error: Exception) -> None:
     """Record a failed retry and schedule the next one, if any retries remain."""
     now = clock.now()
+    # After attempt 1, `store` used the first delay. Attempt 2 is followed by the second, and so on.
     can_retry = dead_letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError)
     dead_letter.retry_at = now + RETRY_DELAYS[dead_letter.attempts] if can_retry else None
     dead_letter.attempts += 1
@@ -236,22 +244,28 @@ def discard(
     `read_message` is `Subscription.read`. It takes a body and its type, and returns an Event if
     the subscription can decode the message.
     """
-    query = select(DeadLetter.id).where(*_conditions(subscription, selection))
-    selected_ids = session.scalars(query.order_by(DeadLetter.id).with_for_update()).all()
-    removals = query.add_columns(DeadLetter.body, DeadLetter.type)
-    # A removal that cannot be decoded can never take effect, so it may go. Decode it again instead
-    # of trusting its stored error, because a newer release may understand it.
-    kept_ids = {
-        row.id
-        for row in session.execute(removals.where(DeadLetter.type.in_(REMOVAL_EVENTS)))
-        if isinstance(read_message(row.body, row.type), Event)
-    }
+    conditions = _conditions(subscription, selection)
+    query = select(DeadLetter.id).where(*conditions).order_by(DeadLetter.id)
+    selected_ids = session.scalars(query.with_for_update()).all()
+    kept_ids = _decodable_removals(session, conditions, read_message)
     discarded_ids = [selected_id for selected_id in selected_ids if selected_id not in kept_ids]
     events = _delete(session, discarded_ids)
     # Mark all events in one call, so locks are taken in the same order as in event handling.
     inbox.mark_processed(session, subscription, events)
     correlation_ids = [event.correlation_id for event in events]
     return DiscardOutcome(len(discarded_ids), len(kept_ids), correlation_ids)
+
+
+def _decodable_removals(
+    session: Session,
+    conditions: Sequence[ColumnElement[bool]],
+    read_message: Callable[[bytes, str], object],
+) -> set[UUID]:
+    """Return the ids of the REMOVAL_EVENTS that a retry could handle, since they can be decoded."""
+    query = select(DeadLetter.id, DeadLetter.body, DeadLetter.type).where(*conditions)
+    removals = session.execute(query.where(DeadLetter.type.in_(REMOVAL_EVENTS)))
+    # Decode again instead of trusting the stored error, because a newer release may understand it.
+    return {row.id for row in removals if isinstance(read_message(row.body, row.type), Event)}
 
 
 def _delete(session: Session, ids: Sequence[UUID]) -> list[Event[Any]]:

@@ -31,10 +31,10 @@ class Reading(NamedTuple):
 
 
 class FeedProgress:
-    """Lets requests wait until this service has handled another service's events.
+    """How far this service has come with the events of `source`, for all waiting requests.
 
-    One background thread at a time checks the progress for all waiting requests, so a feed that
-    does not answer cannot extend the wait.
+    A waiting request starts a *poll* unless one is running. The poll reads the feed's end and moves
+    `_handled_before` forward, in a thread of its own, so that a silent feed cannot extend the wait.
     """
 
     def __init__(self, lag_report: LagReport, source: str) -> None:
@@ -42,14 +42,14 @@ class FeedProgress:
         self._source = source
         self._readings: deque[Reading] = deque(maxlen=100)
         """The recent readings, oldest first."""
-        self._handled = 0
+        self._handled_position = 0
         """The position up to which all events are known to be handled."""
-        self._current_at = float("-inf")
-        """The time up to which all of the source service's events are known to be handled."""
+        self._handled_before = float("-inf")
+        """All events that the source committed before this `time.monotonic()` are handled."""
         self._waiting = 0
-        self._measured = Signal()
-        """Set while no thread is measuring, so that one waiting request starts the next."""
-        self._measured.set()
+        self._poll_finished = Signal()
+        """Set when the latest poll has ended. Each poll gets a new signal."""
+        self._poll_finished.set()
 
     def wait(self, since: float, seconds: float) -> bool:
         """Wait until all events committed before `since` are handled, and return whether they are.
@@ -59,22 +59,25 @@ class FeedProgress:
         deadline = time.monotonic() + seconds
         if not self._waiting:
             # Start again from the stored cursor, since a failover can undo the handling of events.
-            self._handled = 0
+            self._handled_position = 0
         self._waiting += 1
         has_room = self._waiting <= MAX_WAITING
         try:
-            while has_room and self._current_at < since and time.monotonic() < deadline:
-                if self._measured.is_set():
-                    self._measured = Signal()
-                    Thread(target=self._poll, daemon=True).start()
-                self._measured.wait(deadline - time.monotonic())
+            while has_room and self._handled_before < since and time.monotonic() < deadline:
+                self._start_poll_unless_running()
+                self._poll_finished.wait(deadline - time.monotonic())
         finally:
             self._waiting -= 1
-        return self._current_at >= since
+        return self._handled_before >= since
 
     def has_read_feed(self, since: float) -> bool:
         """Return whether the source's feed has answered after `since`, a monotonic time."""
         return bool(self._readings) and self._readings[-1].asked_at >= since
+
+    def _start_poll_unless_running(self) -> None:
+        if self._poll_finished.is_set():
+            self._poll_finished = Signal()
+            Thread(target=self._poll, daemon=True).start()
 
     def _poll(self) -> None:
         started = time.monotonic()
@@ -82,27 +85,36 @@ class FeedProgress:
             # Outages are logged elsewhere. ValueError and KeyError mean another program answered.
             with suppress(OSError, ValueError, KeyError, AheadOfFeed, *DATABASE_ERRORS):
                 self._measure(started)
-            if self._current_at < started:
+            if self._handled_before < started:
                 time.sleep(POLL_INTERVAL_SECONDS)
         finally:
-            self._measured.set()
+            self._poll_finished.set()
 
     def _measure(self, now: float) -> None:
         page = self._lag_report.feeds[self._source].read(END_OF_FEED, 1)
         if self._readings and self._readings[-1].page.epoch != page.epoch:
             # Positions are not comparable across epochs.
             self._readings.clear()
-            self._handled = 0
+            self._handled_position = 0
         self._readings.append(Reading(now, page))
-        self._handled = self._lag_report.handled_until(self._source, page, self._handled)
-        # A reading of head 120 with 2 pending events, still in the outbox, is not covered once 122
-        # is handled: later events may take 121 and 122 in the same batch. It is covered once we
-        # have seen a head of at least 122, such as 125, and have handled everything up to that.
+        self._handled_position = self._lag_report.handled_until(
+            self._source, page, self._handled_position
+        )
+        self._note_covered_readings()
+
+    def _note_covered_readings(self) -> None:
+        """Move `_handled_before` to the latest reading whose events have all been handled.
+
+        Suppose that a reading has the head 120, and 2 events pending in the outbox. The relay may
+        move them in one batch with 3 newer events, and they can get any of the positions 121 to
+        125. Having handled 122 thus proves nothing. A head is always the end of a batch, however,
+        so it is enough to have handled everything up to a head of at least 122, here 125.
+        """
         heads = [reading.page.head for reading in self._readings]
-        handled_heads = [head for head in heads if head <= self._handled]
+        handled_heads = [head for head in heads if head <= self._handled_position]
         if not handled_heads:
             return
         highest_handled_head = max(handled_heads)
         for reading in self._readings:
             if reading.page.head + reading.page.pending <= highest_handled_head:
-                self._current_at = max(self._current_at, reading.asked_at)
+                self._handled_before = max(self._handled_before, reading.asked_at)

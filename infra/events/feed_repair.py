@@ -52,9 +52,6 @@ GRACE_SECONDS = 8.0
 SUSPECT_ATTEMPTS = 3
 """After this many processes have ended during a repair, an event is suspected of crashing them."""
 
-HANDLE_NOTHING = 0
-"""A `handle_until` below the first position, with which the cursor only looks for a gap."""
-
 NEVER = -math.inf
 """The time of the last check if there has been none, which makes a check due at once."""
 
@@ -63,6 +60,35 @@ class WatchedGap(NamedTuple):
     gap: Gap
     found_at: float
     """When the gap was first seen, according to `time.monotonic()`."""
+
+
+class RepairAttempts:
+    """Counts the processes that have begun a feed's current repair, in the cursor's `attempts`.
+
+    A finished repair resets the count, so it exceeds 1 only if a process has ended during a repair.
+    """
+
+    def __init__(self, subscription: Subscription) -> None:
+        self._database = subscription.database
+        self._update_cursors = update(Cursor).filter_by(subscription=subscription.name)
+        self._own_attempts: dict[str, int] = {}
+        """This process's number, for each source whose repair it has begun but not finished."""
+
+    def begin(self, source: str) -> int:
+        """Return this process's number. Trying again after an outage keeps the same number."""
+        if source not in self._own_attempts:
+            cursor = self._update_cursors.filter_by(source=source)
+            increment = cursor.values(attempts=Cursor.attempts + 1).returning(Cursor.attempts)
+            with self._database.transaction() as session:
+                stored_attempts = session.scalar(increment)
+            # A cursor that has not been stored yet has no row to count in.
+            self._own_attempts[source] = 1 if stored_attempts is None else stored_attempts
+        return self._own_attempts[source]
+
+    def finish(self, source: str) -> None:
+        with self._database.transaction() as session:
+            session.execute(self._update_cursors.filter_by(source=source).values(attempts=0))
+        del self._own_attempts[source]
 
 
 class FeedRepair:
@@ -75,8 +101,7 @@ class FeedRepair:
         self._losses = LossFinder(subscription, feeds)
         self._gaps: dict[str, WatchedGap] = {}
         """The current gap in each source's feed."""
-        self._attempts: dict[str, int] = {}
-        """For each source with an unfinished repair, which attempt this process is making."""
+        self._attempts = RepairAttempts(subscription)
         self._checked_at = NEVER
         self._signal = Signal()
         self._stopping = False
@@ -91,21 +116,19 @@ class FeedRepair:
 
     def run(self) -> None:
         """Catch up when woken, and check the feeds regularly, until stopped."""
-        must_catch_up = False
+        is_round_unfinished = False
         while True:
-            seconds = CATCH_UP_RETRY_SECONDS if must_catch_up else CHECK_INTERVAL_SECONDS
+            seconds = CATCH_UP_RETRY_SECONDS if is_round_unfinished else CHECK_INTERVAL_SECONDS
             was_woken = self._signal.wait(seconds)
             if was_woken:
                 self._signal.clear()
-                must_catch_up = True
             if self._stopping:
                 return
-            if must_catch_up or self._is_check_due():
-                is_done = self._run_round()
-                must_catch_up = not is_done
+            if was_woken or is_round_unfinished or self._is_check_due():
+                is_round_unfinished = not self._run_round()
 
     def _run_round(self) -> bool:
-        """Catch up, and check the feeds if that is due. Return False to be called again soon."""
+        """Catch up, and check the feeds if that is due. Return whether the round was finished."""
         database = outages.database(self._database.service)
         try:
             has_caught_up = self.catch_up()
@@ -150,46 +173,36 @@ class FeedRepair:
 
     def _check_feed(self, source: str) -> None:
         """Move a cursor to its next gap, and repair the gap if the cursor has been stuck there."""
-        gap = self._advance(source, handle_until=HANDLE_NOTHING)
+        gap = self._move_to_gap(source)
         watched = self._gaps.get(source)
         if gap and watched and gap.position == watched.gap.position:
             if time.monotonic() - watched.found_at < GRACE_SECONDS:
                 return  # Keep waiting, counted from when the gap was first seen.
             # Events that were published since the gap was found may still be on their way, so
             # handle only those that were in the feed then.
-            gap = self._advance(source, handle_until=watched.gap.head)
+            gap = self._repair_until(source, watched.gap.head)
         if gap is None:
             self._gaps.pop(source, None)
         else:
             self._gaps[source] = WatchedGap(gap, found_at=time.monotonic())
 
-    def _advance(self, source: str, handle_until: int) -> Gap | None:
-        return self.reader.advance(source, self._is_running, self._repair, handle_until)
+    def _move_to_gap(self, source: str) -> Gap | None:
+        """Move the cursor past the events that are handled already, without handling any."""
+        return self._repair_until(source, position=0)  # Positions start at 1.
+
+    def _repair_until(self, source: str, position: int) -> Gap | None:
+        """Handle the unhandled events up to `position`, and return the next gap, if any."""
+        return self.reader.advance(source, self._is_running, self._repair, handle_until=position)
 
     def _repair(self, source: str, missed: Sequence[Entry]) -> None:
-        """Handle missed events, in such a way that none of them can crash the process for ever.
-
-        The cursor's `attempts` is raised before the repair and reset after it, so it grows only if
-        processes die in between. Once it is too high, the events are handled one by one.
-        """
-        update_cursor = update(Cursor).filter_by(
-            subscription=self._subscription.name, source=source
-        )
-        # A process counts only once. If it tries again after an outage, it has not crashed.
-        if source not in self._attempts:
-            increment = update_cursor.values(attempts=Cursor.attempts + 1)
-            with self._database.transaction() as session:
-                stored_attempts = session.scalar(increment.returning(Cursor.attempts))
-            # A cursor that has not been stored yet has no row to count in.
-            self._attempts[source] = 1 if stored_attempts is None else stored_attempts
-        if self._attempts[source] > SUSPECT_ATTEMPTS:
+        """Handle missed events together, or one by one if they seem to crash the process."""
+        attempt = self._attempts.begin(source)
+        if attempt > SUSPECT_ATTEMPTS:
             self._subscription.process_suspects(source, missed)
         else:
             handled = self._subscription.process_feed(source, missed)
             self._log_repair(source, handled)
-        with self._database.transaction() as session:
-            session.execute(update_cursor.values(attempts=0))
-        del self._attempts[source]
+        self._attempts.finish(source)
 
     def _log_repair(self, source: str, events: Sequence[Event[Any]]) -> None:
         about = {"subscription": self._subscription.name, "source": source}

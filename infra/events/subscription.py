@@ -13,38 +13,26 @@ import builtins
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
-from logging import INFO
 from typing import Any
 from uuid import UUID
 
-import structlog
 from marshmallow import ValidationError
 from sqlalchemy.orm import Session
 
 from infra.core.errors import DecodeError
 from infra.database import BACKGROUND, Database, is_outage
-from infra.events import dead_letters, inbox, spans
+from infra.events import dead_letters, handling_log, inbox, spans
+from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event, decode, routing_key, type_of
 from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
-from infra.localisation import clock
-from infra.observability import telemetry
-from infra.observability.correlation_ids import split_into_lines
-from infra.observability.error_text import summary
-
-log = structlog.get_logger(__name__)
 
 BATCH_SIZE = 12_000
 """The maximum number of messages handled in one transaction. Larger batches are faster."""
 
-MAX_LOGGED_AGE = timedelta(days=1)
-"""The maximum age of an event whose correlation id is logged when the event is handled."""
-
 SPOOFED = "the event did not come from the service that publishes its type"
 
-NO_TRUSTED_TYPE = ""
-"""A `sent_as` that matches no event type, so that even a valid message counts as spoofed."""
+MATCHES_NO_TYPE = ""
 
 Handle = Callable[[Session, list[Event[Any]]], None]
 ByType = dict[str, list[Event[Any]]]
@@ -114,17 +102,21 @@ class Subscription:
                 dead_letter_id = dead_letters.store_suspect(
                     session, self.name, entry.body, event_type
                 )
+            # A suspect is stored without a time for its retry, so it is never due.
             self._retry_one(dead_letter_id, only_if_due=False)
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:
         """Decode a message into an Event, or into an UndecodableMessage if it is invalid.
 
-        `sent_as` is the event type implied by the exchange or feed that delivered the message. A
-        body that claims a different type is treated as spoofed, and so as invalid.
+        `sent_as` is the event type implied by the exchange or feed that delivered the message. For
+        example, only campaign can publish to `campaign.events`, so a body from there that claims to
+        be `membership.role_started.v1` is *spoofed*, and counts as invalid. `sent_as` is None only
+        if the operator has put the message straight into the queue, and then any type is accepted.
         """
         try:
             event = decode(body, self._load)
         except DecodeError as error:
+            # The dead letter keeps the claimed type, so even an invalid message's claim is checked.
             claimed_type = error.event_type
             if claimed_type is not None and _is_other_type(claimed_type, sent_as):
                 return _spoofed(body)
@@ -158,7 +150,7 @@ class Subscription:
             with self.database.read_only() as session:
                 dead_letter_ids = dead_letters.due(session, self.name)
         for dead_letter_id in dead_letter_ids:
-            self._retry_one(dead_letter_id)
+            self._retry_one(dead_letter_id, only_if_due=True)
         return len(dead_letter_ids)
 
     def _load(self, event_type: str, data: Mapping[str, Any]) -> object:
@@ -190,7 +182,7 @@ class Subscription:
                 return []
             half = len(events) // 2
             return self._handle_or_split(events[:half]) + self._handle_or_split(events[half:])
-        self._record_handled(new, len(events), time.perf_counter() - started)
+        handling_log.record_batch(self.name, new, len(events), time.perf_counter() - started)
         return [event for events_of_type in new.values() for event in events_of_type]
 
     def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
@@ -207,65 +199,43 @@ class Subscription:
             handle(session, group)
         return by_type
 
-    def _record_handled(self, new: ByType, batch_size: int, seconds: float) -> None:
-        """Count and log a batch that has been committed.
-
-        Each type is logged with the correlation ids of its events, so that a request can be traced.
-        """
-        duplicates = batch_size - sum(map(len, new.values()))
-        telemetry.HANDLED.labels(self.name, "fresh").inc(batch_size - duplicates)
-        telemetry.HANDLED.labels(self.name, "duplicate").inc(duplicates)
-        if not log.is_enabled_for(INFO):
-            return
-        since = clock.rfc3339(clock.now() - MAX_LOGGED_AGE)
-        batch = {"subscription": self.name, "ms": round(seconds * 1000, 2)}
-        if duplicates:
-            log.info("duplicates_skipped", count=duplicates, **batch)
-        for event_type, events in new.items():
-            # An anonymous event has no correlation id, and the log must not say when it came.
-            if not any(event.correlation_id for event in events):
-                continue
-            recent_ids = [event.correlation_id for event in events if event.time >= since]
-            # A line has room for only so many ids. The lines' counts add up to `total`.
-            for count, ids in split_into_lines(recent_ids, total=len(events)):
-                log.info(
-                    "events_handled", type=event_type, count=count, **batch, correlation_ids=ids
-                )
-
     def _store_dead_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
         valid_type = dead_letters.valid_type(event_type)
         with self.database.transaction() as session:
             dead_letter = dead_letters.store(session, self.name, body, error, valid_type)
-        if dead_letter is None:
-            return
-        telemetry.DEAD_LETTERED.labels(self.name).inc()
-        log.warning(
-            "event_dead_lettered",
-            **dead_letter.log_fields(),
-            error=summary(error),
-            exc_info=None if isinstance(error, DecodeError) else error,
-        )
+        if dead_letter is not None:
+            handling_log.record_dead_letter(dead_letter, error)
 
-    def _retry_one(self, dead_letter_id: UUID, *, only_if_due: bool = True) -> None:
+    def _retry_one(self, dead_letter_id: UUID, *, only_if_due: bool) -> None:
+        """Handle a dead letter's event, and delete the dead letter in the same transaction.
+
+        With `only_if_due`, nothing happens if another replica has just retried it and failed.
+        """
         started = time.perf_counter()
         try:
             with self.database.transaction() as session:
                 dead_letter = dead_letters.lock(session, dead_letter_id, only_if_due=only_if_due)
                 if dead_letter is None:
                     return
-                # A dead letter without a type is invalid or spoofed, and must not pass on a retry.
-                message = self.read(dead_letter.body, dead_letter.type or NO_TRUSTED_TYPE)
-                if isinstance(message, UndecodableMessage):
-                    raise message.error
-                new = self._handle_new(session, [message])
+                event = self._decode_again(dead_letter)
+                new = self._handle_new(session, [event])
                 session.delete(dead_letter)
         except Exception as error:
             if is_outage(error):
                 raise
             self._record_failed_retry(dead_letter_id, error, only_if_due=only_if_due)
         else:
-            self._record_handled(new, 1, time.perf_counter() - started)
-            log.info("event_recovered", **dead_letter.log_fields())
+            handling_log.record_batch(self.name, new, 1, time.perf_counter() - started)
+            handling_log.record_recovery(dead_letter)
+
+    def _decode_again(self, dead_letter: DeadLetter) -> Event[Any]:
+        """Return a dead letter's event. Raises DecodeError if it is still invalid or spoofed."""
+        # A spoofed message is stored without a type. Passing that None would accept any type.
+        sent_as = dead_letter.type or MATCHES_NO_TYPE
+        message = self.read(dead_letter.body, sent_as)
+        if isinstance(message, UndecodableMessage):
+            raise message.error
+        return message
 
     def _record_failed_retry(
         self, dead_letter_id: UUID, error: Exception, *, only_if_due: bool
@@ -276,13 +246,7 @@ class Subscription:
             if dead_letter is None:
                 return
             dead_letters.record_failure(dead_letter, error)
-        log.warning(
-            "event_retry_failed",
-            **dead_letter.log_fields(),
-            error=summary(error),
-            attempts=dead_letter.attempts,
-            exhausted=dead_letter.exhausted,
-        )
+        handling_log.record_failed_retry(dead_letter, error)
 
 
 def _is_other_type(claimed_type: str, sent_as: str | None) -> bool:

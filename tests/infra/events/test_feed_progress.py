@@ -71,7 +71,7 @@ def test_events_after_the_arrival_are_not_awaited(
     earlier = publish_bodies(database, 1)
     arrival = time.monotonic()
     assert not progress.wait(arrival, SHORT_SECONDS)
-    assert progress._measured.wait(TIMEOUT_SECONDS)
+    assert progress._poll_finished.wait(TIMEOUT_SECONDS)
 
     publish_bodies(database, 2)
     handle_messages(fake_subscriber.subscription, earlier)

@@ -46,6 +46,8 @@ Nothing can be stored while the whole database is down, so such an outage is not
 
 
 class JobFault(Base):
+    """A job's current fault. All replicas share the row."""
+
     __tablename__ = "job_fault"
 
     job: Mapped[str] = mapped_column(Text, primary_key=True)
@@ -76,8 +78,8 @@ class JobMonitor(Provider):
 
     def setup(self) -> None:
         self._should_stop = Event()
-        self._all_well_at: float | None = None
-        """The `time.monotonic()` of the last look at the table, if no fault existed anywhere."""
+        self._resting_until = 0.0
+        """Until this `time.monotonic()`, the table is read only if a job here has a fault."""
         self._timers_by_job: dict[str, list[Timer]] = defaultdict(list)
         """A job has several timers if it is declared with `concurrency`."""
         for entrypoint in self.container.entrypoints:
@@ -111,6 +113,7 @@ class JobMonitor(Provider):
         if any(timer.is_stalled for timer in self._timers_by_job[job]):
             return JobStatus(job, "stalled")
         if stored is not None and stored.failed_at - stored.since >= PERSISTENT:
+            # A stalled job has raised nothing, so its stored error is empty.
             return JobStatus(job, stored.state, stored.error or None)
         return JobStatus(job, "well")
 
@@ -118,13 +121,18 @@ class JobMonitor(Provider):
         """Store this process's faults, and delete the stored faults that are over."""
         now = clock.now()
         own_faults = self._own_faults()
-        if not own_faults and self._was_all_well_recently():
+        if not own_faults and time.monotonic() < self._resting_until:
             return
         stored_faults = self._read_stored_faults()
-        if not own_faults and not stored_faults:
-            self._all_well_at = time.monotonic()
-            return
-        self._all_well_at = None
+        if own_faults or stored_faults:
+            self._resting_until = 0.0
+            self._update_table(own_faults, stored_faults, now)
+        else:
+            self._resting_until = time.monotonic() + RESTING_SECONDS
+
+    def _update_table(
+        self, own_faults: Mapping[str, Fault], stored_faults: Sequence[JobFault], now: datetime
+    ) -> None:
         with self.resources.database.transaction() as session:
             # This bookkeeping must not count as a write, or an idle service would keep polling.
             session.info[BACKGROUND] = True
@@ -143,11 +151,6 @@ class JobMonitor(Provider):
                 latest[job] = max(faults, key=lambda fault: fault.failed_at)
         return latest
 
-    def _was_all_well_recently(self) -> bool:
-        if self._all_well_at is None:
-            return False
-        return time.monotonic() - self._all_well_at < RESTING_SECONDS
-
     def _read_stored_faults(self) -> Sequence[JobFault]:
         query = select(JobFault).where(JobFault.job.in_(self._timers_by_job))
         with self.resources.database.read_only() as session:
@@ -157,7 +160,7 @@ class JobMonitor(Provider):
         """Delete an abandoned fault if the job has since succeeded here, or make the job due."""
         timer = self._timers_by_job[fault.job][0]  # All of a job's timers run the same method.
         if timer.succeeded_at and timer.succeeded_at > fault.renewed_at:
-            # Filtering on `renewed_at` spares a fault that another process has just renewed.
+            # Filtering on `renewed_at` spares a fault that has been renewed since we read it.
             session.execute(delete(JobFault).filter_by(job=fault.job, renewed_at=fault.renewed_at))
         else:
             timer.make_due()

@@ -66,6 +66,7 @@ class PathRow:
     def load(self, session: Session, request: Mapping[str, Any], *, lock: bool) -> Base:
         lock = lock and self.lockable
         if lock:
+            # A hook with which a model can take other locks first.
             self.model.before_lock(session)
         return get_row(session, self.model, request[self.variable], lock=lock)
 
@@ -88,6 +89,7 @@ class Arguments:
         self.locks_tree = LOCKED in get_args(hints.get("tree"))
         self.takes_session = "session" in self.parameter_names
         self.checks_unit = route.scope is not None and "unit" not in route.handler_authorises
+        # These two checks run at import, so a route that is declared wrongly stops the service.
         self._check_session()
         # The scope `ops` needs a party-wide token, which may access every row.
         if route.scope not in (None, "ops"):
@@ -124,38 +126,44 @@ class Arguments:
         return call
 
     def _call(self, service: Any, request: dict[str, Any]) -> Any:
+        """Authorise a request and run the method, while the change log records what it writes."""
+        values = dict(request)
         if "vault" in self.parameter_names:
             # Open the vault before the session, because the first call may start a transaction.
-            request["vault"] = service.open_vault()
-        units = self._units_to_check(request)
-        action = None
-        if self.route.change_log_retention is not None:
-            name = self.method.__name__
-            action = change_entries.begin_action(name, self.route, service.caller, request, units)
+            values["vault"] = service.open_vault()
+        action = self._begin_action(service, request)
         with recording(action):
             if self.takes_session:
-                with service.open_session(self.route, request) as session:
-                    loaded = self._authorise(service, session, request, lock=self.route.writes)
-                    return self._run(service, {**request, **loaded, "session": session}, action)
-            loaded = {}
-            if self._needs_tree(units):
+                with service.open_session(self.route, values) as session:
+                    values["session"] = session
+                    values |= self._authorise(service, session, request, lock=self.route.writes)
+                    return self._run(service, values, action)
+            # This method opens its own transactions, so the checks get a short one before it.
+            if self._needs_tree(request):
                 with service.database.read_only() as session:
-                    loaded = self._authorise(service, session, request, lock=False)
-            return self._run(service, {**request, **loaded}, action)
+                    values |= self._authorise(service, session, request, lock=False)
+            return self._run(service, values, action)
+
+    def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
+        """Describe the request for the change log, unless the route is not logged there."""
+        if self.route.change_log_retention is None:
+            return None
+        units = self._units_to_check(request)
+        name = self.method.__name__
+        return change_entries.begin_action(name, self.route, service.caller, request, units)
 
     def _authorise(
         self, service: Any, session: Session, request: Mapping[str, Any], *, lock: bool
     ) -> dict[str, Any]:
         """Check access to a request's units and rows. Returns the tree and the rows, by name."""
-        units = self._units_to_check(request)
-        if not self._needs_tree(units):
+        if not self._needs_tree(request):
             return {}
         tree = service.unit_tree(session, lock=self.locks_tree)
-        for unit in units:
+        for unit in self._units_to_check(request):
             service.caller.require_access(tree, unit)
-            # `code` names the unit that the route is about, as in `/units/<code>`. If it is
-            # unknown, the method usually responds with 404, so it is not refused as invalid here.
-            if unit != request.get("code"):
+            # An unknown unit is invalid (422), except in `/units/<code>`, whose method gives 404.
+            is_subject_of_route = unit == request.get("code")
+            if not is_subject_of_route:
                 tree.check_known(unit)
         loaded = {"tree": tree}
         for name, row in self.rows.items():
@@ -175,8 +183,8 @@ class Arguments:
             change_entries.note_result(action, self.route, result)
         return result
 
-    def _needs_tree(self, units: Collection[str]) -> bool:
-        return bool(units or self.rows or "tree" in self.parameter_names)
+    def _needs_tree(self, request: Mapping[str, Any]) -> bool:
+        return bool(self._units_to_check(request) or self.rows or "tree" in self.parameter_names)
 
     def _units_to_check(self, request: Mapping[str, Any]) -> list[str]:
         """Return the unit codes in the path, query and body that need an access check."""
@@ -201,11 +209,21 @@ def _find_rows(
         is_row = name != "return" and isinstance(model, type) and issubclass(model, Base)
         if not is_row:
             continue
-        # The variable may be shorter than the name: `course_session` matches `session_id`.
-        matching = [variable for variable in variables if f"{name}_id".endswith(variable)]
-        if len(matching) != 1:
-            raise TypeError(f"The path of {method_name} needs one variable {name}_id.")
+        variable = _variable_for(name, variables, method_name)
         checks = [mark for mark in marks if mark is not UNLOCKED]
         check = checks[0] if checks else check_reachable
-        rows[name] = PathRow(matching[0], model, check, lockable=UNLOCKED not in marks)
+        rows[name] = PathRow(variable, model, check, lockable=UNLOCKED not in marks)
     return rows
+
+
+def _variable_for(parameter: str, variables: Collection[str], method_name: str) -> str:
+    """Return the URL's variable that has the id of a parameter's row.
+
+    The parameter `campaign` uses `campaign_id`. The variable may omit the first words, so that
+    `course_session` can use `session_id`.
+    """
+    full_name = f"{parameter}_id"
+    matching = [variable for variable in variables if full_name.endswith(variable)]
+    if len(matching) != 1:
+        raise TypeError(f"The path of {method_name} needs one variable {full_name}.")
+    return matching[0]

@@ -3,11 +3,13 @@
 `store_items` divides a batch into parts of PART_ITEMS items. It validates each part, and passes it
 to the route's `store` function, which commits it.
 
-An item can be refused only because an event is late, for example if it names a member who joined a
-moment ago. The request then waits once for the pending events, and stores those items again. If the
-events still have not come, the whole request is answered with Unavailable, so that the client
-resends it. However, resending would duplicate any created item for which the client chose no id. If
-there is such an item, the request succeeds, and only the late items are rejected.
+An item is *late* if it is refused only because an event has not arrived. For example, item 7 names
+a member who joined a moment ago, and whom this service does not know yet:
+
+1. The request waits for the pending events, at most once, and then stores item 7 again.
+2. If the events still have not come, the whole request gets Unavailable, so the client resends it.
+3. However, resending would duplicate any created item for which the client chose no id. If there
+   is such an item, the request succeeds instead, and only item 7 is rejected, as `unavailable`.
 """
 
 from collections import Counter
@@ -114,11 +116,13 @@ def store_items(
     results: list[Result] = []
     problems: dict[int, Problem] = {}
     for start in range(0, len(items), PART_ITEMS):
+        # The response lists about MAX_ERRORS field errors for the whole batch, not for each part.
         error_count = sum(len(result.errors) for result in results if result.errors)
         part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - error_count)
         outcomes = _store_with_wait(part, store, wait)
         results += part.results(outcomes, start)
         problems |= {start + index: problem for index, problem in part.problems.items()}
+    # `_store_with_wait` has given the late items this error code.
     late_indexes = [result.index for result in results if result.type == Unavailable.code]
     if late_indexes and _is_safe_to_resend(items, results):
         raise Unavailable(problems[late_indexes[0]].detail)
@@ -147,26 +151,39 @@ def _store_with_wait(
     """
     parsed_items = dict(part.valid)  # `store` removes the items that it refuses.
     outcomes = _store_once(part, store)
-    late_items = {
+    maybe_late = {
         index: item
         for index, item in parsed_items.items()
         if _may_be_due_to_late_event(part.problems.get(index))
     }
-    # A request waits only once, so this stops at the first problem for which it has waited.
-    has_waited = any(wait.catch_up(part.problems[index]) for index in late_items)
-    if has_waited:
-        retry = LoadedItems(part.items, valid=dict(late_items), problems={})
+    if _wait_for_events([part.problems[index] for index in maybe_late], wait):
+        retry = LoadedItems(part.items, valid=dict(maybe_late), problems={})
         outcomes |= _store_once(retry, store)
-        for index in late_items:
+        for index in maybe_late:
             del part.problems[index]
         part.problems |= retry.problems
-    for index, problem in part.problems.items():
-        try:
-            wait.check_not_behind(problem)
-        except Unavailable as still_behind:
-            # The events did not come in time, so the item may well be right.
-            part.problems[index] = still_behind.with_traceback(None)
+    part.problems = {
+        index: _final_problem(problem, wait) for index, problem in part.problems.items()
+    }
     return outcomes
+
+
+def _wait_for_events(problems: Sequence[Problem], wait: EventWait) -> bool:
+    """Wait for the events that may have caused one of the problems, and return whether we did."""
+    for problem in problems:
+        has_waited = wait.catch_up(problem)
+        if has_waited:
+            return True
+    return False
+
+
+def _final_problem(problem: Problem, wait: EventWait) -> Problem:
+    """Replace a refusal by Unavailable if its events are still missing, as it may be wrong."""
+    try:
+        wait.check_not_behind(problem)
+    except Unavailable as still_behind:
+        return still_behind.with_traceback(None)
+    return problem
 
 
 def _may_be_due_to_late_event(problem: Problem | None) -> bool:
@@ -177,6 +194,7 @@ def _may_be_due_to_late_event(problem: Problem | None) -> bool:
 def _store_once(part: LoadedItems[Item], store: Store[Item]) -> dict[int, CreateResult[Any]]:
     """Call `store`, and add its refusals to `part.problems`. Returns the outcomes by index."""
     outcomes_in_order = store(part)
+    # `store` may have removed items from `valid`, and has returned one outcome for each other item.
     outcomes = dict(zip(part.valid, outcomes_in_order, strict=True))
     for index, outcome in outcomes.items():
         if outcome.problem:

@@ -10,6 +10,9 @@ A schema is closed if it forbids unknown fields and unknown values of an enum. T
 stable API are open instead, so that a new field or value does not break another system's generated
 client. Everything else stays closed: requests are validated strictly, and the internal API's only
 clients are released together with the services.
+
+apispec does not say whether a nested class belongs to a request or to a response, so a document is
+built in two phases. `prepare` first converts all request bodies, and then sets `in_responses`.
 """
 
 import json
@@ -50,11 +53,7 @@ class Schemas(OpenAPIConverter):
         self.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
     def prepare(self, request_classes: Iterable[type[Any]], *, is_stable_api: bool) -> None:
-        """Convert the bodies of all requests. Call this before any other method.
-
-        apispec does not say whether a nested class belongs to a request or to a response, so the
-        order of conversion has to tell.
-        """
+        """Convert the bodies of all requests. Call this before any other method."""
         self.is_stable_api = is_stable_api
         for cls in request_classes:
             self.request(cls)
@@ -65,11 +64,14 @@ class Schemas(OpenAPIConverter):
         return self.resolve_nested_schema(schema_of(cls))
 
     def request(self, cls: type[Any]) -> JsonSchema:
-        """Return the `$ref` to a request's body. It bypasses the override below, to stay closed."""
+        """Return the `$ref` to a request's body, whose schema stays closed."""
+        # Each operation asks for its body's `$ref` in the second phase, when our own
+        # `resolve_nested_schema` would open the schema. We therefore call apispec's.
         reference: JsonSchema = super().resolve_nested_schema(schema_of(cls))  # type: ignore[no-untyped-call]
         return reference
 
     def resolve_nested_schema(self, schema: Any) -> JsonSchema:
+        """Return a `$ref` as apispec does, and open the schema if it is a stable response."""
         reference: JsonSchema = super().resolve_nested_schema(schema)  # type: ignore[no-untyped-call]
         # A string is the name of a schema that was written by hand, such as "Problem".
         is_hand_written = isinstance(schema, str)
@@ -112,39 +114,44 @@ class Schemas(OpenAPIConverter):
         return list(parameters)
 
     def field2property(self, field: fields.Field[Any]) -> JsonSchema:
+        """Convert a field as apispec does, and correct what it gets wrong about our own fields."""
         schema = super().field2property(field)
-        if "pattern" in schema:
-            # Python matches at the start and has `\Z`. JSON Schema searches, and has only `$`.
-            schema["pattern"] = "^" + schema["pattern"].removeprefix("^").replace(r"\Z", "$")
+        _anchor_pattern(schema)
         if _is_query_bool(schema):
             # Generated clients write a boolean in a query as the same two words.
             schema = {"type": "boolean", "default": field.load_default}
         if self.is_stable_api and isinstance(field.parent, TypedSchema):
             schema["description"] = self._describe(field.parent.loads_into, field)
-        if isinstance(field, fields.Boolean) and "enum" in schema:
-            # openapi-python-client cannot read an enum of booleans.
-            _add_note(schema, f"Can only be `{json.dumps(schema.pop('enum')[0])}`.")
-        if isinstance(field, IdOrNew) and self.in_responses:
-            # A request may send null to get a new id, but a response always has the id.
-            schema["type"] = "string"
-        if isinstance(field, BatchItems):
-            choices = [self.reference(cls) for cls in field.classes]
-            schema["items"] = choices[0] if len(choices) == 1 else {"anyOf": choices}
+        self._adjust_for_field_class(schema, field)
         if schema.get("default") in (None, UNSET):
             # These mean that the field may be left out, and are not worth showing as defaults.
             schema.pop("default", None)
         return schema
 
+    def _adjust_for_field_class(self, schema: JsonSchema, field: fields.Field[Any]) -> None:
+        if isinstance(field, fields.Boolean) and "enum" in schema:
+            # The field must be `true`, say. openapi-python-client cannot read an enum of booleans.
+            only_value = schema.pop("enum")[0]
+            _add_note(schema, f"Can only be `{json.dumps(only_value)}`.")
+        elif isinstance(field, IdOrNew) and self.in_responses:
+            # A request may send null to get a new id, but a response always has the id.
+            schema["type"] = "string"
+        elif isinstance(field, BatchItems):
+            # The field accepts any items, which are validated later, so name their classes here.
+            choices = [self.reference(cls) for cls in field.classes]
+            schema["items"] = choices[0] if len(choices) == 1 else {"anyOf": choices}
+
     def _describe(self, cls: type[Any], field: fields.Field[Any]) -> str:
+        """Use the field's own docstring, or else the text for its type, or else for its name."""
         name = field.name or ""
-        shared: str = field.metadata.get("description", "")
+        of_type: str = field.metadata.get("description", "")
         if isinstance(field, IdOrNew) and not self.in_responses:
-            shared = "Choose the id yourself, so that a retry creates no duplicate."
-        return field_docstring(cls, name) or shared or describe_name(name)
+            of_type = "Choose the id yourself, so that a retry creates no duplicate."
+        return field_docstring(cls, name) or of_type or describe_name(name)
 
     def schema2jsonschema(self, schema: Any) -> JsonSchema:
         converted: JsonSchema = super().schema2jsonschema(schema)  # type: ignore[no-untyped-call]
-        cls = schema.loads_into
+        cls = schema.loads_into  # The dataclass from which the marshmallow schema was built.
         # A dataclass without a docstring gets its signature as one.
         if not cls.__doc__.startswith(f"{cls.__name__}("):
             converted["description"] = cleandoc(cls.__doc__)
@@ -160,6 +167,12 @@ class Schemas(OpenAPIConverter):
             names = [field.name for field in dataclass_fields(cls) if field.default is not UNSET]
             converted["required"] = [schema.fields[name].data_key or name for name in names]
         return converted
+
+
+def _anchor_pattern(schema: JsonSchema) -> None:
+    r"""Translate a pattern such as `[a-z]+\Z` to `^[a-z]+$`, as JSON Schema needs it."""
+    if "pattern" in schema:
+        schema["pattern"] = "^" + schema["pattern"].removeprefix("^").replace(r"\Z", "$")
 
 
 def _is_query_bool(schema: JsonSchema) -> bool:

@@ -3,8 +3,8 @@
 On each connection, the consumer declares its queue, handles any messages that may have crashed the
 process, and then takes batches. After an outage of the broker, it connects again.
 
-A new queue lacks all events from before it was bound. The consumer then schedules a catch-up: it
-marks the feeds as behind in the database, and `FeedRepair` reads them in another thread.
+A new queue lacks all events from before it was bound. The consumer therefore calls `mark_behind`,
+which notes that in the database, and `FeedRepair` then fetches those events from the feeds.
 """
 
 import time
@@ -101,53 +101,55 @@ class Consumer:
             connection.close(SILENCE_TIMEOUT_SECONDS if self._stopping else 0)
 
     def _declare_queue(self, connection: ConsumerConnection) -> None:
-        """Declare and bind the queue. If it is new, schedule a catch-up."""
+        """Make sure that the queue exists, and is bound to the subscription's event types."""
         with time_limit(self._nodes.answer_timeout):
             connection.open_channel()
-            is_new = not queue_exists(connection, self._queue)
-        if not is_new and self._can_trust_bindings():
+            exists = queue_exists(connection, self._queue)
+        if exists and self._can_trust_bindings():
             return  # A busy cluster would take seconds to repeat them.
         self._has_bound = False
-        if is_new:
-            # Schedule it before the queue exists. Otherwise, after a crash in between, the next
-            # process would find a queue, and not know that it lacks events.
-            self._schedule_catch_up()
-        with time_limit(DECLARE_TIMEOUT_SECONDS):
+        if exists:
             self._declare_and_bind(connection)
-        if is_new:
-            # The first catch-up may have ended before the queue was bound, and so missed events.
-            self._schedule_catch_up()
+        else:
+            self._create_queue(connection)
         self._has_bound = True
         self._repair.wake()
 
-    def _can_trust_bindings(self) -> bool:
-        """Whether the existing queue seems to be the one that this process has bound before.
+    def _create_queue(self, connection: ConsumerConnection) -> None:
+        # Mark the feeds first. If we crashed just after creating the queue, the next process would
+        # otherwise find a queue, and not know that it lacks events.
+        self._reader.mark_behind()
+        self._declare_and_bind(connection)
+        # `FeedRepair` may have caught up and removed the marks before the queue was bound. Events
+        # from that gap are not in the queue either, so mark the feeds again.
+        self._reader.mark_behind()
 
-        Another replica may have recreated the queue, and crashed before binding it. That replica
-        has first scheduled a catch-up, so a feed that is marked as behind is the sign to look for.
+    def _can_trust_bindings(self) -> bool:
+        """Whether this process has bound the queue, and nobody seems to have replaced it since.
+
+        Another replica may have created the queue anew, and crashed before binding it. In that case
+        its `_create_queue` has left the feeds marked as behind.
         """
         return self._has_bound and not self._reader.behind()
 
-    def _schedule_catch_up(self) -> None:
-        self._reader.mark_behind()
-
     def _declare_and_bind(self, connection: ConsumerConnection) -> None:
-        # Check the exchanges first, so that a missing one cannot leave behind an unbound queue.
-        for source in self._subscription.sources:
-            expect_exchange(connection, exchange_of(source))
-        declare_subscription(connection, self._subscription.name)
-        for source in self._subscription.sources:
-            routing_keys = sorted(self._subscription.routing_keys(source))
-            bind_queue(connection, self._queue, exchange_of(source), routing_keys)
+        with time_limit(DECLARE_TIMEOUT_SECONDS):
+            # Check the exchanges first, or a missing one could leave behind an unbound queue.
+            for source in self._subscription.sources:
+                expect_exchange(connection, exchange_of(source))
+            declare_subscription(connection, self._subscription.name)
+            for source in self._subscription.sources:
+                routing_keys = sorted(self._subscription.routing_keys(source))
+                bind_queue(connection, self._queue, exchange_of(source), routing_keys)
 
     def _handle_suspects(
         self, deliveries: Deliveries, check_connection: Callable[[], None]
     ) -> None:
-        """Handle messages one at a time for as long as they are suspected of causing crashes.
+        """Handle the queue's first messages one at a time, up to the first that is not suspect.
 
-        A message is suspect if it has been redelivered many times. In a batch, each crash would
-        count as a failed delivery for every message. The broker would eventually dead-letter the
-        healthy messages too.
+        If one message crashes the process, the broker counts a failed delivery for its whole batch,
+        and would in the end drop them all into its dead-letter queue. Handled alone, the healthy
+        messages get through. Normally, the very first message is not suspect, and the loop ends.
         """
         while not self._stopping:
             # A replicated queue does not answer while the cluster elects a node to lead it.

@@ -28,6 +28,9 @@ log = structlog.get_logger(__name__)
 PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": StrictInt(), None: Text()}
 """Maps each type of URL path parameter to the marshmallow field that validates it."""
 
+NAMEKO_ERRORS = (IncorrectSignature, MalformedRequest)
+"""The errors that nameko's clients know, and that are therefore not converted to a Problem."""
+
 CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
 
 
@@ -56,54 +59,61 @@ class RpcEntrypoint(Entrypoint):
         self.server.stop()
 
     def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
-        """Run the call in a message, and return its result as JSON."""
+        """Run, trace and log a call, and return its result as JSON.
+
+        Raises the error that the caller is to receive.
+        """
         service = self.container.service_name
-        error_name = None
-        status = 200
-        name = f"call {self.method_name}"
         parent = headers.get("nameko.traceparent")
-        span = (
-            None
-            if self.route.logs_only_failures
-            else tracing.start(service, name, "SERVER", parent)
-        )
+        span = None if self.route.logs_only_failures else self._start_span(parent)
         request_id = headers.get("nameko.correlation_id")
-        about = context.from_request(service, request_id, tracing.header(span) or parent)
-        refusal: dict[str, Any] = {}
+        call_context = context.from_request(service, request_id, tracing.header(span) or parent)
         started = time.perf_counter()
-        with context.use_context(about):
+        with context.use_context(call_context):
             try:
                 result = self._run(payload, headers)
             except Exception as raised:
-                # nameko's clients know these two errors, and raise them as they are.
-                is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
-                reported = raised if is_nameko else as_problem(raised, self)
-                error_name = type(reported).__name__
-                status = getattr(reported, "status", 400)
-                problem = reported if isinstance(reported, Problem) else Malformed()
-                refusal = self.route.describe_refusal(problem)
-                raise reported from None
-            else:
-                outages.database(service).succeeded_if_awaited(self)
-                return result
-            finally:
+                error = raised if isinstance(raised, NAMEKO_ERRORS) else as_problem(raised, self)
                 seconds = time.perf_counter() - started
-                if self.route.logs_only_failures and error_name:
+                if self.route.logs_only_failures:
                     # Such a call is traced only if it fails, so its span is backdated.
-                    span = tracing.start(service, name, "SERVER", parent, seconds)
+                    span = self._start_span(parent, seconds_ago=seconds)
                 tracing.finish(span)
-                self._record(status, error_name, seconds, refusal)
+                self._record_failure(error, seconds)
+                raise error from None
+            # If this method's last call failed on the database, the outage may now be over.
+            outages.database(service).succeeded_if_awaited(self)
+            tracing.finish(span)
+            self._record_success(time.perf_counter() - started)
+            return result
 
-    def _record(
-        self, status: int, error: str | None, seconds: float, refusal: dict[str, Any]
-    ) -> None:
-        labels = (self.container.service_name, self.route.url, str(status))
-        telemetry.REQUESTS.labels(*labels).observe(seconds)
+    def _start_span(self, parent: Any, seconds_ago: float = 0.0) -> tracing.Span:
+        name = f"call {self.method_name}"
+        return tracing.start(self.container.service_name, name, "SERVER", parent, seconds_ago)
+
+    def _record_success(self, seconds: float) -> None:
+        self._count(200, seconds)
         ms = round(seconds * 1000, 2)
-        if self.route.logs_only_failures and not error:
+        if self.route.logs_only_failures:
             log.debug("call_answered", method=self.method_name, ms=ms)
         else:
-            log.info("call_answered", method=self.method_name, ms=ms, error=error, **refusal)
+            log.info("call_answered", method=self.method_name, ms=ms, error=None)
+
+    def _record_failure(self, error: Exception, seconds: float) -> None:
+        # Over HTTP, the NAMEKO_ERRORS would have been Malformed.
+        problem = error if isinstance(error, Problem) else Malformed()
+        self._count(problem.status, seconds)
+        log.info(
+            "call_answered",
+            method=self.method_name,
+            ms=round(seconds * 1000, 2),
+            error=type(error).__name__,
+            **self.route.describe_refusal(problem),
+        )
+
+    def _count(self, status: int, seconds: float) -> None:
+        labels = (self.container.service_name, self.route.url, str(status))
+        telemetry.REQUESTS.labels(*labels).observe(seconds)
 
     def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         route = self.route
@@ -117,12 +127,13 @@ class RpcEntrypoint(Entrypoint):
             self.admission.reserve_memory(len(payload)),
             self.admission.admit(route, len(payload)) as pause,
         ):
+            # A call has the same parts as an HTTP request: `path`, `query`, `headers` and `body`.
             parts = self._bind(_parse(payload))
             arguments = _path_values(route, parts["path"])
             caller.check_resource(arguments.values())
-            sent = {name.lower(): text for name, text in _texts(parts, "headers").items()}
-            route.check_headers(sent)
-            arguments |= route.load(caller, _texts(parts, "query"), sent, parts["body"])
+            http_headers = {name.lower(): text for name, text in _texts(parts, "headers").items()}
+            route.check_headers(http_headers)
+            arguments |= route.load(caller, _texts(parts, "query"), http_headers, parts["body"])
             stack = _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
             result = run_worker(

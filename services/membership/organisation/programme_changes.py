@@ -230,7 +230,8 @@ def _role_faults(
             "browser first. To rename a role, change its name and keep its key."
         )
         yield Fault(f"roles.{role}", message)
-    held_at_head_office = set(session.scalars(held.where(HeldRole.unit == programme.root.code)))
+    at_head_office = session.execute(held.where(HeldRole.unit == programme.root.code))
+    held_at_head_office = {role for role, _holders in at_head_office}
     appointing_roles = held_at_head_office.intersection(programme.roles_with(LEADERSHIP))
     if appointing_roles:
         return

@@ -6,10 +6,9 @@ vacancies and has shrunk from 40 members to 35 has a need of 3.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from functools import partial
 from typing import Annotated, Any, NamedTuple
 
 from sqlalchemy import (
@@ -98,24 +97,15 @@ class UnitNeedResponse(NeedResponse):
 
 
 @dataclass
-class UnitActivity:
-    """The activity of a unit and its descendants in the past year.
-
-    `heard_on` is the last day with any activity, such as a new member or a conversation.
-    A unit `is_established` once it has had members in Samtal for longer than INACTIVE_AFTER.
-    """
+class UnitFacts:
+    """What is known about one unit, without the units below it."""
 
     members: int = 0
-    growth: int = 0
-    is_established: bool = False
+    growth: int = 0  # The change in the number of members during the past year.
     has_chair: bool = False
-    heard_on: date | None = None
-    vacancies: list[str] = field(default_factory=list)
-    follow_up_days: list[date] = field(default_factory=list)
-
-    def add_active_days(self, days: Iterable[date | None]) -> None:
-        known_days = [day for day in (self.heard_on, *days) if day is not None]
-        self.heard_on = max(known_days, default=None)
+    is_established: bool = False  # It has had members in Samtal for longer than INACTIVE_AFTER.
+    active_days: list[date] = field(default_factory=list)  # The latest day of each kind of work.
+    follow_up_days: list[date] = field(default_factory=list)  # The open agreements' planned ends.
 
 
 def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
@@ -127,32 +117,43 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
     own = tree.check_known(unit)
     children = [tree.check_known(code) for code in tree.children(unit)]
     listed = [child for child in children if child.open and child.kind in LISTED_KINDS]
-    activities = _read_activities(
-        session, tree, unit, [node.code for node in (own, *listed)], today
-    )
-    own_need = _need(own, activities[own.code], today)
-    child_needs = [_need(child, activities[child.code], today) for child in listed]
+    described = [own, *listed]
+    vacancies = vacancies_of_units(session, [node.code for node in described])
+    facts = _read_facts(session, tree, unit, today)
+    own_need, *child_needs = [
+        _need(tree, node, facts, vacancies.get(node.code, []), today) for node in described
+    ]
     return UnitNeedResponse(**vars(own_need), children=sorted(child_needs, key=_neediest_first))
 
 
-def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
-    is_inactive = activity.heard_on is None or activity.heard_on < today - INACTIVE_AFTER
-    silent = is_inactive and activity.is_established and node.kind in REPORTING_KINDS
-    lacks_chair = not activity.has_chair and node.kind in REPORTING_KINDS
-    is_shrinking = activity.growth < 0
-    need = len(activity.vacancies) + [lacks_chair, silent, is_shrinking].count(True)
+def _need(
+    tree: Tree, node: Node, facts: Mapping[str, UnitFacts], vacancies: list[str], today: date
+) -> NeedResponse:
+    """Score one unit. Its members, activity and agreements include those of the units below it."""
+    subtree = [facts[code] for code in tree.subtree(node.code)]
+    members = sum(unit.members for unit in subtree)
+    growth = sum(unit.growth for unit in subtree)
+    is_established = any(unit.is_established for unit in subtree)
+    heard_on = max((day for unit in subtree for day in unit.active_days), default=None)
+    follow_up_days = [day for unit in subtree for day in unit.follow_up_days]
+
+    is_inactive = heard_on is None or heard_on < today - INACTIVE_AFTER
+    silent = is_inactive and is_established and node.kind in REPORTING_KINDS
+    lacks_chair = not facts[node.code].has_chair and node.kind in REPORTING_KINDS
+    is_shrinking = growth < 0
+    need = len(vacancies) + [lacks_chair, silent, is_shrinking].count(True)
     return NeedResponse(
         unit=node.code,
         name=node.name,
-        need=need if activity.members else 0,
-        vacancies=activity.vacancies,
+        need=need if members else 0,
+        vacancies=vacancies,
         lacks_chair=lacks_chair,
         silent=silent,
-        heard_on=activity.heard_on,
-        members=activity.members,
-        members_a_year_ago=activity.members - activity.growth,
-        open_agreements=len(activity.follow_up_days),
-        follow_up_on=min(activity.follow_up_days, default=None),
+        heard_on=heard_on,
+        members=members,
+        members_a_year_ago=members - growth,
+        open_agreements=len(follow_up_days),
+        follow_up_on=min(follow_up_days, default=None),
     )
 
 
@@ -175,37 +176,26 @@ def _neediest_first(need: NeedResponse) -> _NeedOrder:
     )
 
 
-def _read_activities(
-    session: Session, tree: Tree, top: str, units: list[str], today: date
-) -> dict[str, UnitActivity]:
-    """Return the activity of each of `units`, including its descendants. All are within `top`."""
-    vacancies = vacancies_of_units(session, units)
-    activities = {unit: UnitActivity(vacancies=vacancies.get(unit, [])) for unit in units}
-
-    # Each row below is about one unit, and is added to those of `units` that contain it. For
-    # example, a row about Malmö is added to both Malmö's activity and Skåne's.
-    containing_activities = defaultdict(list)
-    for unit, activity in activities.items():
-        for code in tree.subtree(unit):
-            containing_activities[code].append(activity)
-    all_units = list(containing_activities)
+def _read_facts(session: Session, tree: Tree, top: str, today: date) -> dict[str, UnitFacts]:
+    """Return the facts of `top` and of each unit below it, by code."""
+    units = list(tree.subtree(top))
+    facts: dict[str, UnitFacts] = defaultdict(UnitFacts)
 
     member_counts = session.execute(_select_member_counts(tree, top, today - YEAR))
     for unit, members, growth, last_joined_on in member_counts:
-        for activity in containing_activities[unit]:
-            activity.members += members
-            activity.growth += growth
-            activity.add_active_days([last_joined_on])
-    for unit, has_chair, is_established, *active_days in _unit_facts(session, all_units, today):
-        if unit in activities:
-            activities[unit].has_chair = has_chair
-        for activity in containing_activities[unit]:
-            activity.is_established |= is_established
-            activity.add_active_days(active_days)
-    for unit, planned_end in session.execute(_select_open_agreements(all_units)):
-        for activity in containing_activities[unit]:
-            activity.follow_up_days.append(planned_end)
-    return activities
+        facts[unit].members += members
+        facts[unit].growth += growth
+        if last_joined_on:
+            facts[unit].active_days.append(last_joined_on)
+
+    for unit, has_chair, is_established, *days in _read_chairs_and_work(session, units, today):
+        facts[unit].has_chair = has_chair
+        facts[unit].is_established = is_established
+        facts[unit].active_days += [day for day in days if day]
+
+    for unit, planned_end in session.execute(_select_open_agreements(units)):
+        facts[unit].follow_up_days.append(planned_end)
+    return facts
 
 
 def _select_open_agreements(units: Collection[str]) -> Select[str, date]:
@@ -215,7 +205,7 @@ def _select_open_agreements(units: Collection[str]) -> Select[str, date]:
     )
 
 
-def _unit_facts(session: Session, units: Collection[str], today: date) -> Iterable[Any]:
+def _read_chairs_and_work(session: Session, units: Collection[str], today: date) -> Iterable[Any]:
     """Return one row per unit: (code, has a chair, has had members for over 90 days, *dates).
 
     Each date is the last day in the past year with one kind of activity, such as a conversation.
@@ -248,15 +238,26 @@ def _select_member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[A
     current = select(Member.unit, func.count(), literal(0), NO_DAY).group_by(Member.unit)
     current = current.where(subtree_condition(Member.unit, tree, top), Member.status == "member")
 
-    gains = partial(_select_growth, tree, top, since, 1)
-    losses = partial(_select_growth, tree, top, since, -1)
-    joined = gains(Member.joined_unit, Member.joined_on, is_joining=True)
-    left = losses(Member.unit, Member.left_on)
+    def growth(
+        sign: int,
+        unit_column: InstrumentedAttribute[str],
+        day_column: InstrumentedAttribute[Any],
+        *,
+        is_joining: bool = False,
+    ) -> Select[Any]:
+        """Count the rows that are dated after `since`, by unit, as gains (+1) or losses (-1)."""
+        last_joined_on = func.max(day_column) if is_joining else NO_DAY
+        query = select(unit_column, literal(0), sign * func.count(), last_joined_on)
+        query = query.where(subtree_condition(unit_column, tree, top), day_column > since)
+        return _without_merged_members(query, unit_column.class_).group_by(unit_column)
+
+    joined = growth(+1, Member.joined_unit, Member.joined_on, is_joining=True)
+    left = growth(-1, Member.unit, Member.left_on)
     # A member's earlier memberships, from before they rejoined, are in a table of their own.
-    joined_earlier = gains(PastMembership.unit, PastMembership.joined_on, is_joining=True)
-    left_earlier = losses(PastMembership.left_unit, PastMembership.left_on)
-    moved_in = gains(Transfer.to_unit, Transfer.on)
-    moved_out = losses(Transfer.from_unit, Transfer.on)
+    joined_earlier = growth(+1, PastMembership.unit, PastMembership.joined_on, is_joining=True)
+    left_earlier = growth(-1, PastMembership.left_unit, PastMembership.left_on)
+    moved_in = growth(+1, Transfer.to_unit, Transfer.on)
+    moved_out = growth(-1, Transfer.from_unit, Transfer.on)
 
     # A former member's record can be transferred too. Eva leaves branch A, which then merges into
     # B, so `left` counts -1 for B. Her transfer (-1 for A, +1 for B) moves that loss back to A. If
@@ -274,22 +275,8 @@ def _select_member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[A
     )
 
 
-def _select_growth(
-    tree: Tree,
-    top: str,
-    since: date,
-    sign: int,
-    unit_column: InstrumentedAttribute[str],
-    day_column: InstrumentedAttribute[Any],
-    *,
-    is_joining: bool = False,
-) -> Select[Any]:
-    """Count a table's rows that are dated after `since`, by unit, as gains (1) or losses (-1)."""
-    last_joined_on = func.max(day_column) if is_joining else NO_DAY
-    query = select(unit_column, literal(0), sign * func.count(), last_joined_on)
-    table = unit_column.class_
+def _without_merged_members(query: Select[Any], table: Any) -> Select[Any]:
+    """Leave out the rows of `table` that belong to merged duplicates, who would count twice."""
     if table is not Member:
         query = query.join_from(table, Member, Member.id == table.member_id)
-    query = query.where(subtree_condition(unit_column, tree, top), day_column > since)
-    # Skip merged members, because they are duplicates and would be counted twice.
-    return query.where(Member.status != "merged").group_by(unit_column)
+    return query.where(Member.status != "merged")

@@ -1,9 +1,7 @@
 """Stores the party's units and their history. The other services keep copies of this data.
 
 Every change stores and publishes a new version of the unit, with the day from which it applies.
-The versions give the unit's history of parents, as a list of `Place(valid_from, parent)`. Reading
-them in order, every service ignores a version with an unchanged parent, and lets a version with a
-new parent replace all places from its day onwards.
+A `Place(valid_from, parent)` says which parent a unit has from a certain day.
 """
 
 from collections.abc import Iterable, Sequence
@@ -181,43 +179,37 @@ def _check_code_prefix(request: UnitRequest) -> None:
 
 
 def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> Updated[Unit]:
-    """Rename, move or close a unit.
-
-    The `tree` argument must come from `lock_tree`.
-
-    The change takes effect on the date in the request. A backdated move applies until the unit's
-    next recorded move. A backdated rename without a move takes effect no earlier than the unit's
-    latest recorded change.
-
-    Raises Conflict if the unit is already closed. Also raises Conflict on closing a unit that has
-    members or open sub-units.
-    """
+    """Rename, move or close a unit, from the request's day. `tree` must come from `lock_tree`."""
     unit = get_unit(session, code)
     on = request.on
-    name = unit.name if request.name is None else request.name
-    closing = request.open is False and unit.open
     history = parent_history(session, code)
-    moves = versions_after_move(history, on, request.parent) if request.parent else []
-    if name == unit.name and not closing and not moves:
+    name = unit.name if request.name is None else request.name
+    new_places = places_for_move(history, on, request.parent) if request.parent else []
+    is_renamed = name != unit.name
+    is_moved = bool(new_places)
+    is_closing = request.open is False and unit.open
+    if not (is_renamed or is_moved or is_closing):
         return Updated(unit, has_changed=False)
+
     if not unit.open:
         raise Conflict("unit_closed", "The unit is closed.")
     check_not_future("on", on)
     check_not_before("on", on, history[0].valid_from, "the unit's first known day")
-    if request.parent and moves:
+    if request.parent and is_moved:
         _check_move(tree, unit, request.parent)
-    if closing:
+    if is_closing:
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         _check_closable(session, tree, unit)
-    if moves:
-        new_versions = moves
-    elif closing:
-        new_versions = [Place(on, unit.parent)]
-    else:  # Only the name changes.
-        new_versions = [Place(max(on, unit.valid_from), unit.parent)]
-    for valid_from, parent in new_versions:
-        update_unit(session, unit, valid_from, name=name, parent=parent, open=not closing)
-    if closing:
+
+    if not is_moved:
+        # A mere renaming is not backdated past the unit's latest change.
+        valid_from = on if is_closing else max(on, unit.valid_from)
+        new_places = [Place(valid_from, unit.parent)]
+    for place in new_places:
+        update_unit(
+            session, unit, place.valid_from, name=name, parent=place.parent, open=not is_closing
+        )
+    if is_closing:
         end_roles_of_unit(session, unit.code, on)
     return Updated(unit, has_changed=True)
 
@@ -310,17 +302,21 @@ def parent_history(session: Session, unit: str) -> list[Place]:
     return resolve_places(Place(*row) for row in rows)
 
 
-def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
-    """Return the versions that record a move to `parent` on the day `on`, and keep later moves.
+def places_for_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
+    """Return the places to publish, one version each, for a move to `parent` on the day `on`.
+
+    A new move is just one place. A backdated move can need more, because of how every service
+    reads the versions:
+
+    1. A version with a new parent erases the history from its day onwards.
+    2. A version with the same parent as the latest one is ignored, as it may be only a renaming.
 
     For example, a unit has been below A since January, and below B since June:
 
-        move in March   versions
+        move in March   places
         to A            none, because the unit was already there
-        to C            C from March, and B from June again, since the first version replaces it
-        to B            A from March, and then B from March
-
-    In the last case, "B from March" alone would be ignored, because the latest parent is already B.
+        to C            C from March, which erases June's move, and so B from June again
+        to B            A from March, only to avoid rule 2, and then B from March
     """
     parent_on_day = history[0].parent
     for place in history:

@@ -27,7 +27,7 @@ from services.membership.member_details.views import Names
 from services.membership.register.addresses import (
     UNSHARED,
     AddressChange,
-    Cause,
+    EmailCause,
     NoNoticeCause,
     NumberCause,
 )
@@ -49,7 +49,7 @@ class RecordWarning:
     """
 
     cause: Annotated[
-        str, ChoiceField(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))
+        str, ChoiceField(*get_args(EmailCause), *get_args(NumberCause), *get_args(NoNoticeCause))
     ]
     at: datetime
     by_name: str | None
@@ -70,7 +70,7 @@ class AddressResponse:
     is_shared: bool
     was_shared: bool
     has_bounced: bool
-    set_in: Annotated[str, ChoiceField("registration", *get_args(Cause))]
+    set_in: Annotated[str, ChoiceField("registration", *get_args(EmailCause))]
     set_at: datetime | None
     set_by: Annotated[str, ChoiceField("member", "person", "system")]
     set_by_name: str | None
@@ -80,7 +80,7 @@ class AddressResponse:
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
     """Return the member's e-mail address and who set it, and record this in the access log."""
     changes = _read_changes(session, member)
-    email_changes = [change for change in changes if change.cause in get_args(Cause)]
+    email_changes = [change for change in changes if change.cause in get_args(EmailCause)]
     latest = email_changes[-1] if email_changes else None
     changes_since_set = changes[changes.index(latest) :] if latest else changes
     author_id = _member_id_of(latest.who if latest else member.registered_by)

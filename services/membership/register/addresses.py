@@ -7,11 +7,13 @@ Eva's address, `record_change` does two things:
 - It publishes `address_changed`, so that a notice, which cannot be cancelled, is mailed to her
   former address.
 
-A merge of two members, its undoing, and a new number for single sign-on are treated in the same
-way. Lesser changes are only stored. The `cause` of an `AddressChange` says which kind it is.
+Other changes are stored as an `AddressChange` too, and its `cause` says which kind it is:
 
-The tables `MembershipNotice` and `AddressRequest` are here because a change of address updates
-them too, and because they are deleted and erased together with the changes.
+    what happened                                      causes          is a notice mailed?
+    the e-mail address changed, or records merged      EmailCause      yes
+    the number for single sign-on changed              NumberCause     yes
+    the record was created, or other details changed   NoNoticeCause   no
+    somebody stopped sharing an officer's address      UNSHARED        no
 """
 
 from collections.abc import Collection, Mapping
@@ -41,21 +43,10 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData, Vault
 from services.membership.roles.holders import APPOINT_SCOPE, OFFICER_CONDITION
 
-Cause = Literal["edit", "import", "merge", "merge_void"]
-"""The `AddressChange.cause` values for which the e-mail address counts as changed."""
-
+EmailCause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
-"""The `AddressChange.cause` values for a change of the number used in single sign-on."""
-
-NoNoticeCause = Literal["registration", "joining", "details"]
-"""The `AddressChange.cause` values for changes that are recorded but not mailed to the member.
-
-They mean that the record was created by a caller or through the public form, or that other details
-of who the member is were changed.
-"""
-
+NoNoticeCause = Literal["registration", "joining", "details"]  # "joining" is by the public form.
 UNSHARED = "unshared"
-"""The `AddressChange.cause` that says another member used to share an officer's e-mail address."""
 
 AUDIT_KIND_OF_CAUSE = {
     "merge": "member_merged",
@@ -97,9 +88,10 @@ class AddressChange(Base):
 
 
 class MembershipNotice(Base):
-    """A mail about a changed membership, as `notices.py` describes.
+    """A mail that tells a member that their membership was ended, moved or restored.
 
-    `address` is an encrypted FormerAddressData, or None for the member's current e-mail address.
+    `notices.py` creates these. `address` is None for the member's current e-mail address. When that
+    is replaced, `record_change` stores the old one here, as an encrypted FormerAddressData.
     """
 
     __tablename__ = "membership_notice"
@@ -143,7 +135,7 @@ class AddressChanged(MembershipEvent, subject="member/{member_id}"):
     member_id: UUID
     had_address: bool
     is_imposed: bool
-    cause: Annotated[str, ChoiceField(*get_args(Cause), *get_args(NumberCause))]
+    cause: Annotated[str, ChoiceField(*get_args(EmailCause), *get_args(NumberCause))]
 
 
 def address_of(personal: PersonalData) -> str:
@@ -156,7 +148,7 @@ def record_change(
     vault: Vault,
     member: Member,
     former_details: PersonalData,
-    cause: Cause | NumberCause,
+    cause: EmailCause | NumberCause,
     *,
     keeps_address: bool = False,
 ) -> None:
@@ -164,18 +156,13 @@ def record_change(
 
     The notice goes to the e-mail address in `former_details`, if there is one. `keeps_address` is
     true for the remaining member of a merge, if the merge leaves their e-mail address unchanged.
-
-    Unless members change their own e-mail address, the change is written to the audit log, and is
-    refused if the caller is a person who has not confirmed their identity recently.
     """
-    current = context.current()
-    is_by_member = current.caller == str(member.id)
-    is_own_address_change = is_by_member and cause in ("edit", "import")
+    is_by_member = context.current().caller == str(member.id)
     change = _new_change(member.id, cause)
-    if not is_own_address_change:
-        if current.person is not None:
-            current.person.require_recent_auth()
-        record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
+    # A registrar who imports a file can thereby change their own e-mail address too.
+    is_own_address = is_by_member and cause in ("edit", "import")
+    if not is_own_address:
+        _require_recent_auth_and_audit(session, member, cause)
     if email := former_details.get("email"):
         language = former_details.get("language")
         former = FormerAddressData(email=email, language=language, unit=member.unit)
@@ -184,17 +171,28 @@ def record_change(
     session.add(change)
     # Cancel pending requests, which could give the account back to the former address's owner.
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
-    is_own_edit = is_by_member and cause == "edit"
+    # An imported address came from a file, so only an edit counts as the member's own choice.
+    is_chosen_by_member = is_by_member and cause == "edit"
     outbox.append(
         session,
         AddressChanged(
             change_id=change.id,
             member_id=member.id,
             had_address=change.former is not None,
-            is_imposed=not (is_own_edit or keeps_address),
+            is_imposed=not (is_chosen_by_member or keeps_address),
             cause=cause,
         ),
     )
+
+
+def _require_recent_auth_and_audit(
+    session: Session, member: Member, cause: EmailCause | NumberCause
+) -> None:
+    """Refuse a person who has not just confirmed their identity, and write the audit log."""
+    person = context.current().person
+    if person is not None:
+        person.require_recent_auth()
+    record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
 
 
 def _redirect_earlier_notices(session: Session, member: Member, former_address: bytes) -> None:
@@ -224,7 +222,7 @@ def record_merge(
     vault: Vault,
     member: Member,
     target: Member,
-    cause: Cause,
+    cause: EmailCause,
     *,
     keeps_address: bool,
 ) -> None:
@@ -258,7 +256,7 @@ def record_change_without_notice(
         )
 
 
-def _new_change(member_id: UUID, cause: Cause | NumberCause | NoNoticeCause) -> AddressChange:
+def _new_change(member_id: UUID, cause: EmailCause | NumberCause | NoNoticeCause) -> AddressChange:
     return AddressChange(
         id=new_id(),
         member_id=member_id,
@@ -269,7 +267,7 @@ def _new_change(member_id: UUID, cause: Cause | NumberCause | NoNoticeCause) -> 
     )
 
 
-def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
+def _appoints_in(cause: EmailCause | NumberCause | NoNoticeCause) -> str | None:
     """Return the unit in which the caller may appoint officers, or None.
 
     The operator and party-wide systems count as the party's chair, and the public form as nobody.
@@ -305,7 +303,7 @@ def export_address_changes(
             "at": change.at,
             "who": change.who,
             "cause": change.cause,
-            "former": vault.decrypt_as(FormerAddressData, change.former or b"").get("email"),
+            "former": _email_in(vault, change.former),
         }
         for change in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
     ]
@@ -318,10 +316,14 @@ def export_address_requests(
     return [
         {
             "at": request.sent_at,
-            "email": vault.decrypt_as(EmailData, request.wanted or b"").get("email"),
+            "email": _email_in(vault, request.wanted),
         }
         for request in session.scalars(query.order_by(AddressRequest.sent_at, AddressRequest.id))
     ]
+
+
+def _email_in(vault: Vault, encrypted: bytes | None) -> str | None:
+    return vault.decrypt_as(EmailData, encrypted)["email"] if encrypted else None
 
 
 def erase_address_changes(session: Session, member_id: UUID) -> None:

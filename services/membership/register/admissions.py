@@ -7,13 +7,6 @@
 A browser that has just confirmed the same e-mail address, for example to sign a petition, has a
 signed "proof" of that. The proof replaces the code, so steps 1 and 2 then happen in one request.
 
-`find_member` looks for a record with the applicant's e-mail address, among the members of a given
-unit. The `relation` of its result says what it found:
-
-- `member`: a current member with the same name, so the applicant has already joined.
-- `former_member`: a former member with the same name, who can rejoin.
-- `same_address`: probably somebody else, such as a relative.
-
 Lock order: call `lock_identities`, which prevents duplicate members, before locking an application.
 """
 
@@ -64,16 +57,18 @@ from services.membership.register.updates import update_member
 def apply_to_join(
     session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
 ) -> JoiningResponse:
-    """Store a joining form, and confirm it at once if it has a valid proof. It is idempotent."""
+    """Store a joining form, and confirm it at once if it has a valid proof. It is idempotent.
+
+    A mailbox gets only a few mails a day. Over that limit, `submit_form` mails nothing and leaves
+    even a valid proof unused, so that nobody joins without being told.
+    """
     has_proof = is_valid_proof(vault, request.proof, request.email)
     if has_proof:
         lock_identities(session)
     application = submit_form(session, tree, vault, request, client, has_proof=has_proof)
-    # A mailbox gets only a few mails a day. Over that limit, `submit_form` mails nothing, stores no
-    # `mailbox_index`, and does not use the proof, so that nobody joins without being told.
     if has_proof and application.used_proof:
         confirm_form(session, tree, vault, application.id, request.token)
-    is_over_limit = application.mailbox_index is None
+    is_over_limit = application.mailbox_index is None  # Stored only if a mail is sent.
     return JoiningResponse(is_over_limit=is_over_limit, is_confirmed=application.used_proof)
 
 
@@ -82,9 +77,7 @@ def confirm_form(
 ) -> Application:
     """Confirm an application to join, after the applicant has sent the mailed code or a proof.
 
-    The applicant joins at once, but waits for a registrar if the party requires approval, if the
-    e-mail address belongs to a record in the chosen unit, or if many have joined from the same IP
-    address. A record in another unit never causes a wait, which would reveal it to the chosen unit.
+    Its status becomes "joined", or "waiting" if a registrar must approve it.
     """
     lock_identities(session)
     application = get_row(session, Application, application_id, lock=True)
@@ -98,9 +91,7 @@ def confirm_form(
     # The application keeps this status, unless one of the two cases below ends with "joined".
     application.set_status("waiting")
     remove_bounces_of_address(session, application.email_index, application.unit)
-    # The public form has no token, so `caller_unit()` is None, and the whole party is searched.
-    known = find_member(session, tree, vault, application, caller_unit())
-    if known and known.relation == "member":
+    if _is_already_member(session, tree, vault, application):
         application.set_status("joined")
     elif not _needs_registrar(session, tree, vault, application):
         _join_at_once(session, tree, vault, application)
@@ -126,9 +117,25 @@ def _join_at_once(session: Session, tree: Tree, vault: Vault, application: Appli
     application.set_status("joined")
 
 
+def _is_already_member(
+    session: Session, tree: Tree, vault: Vault, application: Application
+) -> bool:
+    """Return whether a current member has the applicant's e-mail address and name."""
+    # The public form has no token, so `caller_unit()` is None, and the whole party is searched.
+    known = find_member(session, tree, vault, application, visible_unit=caller_unit())
+    return known is not None and known.relation == "member"
+
+
 def _needs_registrar(session: Session, tree: Tree, vault: Vault, application: Application) -> bool:
+    """Return whether the application must wait for a registrar.
+
+    It waits if a record in the chosen unit has the same e-mail address, if the party approves all
+    applications, or if many have joined from the same IP address. A record in another unit causes
+    no wait, because the wait would reveal that record to the chosen unit.
+    """
+    with_same_email = find_member(session, tree, vault, application, visible_unit=application.unit)
     return (
-        find_member(session, tree, vault, application, visible_unit=application.unit) is not None
+        with_same_email is not None
         or get_rule(session).needs_approval
         or has_too_many_new_memberships(session, application.client_index)
     )
@@ -144,6 +151,7 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
         )
     registrars_unit = caller_unit()
     known = find_member(session, tree, vault, application, registrars_unit)
+    # "same_address" is somebody else with the applicant's e-mail address, such as a relative.
     if known is None or known.relation == "same_address":
         _admit(session, tree, vault, application, visible_unit=registrars_unit, is_verified=True)
     elif known.relation == "former_member":

@@ -121,11 +121,7 @@ def correct_membership(
 
 
 def _corrected_joining_date(member: Member, changes: CorrectionRequest) -> PartialDate | None:
-    """Return the joining date to store. For example, "2024" leaves a stored 6 May 2024 unchanged.
-
-    `member.joined` is the date as far as it is known, which may be only a year or a month.
-    `member.joined_on` is the earliest day that this can mean.
-    """
+    """Return the joining date to store. For example, "2024" keeps a stored 6 May 2024."""
     requested = member.joined if changes.joined_on is UNSET else changes.joined_on
     return updated(member.joined, requested)
 

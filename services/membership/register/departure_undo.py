@@ -190,10 +190,11 @@ def void_rejoin(session: Session, member: Member) -> None:
 def _publish_temporary_departure(
     session: Session, member: Member, earlier: PastMembership, today: date
 ) -> None:
-    """End the current membership today, only so that subscribers get a `member_left` event.
+    """End the current membership today, so that subscribers learn that the person is gone.
 
-    They get none for `earlier` if it was imported after it had ended, because such a membership is
-    never published. `void_rejoin` then voids the current membership, including this departure.
+    Normally, republishing the history gives them the `member_left` of `earlier`. But if `earlier`
+    was imported after it had ended, it is never published, and they would get no departure at all.
+    `void_rejoin` then voids the current membership, so this departure is not counted.
     """
     # Two of a person's memberships cannot end on the same day.
     if earlier.left_on < today:
@@ -223,29 +224,23 @@ def _delete_transfers_after(session: Session, earlier: PastMembership) -> list[T
     query = select(Transfer).filter_by(member_id=earlier.member_id)
     query = query.where(Transfer.on >= first_day(earlier.joined))
     transfers = session.scalars(query.order_by(Transfer.on, Transfer.id)).all()
-    before_leaving = _transfers_to_last_unit(earlier, transfers)
-    deleted = []
-    for transfer in transfers:
-        is_later_that_day = transfer.on == earlier.left_on and transfer not in before_leaving
-        if transfer.on > earlier.left_on or is_later_that_day:
-            session.delete(transfer)
-            deleted.append(transfer)
+    kept = _count_moves_before_leaving(earlier, transfers)
+    deleted = [transfer for transfer in transfers[kept:] if transfer.on >= earlier.left_on]
+    for transfer in deleted:
+        session.delete(transfer)
     return deleted
 
 
-def _transfers_to_last_unit(
-    earlier: PastMembership, transfers: Sequence[Transfer]
-) -> Sequence[Transfer]:
-    """Follow the transfers from the unit that `earlier` began in to the unit that it ended in.
+def _count_moves_before_leaving(earlier: PastMembership, transfers: Sequence[Transfer]) -> int:
+    """Count the transfers that led from the unit where `earlier` began to the unit where it ended.
 
-    Returns the transfers up to the last arrival there, or all of them if they never lead there.
+    If they never lead there, all transfers up to the day of leaving count.
     """
-    unit = earlier.unit
-    route = [] if unit == earlier.left_unit else transfers
-    for count, transfer in enumerate(transfers, start=1):
-        if transfer.on > earlier.left_on or transfer.from_unit != unit:
+    until_last_day = [transfer for transfer in transfers if transfer.on <= earlier.left_on]
+    route = [earlier.unit]  # For Eva, this becomes [A, B, C]. She reached B after one move.
+    for transfer in until_last_day:
+        if transfer.from_unit != route[-1]:
             break
-        unit = transfer.to_unit
-        if unit == earlier.left_unit:
-            route = transfers[:count]
-    return route
+        route.append(transfer.to_unit)
+    arrivals = [moves for moves, unit in enumerate(route) if unit == earlier.left_unit]
+    return max(arrivals, default=len(until_last_day))

@@ -4,6 +4,8 @@ The duplicate gets back what it had before the merge. The target, into which it 
 what it got from the duplicate, but keeps what has changed since. For example, the target got its
 phone number and postal address from the duplicate, and has since been given a new postal address.
 The undo removes the phone number from the target, and leaves the new postal address.
+
+In the snapshot's keys, "member" means the duplicate.
 """
 
 from collections.abc import Mapping
@@ -81,7 +83,7 @@ def void_merge(
     members = lock_members(session, member_id, into_id)
     duplicate = members[member_id]
     require_access(duplicate.unit)
-    if duplicate.status in MERGEABLE_STATUSES:
+    if duplicate.status in MERGEABLE_STATUSES:  # It is not merged, so there is nothing to undo.
         return Updated(duplicate, has_changed=False)
     merge = session.get(MergeDetails, member_id)
     if into_id is None or merge is None:
@@ -165,19 +167,28 @@ def _unmerged_personal(
     if any(duplicate_address) and current_address == duplicate_address:
         personal |= {name: before.get(name) for name in POSTAL_ADDRESS}
     for name, value in duplicate.items():
-        is_as_merge_left_it = personal.get(name) == combine_field(name, before.get(name), value)
-        # `merge_as_rejoin` goes further, and overwrites the target's contact details.
-        is_overwritten = value is not None and personal.get(name) == value
-        if is_as_merge_left_it or is_overwritten:
+        if _came_from_merge(name, personal.get(name), before.get(name), value):
             personal[name] = before.get(name)
     return cast("PersonalData", personal)
+
+
+def _came_from_merge(name: str, current: object, before: object, of_duplicate: object) -> bool:
+    """Return whether the target's `current` value of a field is still the one that the merge set.
+
+    An ordinary merge combines the two values, for example by filling in a missing phone number.
+    `merge_as_rejoin` replaces the target's phone number with the duplicate's, even if it had one.
+    """
+    was_combined = current == combine_field(name, before, of_duplicate)
+    was_replaced = of_duplicate is not None and current == of_duplicate
+    return was_combined or was_replaced
 
 
 def _restore_columns(
     session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
 ) -> None:
     """Restore both members' unencrypted values, except those that changed after the merge."""
-    # The snapshot lacks this column. The target's value includes the duplicate's, so use that.
+    # `once_paid_until` is not in the snapshot. The merge gave the target the later of the two days,
+    # so the duplicate gets that day, which is at least as late as its own was.
     duplicate.once_paid_until = target.once_paid_until
     if snapshot["member_own_paid_until"]:
         duplicate.own_paid_until = date.fromisoformat(snapshot["member_own_paid_until"])
@@ -205,14 +216,14 @@ def _keep_other_payments(
     restores 2025, and this function raises that to 2026. Payments of other duplicates, which remain
     merged, count in the same way. But an undo never raises the day above what it was just before.
     """
-    paid_by_others = target.own_paid_until or NEVER_PAID
+    paid_without_duplicate = target.own_paid_until or NEVER_PAID
     snapshots = select(MergeDetails.details).filter_by(into_id=target.id)
     for encrypted in session.scalars(snapshots.where(MergeDetails.id != duplicate.id)):
         other_duplicate = _columns_of(vault.decrypt_as(MergeSnapshot, encrypted)["member"])
-        paid_by_others = latest(paid_by_others, other_duplicate["paid_until"])
+        paid_without_duplicate = latest(paid_without_duplicate, other_duplicate["paid_until"])
     restored = target.paid_until or NEVER_PAID
-    if paid_until_while_merged and paid_by_others > restored:
-        target.paid_until = min(paid_by_others, paid_until_while_merged)
+    if paid_until_while_merged and paid_without_duplicate > restored:
+        target.paid_until = min(paid_without_duplicate, paid_until_while_merged)
 
 
 def _columns_of(snapshot: MemberSnapshot) -> dict[str, Any]:

@@ -133,14 +133,14 @@ class MemberSnapshot(TypedDict):
 
 
 class MergeSnapshot(TypedDict):
-    """The data needed to undo a merge. `moved_ids` has the rows' ids for each key of REFERENCES."""
+    """The data needed to undo a merge. In its keys, "member" means the duplicate."""
 
-    moved_ids: dict[str, list[str]]
-    rejoined_after: str | None
+    moved_ids: dict[str, list[str]]  # The ids of the duplicate's rows, for each key of REFERENCES.
+    rejoined_after: str | None  # The day on which the target had left, if the merge readmitted it.
     member_own_paid_until: str | None
     member: MemberSnapshot
     target: MemberSnapshot
-    member_consent: ConsentSnapshot
+    member_consent: ConsentSnapshot  # The consent to be asked about tasks and offices.
     target_consent: ConsentSnapshot
 
 
@@ -214,8 +214,8 @@ def merge_members(
     duplicate.status = "merged"
     duplicate.merged_into = into_id
     if duplicate.confirmed_at is not None:
-        # Only members who were confirmed when a consultation opened may answer it. With the
-        # duplicate's earlier time, the person could answer once with each record, so use now.
+        # The target is confirmed as of now, and does not inherit the duplicate's `confirmed_at`.
+        # That could let it answer an open consultation that the duplicate has already answered.
         confirm_member(session, target)
     return Updated(duplicate, has_changed=True)
 
@@ -264,7 +264,7 @@ def merge_as_rejoin(
     if duplicate.status != "member" or left_on is None:
         raise invalid("rejoins", "Use this only to merge a current member into a former member.")
     values = personal_values(vault.decrypt(duplicate.personal))
-    joined_on = max(duplicate.joined_on, left_on)
+    joined_on = max(duplicate.joined_on, left_on)  # The two memberships must not overlap.
     rejoin = RejoinRequest(unit=duplicate.unit, joined_on=joined_on, source=duplicate.source)
     with without_notice(target):  # The merge sends a mail of its own.
         rejoin_member(session, tree, target, rejoin)
@@ -341,12 +341,9 @@ def _move_details(session: Session, vault: Vault, duplicate: Member, target: Mem
     target_personal = vault.decrypt(target.personal)
     duplicate_personal = vault.decrypt(duplicate.personal)
     merged = _merged_personal(target_personal, duplicate_personal)
-    duplicate_number = duplicate_personal.get("member_number")
-    # The fee system knows the details of whichever record has the member number.
-    if duplicate_number and not target_personal.get("member_number"):
-        in_fee_system = details_of(duplicate, duplicate_personal)
-    else:
-        in_fee_system = details_of(target, target_personal)
+    known_to_fee_system = _details_in_fee_system(
+        duplicate, duplicate_personal, target, target_personal
+    )
 
     # Single sign-on may identify people by a number, so a change of number is guarded and logged.
     for member in (duplicate, target):
@@ -358,12 +355,25 @@ def _move_details(session: Session, vault: Vault, duplicate: Member, target: Mem
     _merge_columns(duplicate, target)
 
     # Remember what the fee system must be told: the changed details, and a number that is unused.
-    note_details(session, vault, target.id, in_fee_system, details_of(target, merged))
+    note_details(session, vault, target.id, known_to_fee_system, details_of(target, merged))
+    duplicate_number = duplicate_personal.get("member_number")
     retired_number = None if duplicate_number == merged.get("member_number") else duplicate_number
     note_merge(session, vault, duplicate.id, target.id, retired_number)
 
     # Keep the digest, so that a replay of the original registration request is still recognised.
     erase_columns(duplicate, keep="digest")
+
+
+def _details_in_fee_system(
+    duplicate: Member,
+    duplicate_personal: PersonalData,
+    target: Member,
+    target_personal: PersonalData,
+) -> dict[str, Any]:
+    """Return the details of the record whose member number remains, which the fee system knows."""
+    if duplicate_personal.get("member_number") and not target_personal.get("member_number"):
+        return details_of(duplicate, duplicate_personal)
+    return details_of(target, target_personal)
 
 
 def _move_indexes(

@@ -5,23 +5,23 @@ Admissions, imports and their previews combine the same steps in their own modul
 
 A request may be sent twice, and must then register the member only once. So each member stores a
 `digest`, which is a hash of the request, and a request is a replay if a stored member has the same
-id and digest. If the request has no id, one is derived from the digest, so that a replay finds it.
+id and digest. If the request has no id, one is derived from the digest, so that a replay finds it
+(see `derived_ids.py`).
 """
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 from functools import cached_property
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Problem, invalid
-from infra.core.ids import new_id
 from infra.database import Created, insert_ignore
-from infra.database.idempotent_create import ID_IN_USE, CreateResult, sent_values
-from infra.database.queries import among_condition, rows_by_id
+from infra.database.idempotent_create import ID_IN_USE, CreateResult
+from infra.database.queries import rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
 from infra.localisation import clock
@@ -69,12 +69,10 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
 from services.membership.register.addresses import record_change_without_notice
+from services.membership.register.derived_ids import correct_derived_ids, derive_id, digest_of
 
 RECENT_DAYS = 30
 """How many days back a new member's join date may be, if the caller lacks `membership:write`."""
-
-
-Item = TypeVar("Item")
 
 
 class NewMembership(NamedTuple):
@@ -143,29 +141,15 @@ def prepare_new_memberships(
         NewMembership(request, _new_member(vault, request, own_indexes))
         for request, own_indexes in zip(requests, indexes, strict=True)
     ]
-    _correct_derived_ids(session, vault, [new for new in memberships if new.request.id is None])
+    correct_derived_ids(session, vault, [new for new in memberships if new.request.id is None])
     return memberships
 
 
-def _correct_derived_ids(session: Session, vault: Vault, memberships: list[NewMembership]) -> None:
-    """Handle the two cases in which the id that was derived from a request is the wrong one."""
-    members = [member for _, member in memberships]
-    requests = [request for request, _ in memberships]
-    # The id depends on the data key. If the request was first sent before a key rotation, use the
-    # id that it got then, so that the replay is recognised.
-    earlier_ids = find_earlier_ids(session, vault, requests, id_of_new_member)
-    for position, earlier_id in earlier_ids.items():
-        members[position].id = earlier_id
-    # Erasure keeps a member's row, but deletes its digest. The same request then derives an id that
-    # is taken, without being a replay, so it gets a random id.
-    stored = rows_by_id(session, Member, [member.id for member in members])
-    for member in members:
-        if member.id in stored and stored[member.id].digest != member.digest:
-            member.id = new_id()
-
-
 class NewMembershipRules:
-    """Decides who may join. The number of queries does not depend on the number of people."""
+    """Decides who may join. Create it for a batch of requests, and call `accept` for each.
+
+    It loads the records to check against once for the whole batch, some only when first needed.
+    """
 
     def __init__(
         self,
@@ -176,9 +160,8 @@ class NewMembershipRules:
         can_access: UnitAccessCheck = allow_all_units,
         matches: Matches | None = None,
     ) -> None:
-        """Load the existing records to check against.
+        """Only a duplicate in `visible_unit` causes a refusal. None stands for the whole party.
 
-        Only a duplicate in `visible_unit` can cause a refusal. None stands for the whole party.
         `matches` has the members who resemble the new ones. An import has already loaded those.
         """
         self._session = session
@@ -195,10 +178,7 @@ class NewMembershipRules:
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
     def accept(self, new: NewMembership) -> Created[Member]:
-        """Accept a new member, or raise a Problem. For a replay, return the stored member.
-
-        The batch's later requests are then checked against the accepted member too.
-        """
+        """Accept a new member, or raise a Problem. For a replay, return the stored member."""
         request, member = new
         with_same_id = self._by_id.get(member.id)
         if with_same_id is not None and with_same_id.digest == member.digest:
@@ -208,22 +188,33 @@ class NewMembershipRules:
             check_known_words(self._words, request)
         if request.recruited_by:
             check_recruiter(member.id, request.recruited_by, self._possible_recruiters)
-        # Refuse a prospect's id, or other services would give the member that prospect's history.
-        if member.id in self._prospect_ids and member.id != request.prospect_id:
-            raise invalid("id", "This id is in use. Send a new one.")
-        if request.prospect_id is not None:
-            # Only try the claim, on a copy, because the request can still be refused below.
-            claim_prospect(self._prospects.copy(), request.prospect_id, member.id)
+        self._check_prospect(new)
         if with_same_id is not None:
             raise Conflict("id_in_use", ID_IN_USE)
         self._check_new_person(member)
+        self._remember(new)
+        return Created(member, is_new=True)
 
+    def _remember(self, new: NewMembership) -> None:
+        """Make the checks of the batch's later requests see an accepted member, not yet stored."""
+        request, member = new
         if request.prospect_id is not None:
             claim_prospect(self._prospects, request.prospect_id, member.id)
         self._by_id[member.id] = member
         self._matches.add(member)
         self._possible_recruiters.add(member.id)
-        return Created(member, is_new=True)
+
+    def _check_prospect(self, new: NewMembership) -> None:
+        """Check the request's `prospect_id`, which says which prospect the new member was."""
+        request, member = new
+        # A member may keep the id that they had as a prospect. With another prospect's id, other
+        # services would give them that person's history.
+        if member.id in self._prospect_ids and member.id != request.prospect_id:
+            raise invalid("id", "This id is in use. Send a new one.")
+        if request.prospect_id is not None:
+            # This refuses a prospect who is unknown, or has become another member. It gets a copy,
+            # so that the prospect stays free if a later check refuses the request.
+            claim_prospect(self._prospects.copy(), request.prospect_id, member.id)
 
     def _check_new_person(self, member: Member) -> None:
         """Refuse somebody who is already in the register, or who has been erased from it."""
@@ -293,51 +284,15 @@ def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
     check_open_unit(tree, request.unit, HOME_KINDS)
 
 
-def id_of_new_member(vault: Vault, request: MemberRequest) -> UUID:
-    return request.id or _choose_id(vault, request, _digest(vault, request))
-
-
-def find_earlier_ids(
-    session: Session, vault: Vault, items: Sequence[Item], derive: Callable[[Vault, Item], UUID]
-) -> dict[int, UUID]:
-    """Return the member ids that `derive` gave to `items` before a key rotation, by position.
-
-    Only ids that are in use are returned, so that no new member gets an id from an earlier key.
-    """
-    found: dict[int, UUID] = {}
-    for earlier_vault in vault.earlier():
-        ids = [derive(earlier_vault, item) for item in items]
-        query = select(Member.id).where(among_condition(session, Member.id, ids))
-        stored_ids = set(session.scalars(query))
-        found |= {position: id_ for position, id_ in enumerate(ids) if id_ in stored_ids}
-    return found
-
-
-def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
-    """Return a new member's id, derived from the request so that a replay gets the same id.
-
-    The id is random if the request has no identifying number, phone or e-mail address.
-    """
-    if any((request.personal_number, request.member_number, request.email, request.phone)):
-        return UUID(bytes=vault.index("member.id", digest.hex())[:16], version=4)
-    return new_id()
-
-
-def _digest(vault: Vault, request: MemberRequest) -> bytes:
-    """Hash every field of the request except `id`."""
-    values = vars(request) | personal_part(request)
-    return vault.digest("join", {name: values[name] for name in sent_values(request)})
-
-
 def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Member:
     personal = personal_part(request)
-    digest = _digest(vault, request)
+    digest = digest_of(vault, request)
     columns = {name: getattr(request, name) for name in UPDATABLE_COLUMNS}
     columns["paid_until"] = request.paid_until and last_day(request.paid_until)
     # A day of joining that is only a month or a year, or unknown, must come from another register.
     began_elsewhere = not isinstance(request.joined_on, date)
     return Member(
-        id=request.id or _choose_id(vault, request, digest),
+        id=request.id or derive_id(vault, request, digest),
         unit=request.unit,
         joined_unit=request.unit,
         joined=request.joined_on,

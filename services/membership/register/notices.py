@@ -120,11 +120,13 @@ def _departure_to_tell(
     """Decide what to tell somebody who is a former member after the change."""
     if member.reason == "death":
         return None
-    was_member = before.reason is None
-    if was_member and _lapsed_long_ago(session, member.id, member):
-        return None
-    if not was_member and before.reason != "death":
-        # This only corrects a departure. A corrected death is mailed, since the death was not.
+    is_new_departure = before.reason is None
+    if is_new_departure:
+        departure = MembershipState(member.unit, member.left_on, member.reason)
+        if _lapsed_long_ago(session, member.id, departure):
+            return None
+    elif before.reason != "death":
+        # A correction is not mailed, unless it corrects a death, about which no mail was sent.
         return None
     return "lapsed" if member.reason == "unpaid" else "ended"
 
@@ -135,16 +137,15 @@ def _restoration_to_tell(
     """Decide what to tell a former member whose departure was voided, or who has rejoined."""
     has_rejoined = member.previous_left_on == before.left_on
     if has_rejoined and before.reason != "death":
-        # The departure still stands. But if somebody rejoins after a death, it was a false one.
+        # Rejoining leaves the departure in force, so nothing was restored. The exception is a
+        # member who was recorded as dead, and who was never told of that mistake.
         return None
     if _lapsed_long_ago(session, member.id, before):
         return None  # The departure was not mailed either.
     return "restored"
 
 
-def _lapsed_long_ago(
-    session: Session, member_id: UUID, departure: MembershipState | Member
-) -> bool:
+def _lapsed_long_ago(session: Session, member_id: UUID, departure: MembershipState) -> bool:
     if departure.reason != "unpaid":
         return False
     query = select(Member.id).filter_by(id=member_id)
@@ -171,7 +172,7 @@ def old_lapse_condition(left_on: ColumnElement[date]) -> ColumnElement[bool]:
     return (
         (left_on < limit)
         & (last_paid < limit)
-        & Member.never_paid_for_condition(limit)
+        & Member.never_paid_for_condition(limit)  # Also sees a payment that was later removed.
         & ~edited_condition
     )
 

@@ -40,7 +40,7 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
 from services.membership.register.addresses import (
-    Cause,
+    EmailCause,
     address_of,
     record_change,
     record_change_without_notice,
@@ -59,7 +59,7 @@ number would get that person's e-mail address from the party's next import.
 
 
 def update_member(
-    session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: Cause = "edit"
+    session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: EmailCause = "edit"
 ) -> Member:
     """Set the fields provided in `changes`. None removes a value.
 
@@ -101,33 +101,60 @@ def _update(
     member: Member,
     changes: MemberPatch,
     vault: Vault,
-    cause: Cause,
+    cause: EmailCause,
     visible_unit: str | None,
 ) -> None:
-    check_words(session, changes, member)
+    _check_values(session, member, changes)
+    if not changes_personal_data(changes):
+        _update_columns(session, member, changes)
+        return
+    stored = vault.decrypt(member.personal)
+    if changes.birth_date:
+        # `updated` keeps a stored 1980-01-02 if the change says only "1980".
+        changes = replace(changes, birth_date=updated(stored["birth_date"], changes.birth_date))
+    provided = provided_fields(changes)
+    if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
+        check_may_change(session, member)
+    _update_columns(session, member, changes)
+    personal = normalise_address(_changed_details(stored, changes))
+    if personal != stored:
+        _store_personal(session, vault, member, stored, personal, visible_unit)
+        _record_identity_changes(session, vault, member, stored, personal, cause)
+
+
+def _check_values(session: Session, member: Member, changes: MemberPatch) -> None:
+    check_words(session, changes, member)  # The interests and competences must be known.
     check_personal_dates(changes)
     _check_birth_date(session, member, changes)
     if changes.recruited_by and changes.recruited_by != member.recruited_by:
         possible = find_possible_recruiters(session, [changes.recruited_by])
         check_recruiter(member.id, changes.recruited_by, possible)
 
-    # Decrypt only if necessary. Otherwise `stored` and `personal` below are both empty.
-    stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
-    changes = _keep_more_exact_dates(member, stored, changes)
-    provided = dict(provided_fields(changes))
-    if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
-        check_may_change(session, member)
 
+def _update_columns(session: Session, member: Member, changes: MemberPatch) -> None:
+    """Set the fields that are not encrypted, such as the fee and the interests."""
+    provided = dict(provided_fields(changes))
     if "paid_until" in provided:
-        is_correction = bool(provided.get("revision"))
-        record_payment(session, member, provided.pop("paid_until"), is_correction=is_correction)
+        paid_until = provided.pop("paid_until")
+        if paid_until:
+            # "2026" means 31 December, unless a day in 2026 is already stored.
+            paid_until = last_day(updated(member.paid_until, paid_until))
+        is_correction = bool(provided.get("revision"))  # Only a RevisedMemberPatch has this field.
+        record_payment(session, member, paid_until, is_correction=is_correction)
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)
 
-    personal = normalise_address(_changed_details(stored, changes))
-    if personal == stored:
-        return
+
+def _store_personal(
+    session: Session,
+    vault: Vault,
+    member: Member,
+    stored: PersonalData,
+    personal: PersonalData,
+    visible_unit: str | None,
+) -> None:
+    """Replace the `stored` details with `personal`. Raises Duplicate if they match a member."""
     if personal["name"] != stored["name"]:
         # Keep the old name of an officer for the logs, and show the renaming in the change log.
         keep_officer_name(session, vault, member)
@@ -135,7 +162,6 @@ def _update(
     update_identity_indexes(session, vault, member.id, personal, visible_unit)
     replace_name(session, vault, member.id, personal["name"])
     member.personal = vault.encrypt(personal)
-    _record_identity_changes(session, vault, member, stored, personal, cause)
 
 
 def _record_identity_changes(
@@ -144,7 +170,7 @@ def _record_identity_changes(
     member: Member,
     before: PersonalData,
     after: PersonalData,
-    cause: Cause,
+    cause: EmailCause,
 ) -> None:
     """Record the changes with which somebody could take over the member's account."""
     # A new number for single sign-on, or a new e-mail address, is mailed to the old address.
@@ -179,19 +205,8 @@ def changes_personal_data(changes: MemberPatch) -> bool:
     return not provided_fields(changes).keys().isdisjoint(PERSONAL_FIELDS)
 
 
-def _keep_more_exact_dates(
-    member: Member, stored: PersonalData, changes: MemberPatch
-) -> MemberPatch:
-    """Keep a stored date, such as 1980-01-02, if the change only gives its month or year."""
-    if changes.birth_date:
-        changes = replace(changes, birth_date=updated(stored["birth_date"], changes.birth_date))
-    if changes.paid_until:
-        paid_until = updated(member.paid_until, changes.paid_until)
-        changes = replace(changes, paid_until=last_day(paid_until))
-    return changes
-
-
 def _check_birth_date(session: Session, member: Member, changes: MemberPatch) -> None:
+    """Refuse a date of birth that is after the member first joined."""
     born = birth_date_of(changes.birth_date or None, changes.personal_number or None)
     if born is None:
         return

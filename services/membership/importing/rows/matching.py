@@ -47,9 +47,9 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
+from services.membership.register.derived_ids import find_earlier_ids
 from services.membership.register.fee_system.changes import UnsentChange
 from services.membership.register.lists.search import possible_name_conditions
-from services.membership.register.new_memberships import find_earlier_ids
 
 
 def match_members(run: Run, rows: list[WorkingRow]) -> Matches:

@@ -13,7 +13,6 @@ A "chore" is a kind of work that people wait for, such as `call_newcomers`. It i
 """
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -72,42 +71,68 @@ GroupsByUnit = dict[str, Group]
 
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
     """Return what needs an officer's attention in the request's unit, and perhaps its children."""
+    chores = _count_chores(session, tree, request)
+    items = _describe_units(session, tree, request, chores)
+
+    # From January to April, the list also has yearly steps: ending lapsed memberships, and entering
+    # the new board. These two facts show whether the steps apply.
+    records_fees = False
+    first_term_ends_on = None
+    today = clock.today()
+    if today <= year_turn_ends_on(today):
+        records_fees = fees_recorded_on(session, tree, request.unit) is not None
+        first_term_ends_on = _first_term_end(session, request.unit)
+
+    passed_up = {}
+    if request.skip_branch_work:
+        # The chores that remain have no officer below, so their branches pass them up to this unit.
+        passed_up = {kind: _branches_of(tree, by_unit) for kind, by_unit in chores.items()}
+        # Hide the step of ending lapses. It would look done, as the branches' lapses are left out.
+        records_fees = False
+
+    return PeopleOfUnits(
+        items=items,
+        waiting=_count_waiting_records(session, tree, request),
+        passed_up=passed_up,
+        records_fees=records_fees,
+        first_term_ends_on=first_term_ends_on,
+    )
+
+
+def _describe_units(
+    session: Session, tree: Tree, request: WeekRequest, chores: Mapping[str, GroupsByUnit]
+) -> list[PeopleFacts]:
+    """Describe the requested units. Each fact is read once for all of them, and then shared out."""
     units = request.units(tree)
     vacancies = vacancies_of_units(session, units)
-    chores = _count_chores(session, tree, request)
     volunteers = _by_unit(session, _volunteers(tree, request.unit)) if vacancies else {}
     role_ends = _latest_role_ends(session, vacancies)
+
     with_members = _units_with_members(session, tree, request.unit)
     established = _units_with_members(session, tree, request.unit, clock.today() - JUST_STARTED)
     just_started = with_members - established
+
     like_expelled = _count_matches_with_expelled(session, tree, request)
     expired_terms = _by_unit(session, _expired_terms(tree, request.unit))
+
     items = []
     for unit in units:
         subtree = tree.subtree(unit)
         vacant_roles = vacancies.get(unit, [])
-        items.append(
-            PeopleFacts(
-                unit=unit,
-                chores=_sum_chores(chores, subtree),
-                willing=_sum_over(volunteers, subtree),
-                like_expelled=like_expelled,
-                vacancies=vacant_roles,
-                vacated_on=_vacated_on(role_ends, unit, vacant_roles),
-                expired_terms=expired_terms.get(unit),
-                expired_boards=[code for code in tree.children(unit) if code in expired_terms],
-                without_members=[code for code in subtree if code not in with_members],
-                just_started=[code for code in subtree if code in just_started],
-            )
+        facts = PeopleFacts(
+            unit=unit,
+            chores=_sum_chores(chores, subtree),
+            willing=_sum_over(volunteers, subtree),
+            like_expelled=like_expelled,
+            vacancies=vacant_roles,
+            vacated_on=_vacated_on(role_ends, unit, vacant_roles),
+            expired_terms=expired_terms.get(unit),
+            expired_boards=[code for code in tree.children(unit) if code in expired_terms],
+            without_members=[code for code in subtree if code not in with_members],
+            just_started=[code for code in subtree if code in just_started],
         )
-    people = _add_year_turn(session, tree, request.unit, PeopleOfUnits(items=items))
-    if request.skip_branch_work:
-        # The chores that remain have no officer below, so their branches pass them up to this unit.
-        passed_up = {kind: _branches_of(tree, by_unit) for kind, by_unit in chores.items()}
-        # Without `records_fees`, the yearly step of ending lapses is not listed. It would look done
-        # here, because the branches' lapsed members have been left out.
-        people = replace(people, passed_up=passed_up, records_fees=False)
-    return replace(people, waiting=_count_waiting_records(session, tree, request))
+        items.append(facts)
+    return items
 
 
 def _count_chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, GroupsByUnit]:
@@ -185,23 +210,10 @@ def _count_nominations(session: Session, unit: str) -> int:
     return len(days) if has_new else 0
 
 
-def _add_year_turn(session: Session, tree: Tree, unit: str, people: PeopleOfUnits) -> PeopleOfUnits:
-    """Add whether the unit records fees, and when the first of its officers' terms ends.
-
-    This is done only from January to April, when the to-do list also has the yearly steps, such as
-    ending lapsed memberships and entering the new board.
-    """
-    today = clock.today()
-    if today > year_turn_ends_on(today):
-        return people
-    first_end = select(func.min(HeldRole.mandate_until)).where(
-        HeldRole.unit == unit, PARTY_ROLE_CONDITION
-    )
-    return replace(
-        people,
-        records_fees=fees_recorded_on(session, tree, unit) is not None,
-        first_term_ends_on=session.scalar(first_end),
-    )
+def _first_term_end(session: Session, unit: str) -> date | None:
+    """Return the day on which the first of the unit's terms of office expires."""
+    query = select(func.min(HeldRole.mandate_until))
+    return session.scalar(query.where(HeldRole.unit == unit, PARTY_ROLE_CONDITION))
 
 
 def _expired_terms(tree: Tree, unit: str) -> GroupQuery:

@@ -57,10 +57,7 @@ Replaced = Mapping[str, Collection[str]]
 class UnsentChange(Base):
     """An old value of a member's field, which was changed in Samtal but not yet in the fee system.
 
-    `former` is the old value's keyed hash, or the value itself for PLAIN_FIELDS. `status` is `sent`
-    once an officer has downloaded the change. It is `assumed` (to have arrived) if a later file
-    from the fee system has the member but lacks the field. Officers then no longer see the change,
-    but an import still cannot bring back the old value.
+    `former` is the old value's keyed hash, or the value itself for PLAIN_FIELDS.
     """
 
     __tablename__ = "unsent_change"

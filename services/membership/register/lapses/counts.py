@@ -1,9 +1,14 @@
-"""Publishes how many memberships have lapsed or may yet lapse, so that goals can allow for them."""
+"""Publishes how many memberships have lapsed or may yet lapse, so that goals can allow for them.
+
+An "unrenewed" member has not paid beyond this year. They have "lapsed" once the programme's lapse
+period has passed too. `publish_lapses` counts both by unit and month, compares the counts with
+`PublishedLapses`, and publishes the differences.
+"""
 
 from collections import Counter
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated
+from typing import Annotated, NamedTuple
 
 from sqlalchemy import ColumnElement, Integer, String, extract, func, select, true
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -60,40 +65,53 @@ class PublishedLapses(Base):
     lapsed_moved: Mapped[int]
 
 
-def count_by_month(
-    session: Session, condition: ColumnElement[bool]
-) -> dict[tuple[str, date], tuple[int, int]]:
-    """Count the matching members who have not paid beyond this year.
+class UnitMonth(NamedTuple):
+    unit: str
+    month: date  # The month's first day.
 
-    Maps (unit on the last paid day, first day of that month) to (members, lapsed members).
-    """
+
+class Unpaid(NamedTuple):
+    """A number of unrenewed members, and how many of them have lapsed."""
+
+    unrenewed: int = 0
+    lapsed: int = 0
+
+
+def count_by_month(session: Session, condition: ColumnElement[bool]) -> dict[UnitMonth, Unpaid]:
+    """Count the matching unrenewed members, by the unit and month of their last paid day."""
     next_year = date(clock.today().year + 1, 1, 1)
-    members = select(Member.id, Member.unit, last_paid_day().label("last_paid"))
-    members = members.where(condition, unpaid_for_condition(next_year))
+    query = select(Member.id, Member.unit, last_paid_day().label("last_paid"))
+    query = query.where(condition, unpaid_for_condition(next_year))
     # MATERIALIZED makes the database compute `last_paid` once, although it is used several times.
-    unpaid = members.cte().prefix_with("MATERIALIZED").c
-    unit_then = unit_on(unpaid.last_paid, unpaid).label("unit")
-    member = select(unit_then, unpaid.last_paid).subquery().c
-    day = member.last_paid
-    groups = (member.unit, extract("year", day).cast(Integer), extract("month", day).cast(Integer))
-    lapsed_count = func.count().filter(member.last_paid < lapsed_before())
+    members = query.cte().prefix_with("MATERIALIZED")
+
+    # Replace each member's current unit with their unit on the last paid day.
+    unit_then = unit_on(day=members.c.last_paid, member=members.c).label("unit")
+    expiries = select(unit_then, members.c.last_paid).subquery()
+
+    groups = (
+        expiries.c.unit,
+        extract("year", expiries.c.last_paid).cast(Integer),
+        extract("month", expiries.c.last_paid).cast(Integer),
+    )
+    lapsed_count = func.count().filter(expiries.c.last_paid < lapsed_before())
     rows = session.execute(select(*groups, func.count(), lapsed_count).group_by(*groups))
     return {
-        (unit, date(year, month, 1)): (unrenewed, lapsed)
+        UnitMonth(unit, date(year, month, 1)): Unpaid(unrenewed, lapsed)
         for unit, year, month, unrenewed, lapsed in rows
     }
 
 
-def _count_lapsed_moves(session: Session) -> Counter[tuple[str, date]]:
+def _count_lapsed_moves(session: Session) -> Counter[UnitMonth]:
     """Count the lapsed members' net transfers after their last paid day, by unit and month."""
     groups = (Transfer.from_unit, Transfer.to_unit, Transfer.on)
     query = select(*groups, func.count()).join_from(Transfer, Member)
     query = query.where(lapsed_condition(), Transfer.on > last_paid_day())
-    moves = Counter[tuple[str, date]]()
+    moves = Counter[UnitMonth]()
     for from_unit, to_unit, day, count in session.execute(query.group_by(*groups)):
         month = day.replace(day=1)
-        moves[from_unit, month] -= count
-        moves[to_unit, month] += count
+        moves[UnitMonth(from_unit, month)] -= count
+        moves[UnitMonth(to_unit, month)] += count
     return moves
 
 
@@ -101,28 +119,27 @@ def publish_lapses(session: Session) -> None:
     """Publish how the numbers of unrenewed and lapsed members have changed since the last call."""
     advisory_lock(session, AdvisoryLock.LAPSE_COUNTS)
     stored = session.execute(select(*PublishedLapses.__table__.c))
-    published = {(row[0], row[1]): (row[2], row[3], row[4]) for row in stored}
+    published = {UnitMonth(row.unit, row.month): row for row in stored}
     current = count_by_month(session, true())
     moves = _count_lapsed_moves(session)
     rows = []
     events = []
-    for unit, month in sorted(published.keys() | current.keys() | moves.keys()):
-        old_unrenewed, old_lapsed, old_moved = published.get((unit, month), (0, 0, 0))
-        unrenewed, lapsed = current.get((unit, month), (0, 0))
-        moved = moves[unit, month]
-        if unrenewed == old_unrenewed and lapsed == old_lapsed and moved == old_moved:
-            continue
-        row = PublishedLapses(
-            unit=unit, month=month, unrenewed=unrenewed, lapsed=lapsed, lapsed_moved=moved
+    for key in sorted(published.keys() | current.keys() | moves.keys()):
+        unit, month = key
+        unrenewed, lapsed = current.get(key, Unpaid())
+        new = PublishedLapses(
+            unit=unit, month=month, unrenewed=unrenewed, lapsed=lapsed, lapsed_moved=moves[key]
         )
-        rows.append(row)
-        event = LapsesCounted(
+        old = published.get(key) or PublishedLapses(unrenewed=0, lapsed=0, lapsed_moved=0)
+        change = LapsesCounted(
             unit=unit,
             month=month,
-            unrenewed=unrenewed - old_unrenewed,
-            lapsed=lapsed - old_lapsed,
-            lapsed_moved=moved - old_moved,
+            unrenewed=new.unrenewed - old.unrenewed,
+            lapsed=new.lapsed - old.lapsed,
+            lapsed_moved=new.lapsed_moved - old.lapsed_moved,
         )
-        events.append(event)
+        if change.unrenewed or change.lapsed or change.lapsed_moved:
+            rows.append(new)
+            events.append(change)
     upsert_all(session, PublishedLapses, rows, overwrite=["unrenewed", "lapsed", "lapsed_moved"])
     outbox.append(session, *events)

@@ -156,8 +156,8 @@ def _endable_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
 def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:
     """Count the matching members who have lapsed, by the year of their last paid day."""
     years = Counter[int]()
-    for (_unit, month), (_unrenewed, lapsed) in count_by_month(session, condition).items():
-        years[month.year] += lapsed
+    for unit_month, unpaid in count_by_month(session, condition).items():
+        years[unit_month.month.year] += unpaid.lapsed
     return years
 
 

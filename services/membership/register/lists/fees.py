@@ -157,6 +157,7 @@ def describe_fee(member: Member) -> FoundFee:
 
 
 def _list_conditions() -> dict[str, ColumnElement[bool]]:
+    """Map each `FeeList` to its SQL condition. Use them together with `_listed_condition`."""
     current_condition = Member.current_condition()
     liable_condition = current_condition & ~Member.is_fee_exempt
     return {
@@ -168,7 +169,6 @@ def _list_conditions() -> dict[str, ColumnElement[bool]]:
         "unknown": liable_condition & ~paid_condition() & ~fee_owed_condition(),
         "paid": liable_condition & paid_condition(),
         "exempt": current_condition & Member.is_fee_exempt,
-        # The only former members who are listed at all are those who were ended as unpaid.
         "to_reinstate": ~current_condition & paid_condition(),
         "ended": ~current_condition & ~paid_condition(),
         "missing": current_condition & Member.missing_since.is_not(None),
@@ -176,6 +176,7 @@ def _list_conditions() -> dict[str, ColumnElement[bool]]:
 
 
 def _listed_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
+    """SQL condition: the person is in the unit, and is a member or was ended as unpaid."""
     ended_condition = (Member.status == "left") & (Member.departure_reason == "unpaid")
     return (
         subtree_condition(Member.unit, tree, unit)
@@ -201,10 +202,13 @@ def select_to_reinstate(tree: Tree, unit: str) -> Select[UUID]:
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
     """List members and their fees: by name for a local unit, otherwise newest member first."""
-    listed_condition = _listed_condition(tree, query.unit) & _list_conditions().get(
-        query.fee_list or "", Member.current_condition()
-    )
+    listed_condition = _listed_condition(tree, query.unit)
+    if query.fee_list:
+        listed_condition &= _list_conditions()[query.fee_list]
+    else:
+        listed_condition &= Member.current_condition()
     if query.member_id:
+        # The id of a merged duplicate finds the record that it was merged into.
         id_condition = Member.id == query.member_id
         listed_condition &= id_condition | Member.id.in_(select_merge_targets(id_condition))
     paging = MemberListQuery(
@@ -240,7 +244,10 @@ def set_exemption(member: Member, exemption: Exemption) -> None:
 
 
 def check_payer(caller: Caller, tree: Tree, member: Member) -> None:
-    """Lock the record that gets the member's payments. Raise Forbidden if it is out of reach."""
+    """Check access for the route that records a payment, and lock the record that gets it.
+
+    For a merged duplicate, that is the record it was merged into, which may be in another unit.
+    """
     payer = remaining_record(not_none(object_session(member)), member, lock=True)
     caller.require_access(tree, payer.unit)
 
@@ -259,16 +266,23 @@ def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> 
     if payer is member:
         check_revision(member, fee.revision)
         update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
-    elif fee.paid_until and not fee.revision:
-        payer.check_no_code_name()
-        with note_update(session, vault, payer):
-            record_retired_payment(session, vault, member, payer, fee.paid_until)
     else:
+        _pay_through_duplicate(session, vault, member, payer, fee)
+    if payer.confirmed_at is not None and not was_confirmed:
+        record(session, "member_confirmed", payer.unit, [payer.id])
+    return from_attributes(RecordedFee, payer, revision=revision_of(payer))
+
+
+def _pay_through_duplicate(
+    session: Session, vault: Vault, duplicate: Member, payer: Member, fee: FeeRequest
+) -> None:
+    """Credit `payer` with a payment under a merged duplicate's id. Refuse a correction."""
+    if fee.revision or not fee.paid_until:
         raise Conflict(
             "member_erased_or_merged",
             "The member has been merged. To correct the fee, search for the member number, "
             "and use the id of the record that remains.",
         )
-    if payer.confirmed_at is not None and not was_confirmed:
-        record(session, "member_confirmed", payer.unit, [payer.id])
-    return from_attributes(RecordedFee, payer, revision=revision_of(payer))
+    payer.check_no_code_name()
+    with note_update(session, vault, payer):  # The fee system is told of the payer's new fee.
+        record_retired_payment(session, vault, duplicate, payer, fee.paid_until)

@@ -339,6 +339,7 @@ def _next_step() -> Case[str | None]:
         (Member.status != "member", null()),
         (on_list_condition("unpaid"), "fee"),
         (Member.has_code_name | unknown_past_condition(), null()),
+        # The steps below are only for members who joined in the last OWED_MONTHS.
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
         *(step for obligation, step in owed.items() if obligation in PROGRAMME.obligations),
         (Journey.first_activity_on.is_(None), "first_activity"),

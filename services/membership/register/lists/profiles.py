@@ -28,7 +28,11 @@ from services.membership.joining.prospects.use_cases import prospect_revision
 from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.events import DEPARTURE_REASONS, Source
 from services.membership.member_details.member import STATUSES, Member
-from services.membership.member_details.permissions import CONTACTS_SCOPE, UnitAccessCheck
+from services.membership.member_details.permissions import (
+    CONTACTS_SCOPE,
+    UnitAccessCheck,
+    allow_all_units,
+)
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
@@ -239,21 +243,25 @@ def read_names(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))
     )
     prospects = [prospect for prospect in view.session.scalars(query) if can_access(prospect.unit)]
+    not_joined = [prospect for prospect in prospects if not prospect.member_id]
     names: dict[UUID, str | None] = {
-        prospect.id: decrypt_prospect(vault, prospect)["name"]
-        for prospect in prospects
-        if not prospect.member_id
+        prospect.id: decrypt_prospect(vault, prospect)["name"] for prospect in not_joined
     }
     view.log(list(names), "list")
-    # A prospect who has joined is given the member's name, under the prospect's id.
-    joined = {prospect.id: prospect.member_id for prospect in prospects if prospect.member_id}
-    member_ids = (set(request.members) - joined.keys()) | set(joined.values())
+
+    # Map each other requested id to the member who has the name. A prospect who has joined is given
+    # the member's name, under the prospect's id.
+    member_id_of = {member_id: member_id for member_id in request.members}
+    for prospect in prospects:
+        if prospect.member_id:
+            member_id_of[prospect.id] = prospect.member_id
     member_names = {
-        **view.names(member_ids - seated, can_access),
-        **view.names(seated, lambda _: True),
+        **view.names(set(member_id_of.values()) - seated, can_access),
+        **view.names(seated, allow_all_units),
     }
-    for requested_id in [*request.members, *joined]:
-        names[requested_id] = member_names[joined.get(requested_id, requested_id)]
+    for requested_id, member_id in member_id_of.items():
+        names[requested_id] = member_names[member_id]
+
     # A name is None if the person is erased, and UNSET if they are unknown or in another unit.
     people = [
         NamedPerson(id=person_id, name=name)

@@ -116,28 +116,39 @@ def _number_condition(
 ) -> ColumnElement[bool]:
     """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous.
 
-    A merged duplicate's number finds the remaining record, unless a searched member has it now.
     For example, "7" finds member 007, unless another member has the number 7 or 07.
     """
-    exact = vault.index("member_number", number)
-    spellings = [
-        exact,
-        *(vault.index("member_number", padded_number) for padded_number in other_paddings(number)),
-    ]
+    exact_spelling = vault.index("member_number", number)
+    other_spellings = [vault.index("member_number", padded) for padded in other_paddings(number)]
+    ids_by_spelling = _find_by_numbers(session, tree, unit, [exact_spelling, *other_spellings])
+    if len(ids_by_spelling) == 1:
+        [ids] = ids_by_spelling.values()
+    else:
+        ids = ids_by_spelling.get(exact_spelling, [])
+    return Member.id.in_(ids)
+
+
+def _find_by_numbers(
+    session: Session, tree: Tree, unit: str, number_indexes: Collection[bytes]
+) -> dict[bytes | None, list[UUID]]:
+    """Map the blind index of each number that is in use in `unit` to the members whom it finds.
+
+    A merged duplicate's number finds the record that remains, unless a member has the number now.
+    """
     query = select(Member.member_number_index, Member).where(
-        Member.member_number_index.in_(spellings)
+        Member.member_number_index.in_(number_indexes)
     )
-    own_ids: dict[bytes | None, list[UUID]] = defaultdict(list)
-    remaining_ids: dict[bytes | None, list[UUID]] = defaultdict(list)
-    for spelling, member in session.execute(query).all():
-        holder = remaining_record(session, member)
-        if tree.within(holder.unit, unit):
-            ids = own_ids if holder is member else remaining_ids
-            ids[spelling].append(holder.id)
-    # For a spelling that is in both, the members who have the number now win.
-    holder_ids = remaining_ids | own_ids
-    chosen = next(iter(holder_ids)) if len(holder_ids) == 1 else exact
-    return Member.id.in_(holder_ids.get(chosen, []))
+    by_own_number: dict[bytes | None, list[UUID]] = defaultdict(list)
+    by_duplicates_number: dict[bytes | None, list[UUID]] = defaultdict(list)
+    for number_index, member in session.execute(query).all():
+        remaining = remaining_record(session, member)
+        if not tree.within(remaining.unit, unit):
+            continue
+        if remaining is member:
+            by_own_number[number_index].append(member.id)
+        else:
+            by_duplicates_number[number_index].append(remaining.id)
+    return by_duplicates_number | by_own_number
 
 
 def search_prospects(
@@ -177,10 +188,11 @@ def possible_name_conditions(
 ) -> list[ColumnElement[bool]]:
     """Return SQL conditions that preselect people whose name may match the typed words.
 
-    If the search consists only of single letters, each letter must match a whole word.
+    Only a name's first two and first four letters are indexed, so "Ann Lindberg" looks up "an" and
+    "lind". Single letters are skipped, unless there is nothing else. They must then be whole words.
     """
     words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
-    prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
+    prefixes = {_indexed_prefix(word) for word in words}
     if model is Member:
         owner = NameWord.member_id
         blind_index = NameWord.blind_index
@@ -191,3 +203,7 @@ def possible_name_conditions(
         model.id.in_(select(owner).where(blind_index == vault.index("name_word", prefix)))
         for prefix in prefixes
     ]
+
+
+def _indexed_prefix(word: str) -> str:
+    return word[:LONG_PREFIX] if len(word) >= LONG_PREFIX else word[:SHORT_PREFIX]

@@ -96,7 +96,7 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
     Raises Invalid for a new date of birth that is below the minimum age.
     """
     provided = provided_fields(changes)
-    # A change that only removes details may withdraw a consent, so it is never refused.
+    # Changes are rate-limited, except those that only remove details, which may withdraw a consent.
     if any(provided.values()):
         count_own_action(session, "change_details", member.id)
     patch = MemberPatch(**provided)

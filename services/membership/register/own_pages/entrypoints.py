@@ -89,6 +89,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             member = get_own_member(session, lock=True)
             is_right = new_address.confirm_address(session, vault, member, body.code)
             me = describe_self(session, vault, self.unit_tree(session), member)
+        # Raise only after the commit, so that the failed attempt is counted.
         if not is_right:
             raise wrong_code()
         return me

@@ -69,9 +69,9 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
 
     The caller must commit even if the code is wrong, so that the failed attempt is counted.
     """
-    awaiting_condition = (AddressRequest.member_id == member.id) & AddressRequest.wanted.is_not(
-        None
-    )
+    pending_condition = AddressRequest.wanted.is_not(None)
+    awaiting_condition = (AddressRequest.member_id == member.id) & pending_condition
+    # `own_condition` says who may use a code's last attempt. Here only its owner can try at all.
     request = try_code(
         session, AddressRequest, code, vault.index, where=awaiting_condition, own_condition=true()
     )

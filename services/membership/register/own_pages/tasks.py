@@ -77,7 +77,25 @@ class TakeTaskRequest:
 
 
 def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> OwnTasks:
-    units = _units_of(tree, member)
+    own_units = _units_of(tree, member)
+    offered = _offered_tasks(session, tree, member, own_units)
+    held = _held_tasks(session, tree, member)
+    roles = select(HeldRole.role).filter_by(member_id=member.id, ended_on=None)
+    units_with_tasks = {task.unit for task in offered} | {task.unit for task in held}
+    units_to_ask = sorted(units_with_tasks.intersection(own_units))
+    return OwnTasks(
+        held=held,
+        roles=sorted(set(session.scalars(roles))),
+        open=offered,
+        officers={unit: officers_to_ask(session, vault, tree, [unit]) for unit in units_to_ask},
+    )
+
+
+def _offered_tasks(
+    session: Session, tree: Tree, member: Member, units: list[str]
+) -> list[OfferedTask]:
+    """Return the free tasks of `units`: first those that suit the member, then the nearest."""
+    query = select_open_tasks(tree, ROOT).where(LocalTask.unit.in_(units))
     offered = [
         from_attributes(
             OfferedTask,
@@ -85,29 +103,23 @@ def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> Ow
             unit_name=tree.check_known(task.unit).name,
             is_match=not set(task.interests).isdisjoint(member.interests),
         )
-        for task in sorted(
-            session.scalars(select_open_tasks(tree, ROOT).where(LocalTask.unit.in_(units))),
-            key=lambda task: (units.index(task.unit), task.title, task.id),
-        )
+        for task in session.scalars(query)
     ]
-    held_roles = _held(member).outerjoin(LocalTask, LocalTask.id == HeldRole.task_id)
-    rows = held_roles.add_columns(LocalTask.description)
-    held = [
+    return sorted(
+        offered, key=lambda task: (not task.is_match, units.index(task.unit), task.title, task.id)
+    )
+
+
+def _held_tasks(session: Session, tree: Tree, member: Member) -> list[OwnTask]:
+    query = _held(member).outerjoin(LocalTask, LocalTask.id == HeldRole.task_id)
+    with_descriptions = query.add_columns(LocalTask.description)
+    rows = session.execute(with_descriptions.order_by(HeldRole.started_on, HeldRole.id))
+    return [
         from_attributes(
             OwnTask, held_role, description=text, unit_name=tree.check_known(held_role.unit).name
         )
-        for held_role, text in session.execute(rows.order_by(HeldRole.started_on, HeldRole.id))
+        for held_role, text in rows
     ]
-    asked = {offered_task.unit for offered_task in offered} | {
-        held_task.unit for held_task in held if held_task.unit in units
-    }
-    roles = select(HeldRole.role).filter_by(member_id=member.id, ended_on=None)
-    return OwnTasks(
-        held=held,
-        roles=sorted(set(session.scalars(roles))),
-        open=sorted(offered, key=lambda task: not task.is_match),
-        officers={unit: officers_to_ask(session, vault, tree, [unit]) for unit in sorted(asked)},
-    )
 
 
 def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> None:
@@ -116,7 +128,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
     if task is None or task.withdrawn or task.unit not in _units_of(tree, member):
         raise NotFound("`task_id` is no task of your units. Choose one of your open tasks.")
     if session.scalar(_held(member).filter_by(task_id=task_id)) is None:
-        count_own_action(session, "take_task", member.id)
+        count_own_action(session, "take_task", member.id)  # Refuses too many attempts.
         request = RoleRequest(
             member_id=member.id,
             unit=task.unit,

@@ -1,5 +1,12 @@
+"""The jobs that count the segments, such as young members, once a day.
+
+`count_segments` tries every ten minutes, and does nothing if today's count is done. So that a newly
+filled register need not wait that long, `count_segments_soon` calls it as soon as the number of
+members has stood still for 20 seconds.
+"""
+
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
@@ -67,11 +74,7 @@ class SegmentEntrypoints(EntrypointsBase):
         if run is None:
             return False
         try:
-            with self.database.read_only() as session:
-                holders = holders_of_offices(session)
-            for _ in self._run_count(run, Tally(clock.today(), self.settings.young_age, holders)):
-                if self.stopping():
-                    break
+            self._count_and_publish(run)
         finally:
             # After a failure or a shutdown, the next call counts again from the first member.
             # After a finished run, this changes nothing.
@@ -91,25 +94,30 @@ class SegmentEntrypoints(EntrypointsBase):
             self.count_segments()
         return False
 
-    def _run_count(self, run: int, tally: Tally) -> Iterator[None]:
-        """Count young and union members, yielding after each step so a shutdown can interrupt."""
+    def _count_and_publish(self, run: int) -> None:
+        with self.database.read_only() as session:
+            holders = holders_of_offices(session)
+        tally = Tally(clock.today(), self.settings.young_age, holders)
         started = time.monotonic()
-        yield from self._count_members(tally)
+        if not self._count_members(tally):
+            return
         with self.database.transaction() as session:
             finished = finish_run(session, run, tally.today, tally.numbers(self.unit_tree(session)))
         if finished:
             ms = round(1000 * (time.monotonic() - started))
             log.info("segments_counted", members=tally.members, ms=ms)
 
-    def _count_members(self, tally: Tally) -> Iterator[None]:
+    def _count_members(self, tally: Tally) -> bool:
+        """Add all members to the tally. Return False if a shutdown interrupted the counting."""
         vault = self.open_vault()
         last_id = UUID(int=0)
         while True:
             with self.database.read_only() as session:
                 members = next_members(session, last_id, PAGE_MEMBERS)
             tally.count(members, vault)
-            yield
+            if self.stopping():
+                return False
             if len(members) < PAGE_MEMBERS:
-                return
+                return True
             last_id = members[-1].id
             time.sleep(PAUSE_SECONDS)

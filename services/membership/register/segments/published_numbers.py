@@ -16,6 +16,8 @@ For example, Skåne's published numbers for "young" are (120, 480): 120 young an
     (126, 483)      held back by rule 2, because only 9 members have joined
     (131, 481)      held back by rule 3, because all but one of the 12 new members are young
     (127, 485)      published
+
+MIN_PEOPLE, which is 5, is the smallest number of people that may be shown.
 """
 
 from collections import Counter, defaultdict
@@ -53,25 +55,28 @@ BASES = {
     "union_active": EVERYBODY,
     "union_official": EVERYBODY,
 }
-"""Maps each sensitive segment to its base: the members who are known to be inside or outside it."""
+"""Maps each sensitive segment to its base, which is the members whom its numbers add up to.
+
+For example, the 120 young and the 480 older members are the 600 whose age is known.
+"""
 
 UNKNOWNS = ("age_unknown", "gender_unknown")
 """The segments of members of unknown age or gender. They reveal nothing, so are updated at once."""
 
 
-class Source(NamedTuple):
-    """Where a published statistic is stored: a segment, and a position in its tuple of numbers."""
+class Statistic(NamedTuple):
+    """One published number: a segment, and the position in that segment's tuple of numbers."""
 
     segment: str
     position: int
 
 
 STATISTICS = {
-    "young": Source("young", 0),
-    "union_active": Source("union_active", 0),
-    "union_official": Source("union_official", 0),
-    "age_unknown": Source("age_unknown", 0),
-    "union_unknown": Source("union_active", 1),  # The members who are outside "union_active".
+    "young": Statistic("young", 0),
+    "union_active": Statistic("union_active", 0),
+    "union_official": Statistic("union_official", 0),
+    "age_unknown": Statistic("age_unknown", 0),
+    "union_unknown": Statistic("union_active", 1),  # The members with no recorded union.
 }
 """The statistics that are published as events, once for all members and once for the recruits."""
 
@@ -132,8 +137,8 @@ class Publication:
     """The numbers that were last published for each cell and district."""
 
     def __init__(self, rows: Iterable[PublishedNumbers] = ()) -> None:
-        self._numbers: dict[Cell, dict[str, Numbers]] = defaultdict(dict)
-        self._separate: set[str] = set()
+        self._numbers: dict[Cell, dict[str, Numbers]] = defaultdict(dict)  # A NumbersByCell.
+        self._separate: set[str] = set()  # The large districts. All others are in the pool.
         for row in rows:
             self._numbers[Cell(row.population, row.segment)][row.district] = tuple(row.numbers)
             if row.alone:
@@ -170,12 +175,19 @@ class Publication:
         """Return each (unit, statistic, count) to publish, such as ("skane", "young", 120)."""
         counts = []
         for unit in (ROOT, *sorted(self._separate)):
-            for suffix, populations in (("", [RECRUITED, EARLIER]), ("_recruited", [RECRUITED])):
-                for name, source in STATISTICS.items():
-                    cells = [Cell(population, source.segment) for population in populations]
-                    numbers = self.sums(unit, *cells)
-                    if numbers and numbers[source.position] >= MIN_PEOPLE:
-                        counts.append((unit, name + suffix, numbers[source.position]))
+            for name, count in self._statistics(unit, [RECRUITED, EARLIER]).items():
+                counts.append((unit, name, count))
+            for name, count in self._statistics(unit, [RECRUITED]).items():
+                counts.append((unit, f"{name}_recruited", count))
+        return counts
+
+    def _statistics(self, unit: str, populations: list[str]) -> dict[str, int]:
+        """Return the STATISTICS of the populations together, except those too small to show."""
+        counts = {}
+        for name, (segment, position) in STATISTICS.items():
+            numbers = self.sums(unit, *(Cell(population, segment) for population in populations))
+            if numbers and numbers[position] >= MIN_PEOPLE:
+                counts[name] = numbers[position]
         return counts
 
     def begin_year(self) -> None:
@@ -209,15 +221,15 @@ class Publication:
         """
         published_size = _count_people(self._numbers[base], group)
         current_size = _count_people(current[base], group)
-        moves = abs(current_size - published_size)
-        if moves < MIN_MOVES:
+        size_change = abs(current_size - published_size)
+        if size_change < MIN_MOVES:
             return
         self._replace(base, group, current)
         sensitive_cells = [cell for cell in current if cell.base == base]
         for cell in sensitive_cells:
             published = _numbers_in(self._numbers[cell], group)
             current_total = total(_numbers_in(current[cell], group))
-            if can_replace(published, current_total, moves):
+            if can_replace(published, current_total, size_change):
                 self._replace(cell, group, current)
 
     def _replace(self, cell: Cell, group: set[str], current: NumbersByCell) -> None:
@@ -240,7 +252,7 @@ class Publication:
         The rest of the pool must be large enough too, because a reader can find its numbers by
         subtracting the separate districts from the party's total.
         """
-        members: Counter[str] = Counter()
+        members: Counter[str] = Counter()  # Today's number of members in each pooled district.
         for population in (EARLIER, RECRUITED):
             for district, (count,) in current[Cell(population, EVERYBODY)].items():
                 if district not in self._separate:
@@ -276,12 +288,12 @@ def _count_people(by_district: Mapping[str, Numbers], group: set[str]) -> int:
     return sum(sum(numbers) for numbers in _numbers_in(by_district, group))
 
 
-def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
+def can_replace(published: Iterable[Numbers], current: Numbers, size_change: int) -> bool:
     """Return whether a segment's numbers can be updated without exposing an individual (rule 3).
 
     `published` has each district's numbers, and `current` is today's total for the same districts.
-    Every number must rise, or every number must fall, by at least MIN_PEOPLE. `moves` is the net
-    change in the size of the base since the base was last updated.
+    Every number must rise, or every number must fall, by at least MIN_PEOPLE. `size_change` is how
+    much the base has grown or shrunk since it was last updated.
     """
     if not current or min(current) < MIN_PEOPLE:
         return False
@@ -290,7 +302,7 @@ def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> b
     # Holding back tells the reader something too. With MIN_PEOPLE = 5, a count of union members
     # that was held back had changed by at most 4. If 10 members then join and the count rises by
     # 14, all 10 must be in a union.
-    revealing_change = (MIN_PEOPLE - 1) + moves
+    revealing_change = (MIN_PEOPLE - 1) + size_change
     if any(abs(change) == revealing_change for change in changes):
         return False
 

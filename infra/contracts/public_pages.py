@@ -45,10 +45,10 @@ class PublicActivity:
     stage: Literal["upcoming", "over", "cancelled"]
     later_dates: list[PublicDate]
     leader_id: UUID | None
-    partners: list[str]
-    other_partners: list[str]
+    partners: list[str]  # The keys of the co-organisers that the programme lists.
+    other_partners: list[str]  # The names of any other co-organisers.
     picture: PublicPicture | None
-    has_leader: bool = False
+    has_leader: bool = False  # If so, the page warns that the leader sees who signs up.
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,7 +64,7 @@ class PublicDetailsRequest:
 
     unit: UnitCode = ROOT
     petition_id: UUID | None = None
-    leader_ids: list[UUID] = field(default_factory=list)
+    leader_ids: list[UUID] = field(default_factory=list)  # The activity leaders to be named.
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -100,7 +100,7 @@ class PublicDetails:
     picture: PublicPicture | None = None
     fee_text: LongText | None = None
     payment_url: LongText | None = None
-    notice_version: int | None = None
+    notice_version: int | None = None  # The privacy notice that the page's forms refer to.
     petitions: list[PublicPetition] = field(default_factory=list)
     leaders: dict[str, LongText] = field(default_factory=dict)
 

@@ -60,23 +60,21 @@ class Selection:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest(Selection):
-    """Asks for a page of a mailing's recipients among the members of `units` and their subunits.
-
-    `draw_id` selects only a survey's random sample. `confirmed_by` is a time: members whom the
-    party had not verified by then are left out. `after` is the previous page's `next`.
-
-    `in_units_since` adds the members who were in the units on that day or later, but no longer are.
-    """
+    """Asks for a page of a mailing's recipients among the members of `units` and their subunits."""
 
     units: list[UnitCode]
     member_ids: Ids | None = None
+    """Selects only among these members."""
     draw_id: UUID | None = None
-    # Leaves out the members who are unconfirmed now. `confirmed_by` does so for an earlier time,
-    # such as when a consultation opened.
+    """Selects only a survey's random sample."""
     only_confirmed: bool = False
+    """Leaves out the members who are unconfirmed now."""
     confirmed_by: datetime | None = None
+    """Leaves out the members who were unconfirmed at this time, such as when a ballot opened."""
     in_units_since: date | None = None
+    """Adds the members who were in the units on this day or later, but no longer are."""
     after: UUID | None = None
+    """The previous page's `next`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,18 +101,18 @@ class Fee:
 
 @dataclass(frozen=True, kw_only=True)
 class DebtorPage(AudiencePage):
-    """A page of the members whose fee is overdue, with the day on which a reminder became due.
+    """A page of the members whose fee is overdue.
 
-    `stale` counts those who are left out because their branch has not recorded fees lately.
-    `to_end` are the lapsed members whose memberships can be ended. It and `due_on` have the stale.
+    For example, Anna and Bo both owe the fee, but Bo's branch has recorded no fees for months, so
+    he may well have paid. His debt is *stale*, and only Anna is in the lists of recipients.
     """
 
-    # For example, Anna and Bo both owe the fee, but Bo's branch has recorded no fees for months, so
-    # he may well have paid. Only Anna is in the inherited lists of recipients, and `stale` is 1.
-    # Both are in `due_on`, which is keyed by member id, and either can be in `to_end`.
     due_on: dict[str, date]
+    """The day on which a reminder became due, by member id. It has both Anna and Bo."""
     stale: int
+    """The number of members whose debt is stale."""
     to_end: list[UUID]
+    """The lapsed members whose memberships can be ended, whether or not their debt is stale."""
     fee: Fee
 
 
@@ -153,49 +151,47 @@ class Authors:
 
 @dataclass(frozen=True, kw_only=True)
 class RecipientsRequest:
-    """Asks for the e-mail addresses of members or prospects, in order to send them mail.
-
-    `purpose` is recorded in each person's access log. Each `despite_` flag includes people who are
-    normally left out, such as former members. Replies go to `sending_unit`, which defaults to the
-    recipient's own unit. `choice` is the setting that turns the mail off, such as `mailings`.
-
-    `is_logged` is false only for the authors of proposals, whom a log entry would identify.
-    """
+    """Asks for the e-mail addresses of members or prospects, in order to send them mail."""
 
     person_ids: Ids
     purpose: str
+    """The reason for reading the addresses, which is recorded in each person's access log."""
     is_logged: bool = True
+    """False only for the authors of proposals, whom an entry in the access log would identify."""
     despite_bounce: bool = False
+    """Includes people whose address has a bounce flag."""
     despite_departure: bool = False
+    """Includes former members."""
     sending_unit: UnitCode | None = None
-    # The kind of mail that is being sent, if members can turn it off. It selects the opt-outs for
-    # `Recipient.opted_out_at`. With None, only an opt-out from all mail counts.
+    """The unit that gets the replies. It defaults to the recipient's own unit."""
     choice: str | None = None
+    """The kind of mail, such as `mailings`, if members can turn it off. See `opted_out_at`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Recipient:
-    """A member or prospect who can get mail, with the details needed to write to them.
-
-    `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
-    members of the unit who use that address. `invitation_token` lets a prospect sign up for an
-    activity without typing their details, and `subscription_token` confirms their mailings.
-    `opted_out_at` is when somebody else last reported that the member wants no such mail.
-    """
+    """A member or prospect who can get mail, with the details needed to write to them."""
 
     person_id: UUID
     unit: UnitCode
     first_name: str | None
     email: Annotated[str, Text(max_length=320)]
     address_id: UUID
+    """An opaque id for the current e-mail address."""
     language: Language = DEFAULT_LANGUAGE
     housemate_ids: list[UUID] = field(default_factory=list)
+    """The other members of the unit who use the same e-mail address."""
     reply_to: Annotated[str | None, Text(max_length=320)] = None
     invitation_token: str | None = None
+    """Lets a prospect sign up for an activity without typing their details."""
     subscription_token: str | None = None
-    # An officer, for example, can record an opt-out for the member. The mail service then sends
-    # nothing of that kind, unless the member has turned it on again since.
+    """Lets a prospect confirm that they want mailings."""
     opted_out_at: datetime | None = None
+    """When somebody else, such as an officer, last recorded an opt-out for the member.
+
+    It is an opt-out from the request's `choice`, or from all mail. The mail service obeys it,
+    unless the member has turned that mail on again since.
+    """
     fee: Fee = field(default_factory=Fee)
     """Empty unless the person is asked to pay."""
 
@@ -235,12 +231,14 @@ class PaperCopy:
     board_only: bool
     is_formal: bool
     details: Annotated[str, Text(0, 30_000)]
+    """The time, place and agenda of the occasion that the message invites to, if any."""
     member_ids: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
 class PaperResponse:
     copy: PaperCopy | None
+    """None if the message cannot be sent by post, or if its occasion is over or cancelled."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -63,17 +63,16 @@ def year_turn_ends_on(today: date) -> date:
 
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
-    """A request for the data for `unit`'s weekly mail. `children` adds its open child units.
-
-    With `skip_branch_work`, the services leave out the goals' paces, the free seats, and the
-    chores for which a unit below has an officer.
-    """
+    """A request for the data for `unit`'s weekly mail."""
 
     unit: UnitCode
     children: bool = False
-    # Set for the overview of a district or the party, whose officers should not be asked to do
-    # what the branches do themselves.
+    """Also asks about the unit's open child units, to find work that they have left undone."""
     skip_branch_work: bool = False
+    """Set for the overview of a district or the party, which should not do the branches' work.
+
+    The answers then have no `GoalPace`, no `Seats`, and no chore that has an officer further down.
+    """
 
     def units(self, tree: Tree) -> list[str]:
         below = tree.children(self.unit) if self.children else ()
@@ -90,55 +89,49 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class PeopleFacts:
-    """The people and vacant roles in a unit that need attention, for its weekly mail.
-
-    `chores` has the people who wait for an officer, also in subunits, by the kind of thing to do.
-    `willing` have volunteered for a small task, and are only counted when a role is vacant.
-
-    `like_expelled` counts the pairs of a current and an expelled member on the unit's duplicates
-    list. It is 0 if the request includes child units, because such a pair is never overdue.
-
-    `expired_terms` are the unit's own role holders whose terms have expired, and `expired_boards`
-    the units directly below that have any.
-
-    `without_members` lists the units in this subtree that have no members. `just_started` lists the
-    units that got their first members in the last week.
-    """
+    """The people and vacant roles in a unit that need attention, for its weekly mail."""
 
     unit: UnitCode
     chores: dict[str, Group] = field(default_factory=dict)
+    """The people who wait for an officer, also in subunits, by the kind of thing to do."""
     willing: Group | None = None
-    # A request with child units looks for work that they have left undone for too long. These
-    # pairs have no deadline, so they are not counted then.
+    """The members who have volunteered for a small task. Counted only if a role is vacant."""
     like_expelled: int = 0
+    """The likely duplicates that pair a current member with an expelled one.
+
+    It is 0 in a request with `children`, which looks for overdue work. These have no deadline.
+    """
     vacancies: list[str]
-    vacated_on: date | None = None  # When the last of the vacant roles became vacant.
+    vacated_on: date | None = None
+    """When the last of the vacant roles became vacant."""
     expired_terms: Group | None = None
+    """The unit's own role holders whose terms of office have expired."""
     expired_boards: list[UnitCode] = field(default_factory=list)
+    """The child units in which somebody's term of office has expired."""
     without_members: list[UnitCode] = field(default_factory=list)
+    """The units in this subtree that have no members."""
     just_started: list[UnitCode] = field(default_factory=list)
+    """The units that got their first members in the last week."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class PeopleOfUnits:
-    """The facts of each requested unit, starting with the unit that the request names.
-
-    The other fields are about that unit. The last two are set only at the turn of the year, and
-    `records_fees` never above the branches, whose lapses would otherwise look done.
-    """
+    """Membership's answer. All fields but `items` are about the unit that the request names."""
 
     items: list[PeopleFacts]
-    # Unlike a chore, these have only a count and no first day: nominations and likely duplicates.
+    """The facts of that unit, followed by those of any child units that were asked for."""
     waiting: dict[str, int] = field(default_factory=dict)
-    """How many records wait for an officer, by the kind of thing to do."""
+    """How many nominations and likely duplicates wait for an officer, by the thing to do."""
     passed_up: dict[str, list[UnitCode]] = field(default_factory=dict)
     """The branches that have a chore but no officer for it, by the kind of thing to do."""
-    # Whether the unit has recorded any fees. If so, and it has no lapsed members left, the step
-    # "end lapsed memberships" is shown as done. A district is not told of the lapses that its
-    # branches handle, so it gets False, or the step would always look done.
     records_fees: bool = False
-    # When the first of the unit's terms of office expires, which shows whether an election is due.
+    """At the turn of the year, whether the unit has recorded any fees.
+
+    If so, and it has no lapsed members left, the step "end lapsed memberships" is shown as done.
+    A district or the party always gets False, because it is not told of its branches' lapses.
+    """
     first_term_ends_on: date | None = None
+    """At the turn of the year, when the first term of office expires, and an election is due."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -157,12 +150,12 @@ class Calendar:
     next_on: date | None
 
 
-# Campaign's whole answer: the calendars, and the other things that wait in that service.
 @dataclass(frozen=True, kw_only=True)
 class Calendars:
-    """The latest and next activity dates of each unit in a subtree that has any activities."""
+    """Campaign's answer: the units' calendars, and the things that wait in that service."""
 
     items: list[Calendar]
+    """A calendar for each unit in the subtree that has any activities."""
     unanswered: dict[UnitCode, Group] = field(default_factory=dict)
     """For each unit, the consultations that its board must answer, and when the first is due."""
     proposals: dict[UnitCode, Group] = field(default_factory=dict)
@@ -234,17 +227,15 @@ class GoalPace:
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS.
-
-    `targets_year` is the year for which the unit should now set targets. `has_last_report` and
-    `has_divided_targets` are set only at the turn of the year, and only if the unit has that step.
-    """
+    """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS."""
 
     items: list[GoalPace]
     targets_year: int | None = None
-    has_last_report: bool = False  # Whether there is anything to report for last year.
-    # Whether the unit has divided this year's targets, or None if it has no targets to divide.
+    """The year for which the unit should now set targets, if any."""
+    has_last_report: bool = False
+    """At the turn of the year, whether there is anything to report for last year."""
     has_divided_targets: bool | None = None
+    """At the turn of the year, whether this year's targets are divided. None if there are none."""
 
 
 @dataclass(frozen=True, kw_only=True)

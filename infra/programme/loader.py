@@ -1,4 +1,8 @@
-"""Reads a programme's folder."""
+"""Reads a programme's folder: several TOML files, and the units in a CSV file.
+
+Each TOML file is validated against a dataclass of its own. `Programme` inherits from all of those
+classes, so it is built from their combined fields, and `find_faults` then checks it as a whole.
+"""
 
 import csv
 import hashlib
@@ -40,7 +44,8 @@ from infra.validation.schema import schema_of
 SHIPPED = Path(__file__).parents[2] / "programmes"
 DEFAULT = "sweden"
 OPTIONAL_FILES = {TEMPLATES_FILE: Templates, GUIDES_FILE: Guides, COURSES_FILE: Courses}
-DIGESTED = (".toml", ".csv", ".json", ".geojson")
+HASHED_SUFFIXES = (".toml", ".csv", ".json", ".geojson")
+MAX_REPORTED_FAULTS = 20
 
 Loaded = TypeVar("Loaded")
 
@@ -62,12 +67,14 @@ def load_programme(folder: Path) -> Programme:
     contents = _read_toml(folder, DECISIONS_FILE)
     # This sets a context variable, which tells each translated field what languages to require.
     with Languages(_languages(folder, contents)):
-        parts = dict(vars(_load(folder, DECISIONS_FILE, Decisions, contents)))
-        parts |= vars(_load(folder, PRIVACY_FILE, Privacy, _read_toml(folder, PRIVACY_FILE)))
+        fields = dict(vars(_load(folder, DECISIONS_FILE, Decisions, contents)))
+        fields |= vars(_load(folder, PRIVACY_FILE, Privacy, _read_toml(folder, PRIVACY_FILE)))
         for file, cls in OPTIONAL_FILES.items():
             if (folder / file).exists():
-                parts |= vars(_load(folder, file, cls, _read_toml(folder, file)))
-    programme = Programme(**parts, folder=folder, digest=_digest(folder), units=_read_units(folder))
+                fields |= vars(_load(folder, file, cls, _read_toml(folder, file)))
+    programme = Programme(
+        **fields, folder=folder, digest=_digest(folder), units=_read_units(folder)
+    )
     if faults := find_faults(programme):
         raise ProgrammeError(folder, faults)
     return programme
@@ -99,30 +106,36 @@ def _read_units(folder: Path) -> list[Unit]:
     rows = _numbered_rows(folder, text, delimiter)
     _, headings = next(rows, (1, []))
     columns = [heading.strip().lower() for heading in headings]
-    units = []
     faults = list(_check_columns(columns))
     if faults:
-        raise ProgrammeError(folder, faults[:20])
+        raise ProgrammeError(folder, faults[:MAX_REPORTED_FAULTS])
+    units = []
     for number, row in rows:
-        key = f"row {number}"
-        # A cell beyond the last heading gets the column name "".
-        pairs = list(zip_longest(columns, map(str.strip, row), fillvalue=""))
-        cells = {
-            column: cell.replace(",", ".") if column in ("latitude", "longitude") else cell
-            for column, cell in pairs
-            if cell
-        }
-        if "" in cells:
-            message = f'A cell has no heading. Put a name with "{delimiter}" in quotes.'
-            faults.append(Fault(key, message, UNITS_FILE))
-        elif cells:
-            try:
-                units.append(_load(folder, UNITS_FILE, Unit, cells, key))
-            except ProgrammeError as error:
-                faults += error.faults
+        cells = [cell.strip() for cell in row]
+        if not any(cells):
+            continue
+        try:
+            units.append(_load_unit(folder, columns, cells, delimiter, key=f"row {number}"))
+        except ProgrammeError as error:
+            faults += error.faults
     if faults:
-        raise ProgrammeError(folder, faults[:20])
+        raise ProgrammeError(folder, faults[:MAX_REPORTED_FAULTS])
     return units
+
+
+def _load_unit(
+    folder: Path, columns: list[str], cells: list[str], delimiter: str, key: str
+) -> Unit:
+    values = {}
+    for column, cell in zip_longest(columns, cells):
+        if not cell:
+            continue
+        if not column:
+            message = f'A cell has no heading. Put a name with "{delimiter}" in quotes.'
+            raise ProgrammeError(folder, [Fault(key, message, UNITS_FILE)])
+        is_coordinate = column in ("latitude", "longitude")
+        values[column] = cell.replace(",", ".") if is_coordinate else cell
+    return _load(folder, UNITS_FILE, Unit, values, key)
 
 
 def _numbered_rows(folder: Path, text: str, delimiter: str) -> Iterator[tuple[int, list[str]]]:
@@ -151,12 +164,13 @@ def _digest(folder: Path) -> str:
     for path in sorted(folder.rglob("*")):
         name = path.relative_to(folder)
         is_hidden = any(part.startswith(".") for part in name.parts)
-        if path.suffix in DIGESTED and not is_hidden and path.is_file():
+        if path.suffix in HASHED_SUFFIXES and not is_hidden and path.is_file():
             digest.update(f"{name.as_posix()}\0{_read(folder, str(name))}\0".encode())
     return digest.hexdigest()[:12]
 
 
 def _load(folder: Path, file: str, cls: type[Loaded], values: Any, key: str = "") -> Loaded:
+    """Validate `values` as a `cls`. `key` says where in the file they are, such as "row 3"."""
     schema = schema_of(cls)
     try:
         loaded: Loaded = schema.load(values)

@@ -24,6 +24,7 @@ from infra.database import STARTED_AT, Base, upsert_all
 from infra.events.event import Event
 from infra.programme.tree import Node, Tree
 from infra.validation.fields import Text, UnitCode, Version
+from infra.validation.schema import not_none
 
 TREE_CHANGED = "tree_changed"
 """The `session.info` key that is set when a transaction changes the unit tree."""
@@ -95,7 +96,7 @@ class Units:
     def __init__(self) -> None:
         self._tree = Tree(())
         self._version: int | None = None
-        self._checked_at = NEVER
+        self._checked_at = NEVER  # NEVER makes the next read check the version.
         self._invalidated_at = NEVER
 
     def invalidate(self) -> None:
@@ -104,19 +105,18 @@ class Units:
         self._invalidated_at = time.monotonic()
 
     def tree(self, session: Session) -> Tree:
-        """Return the unit tree, cached for up to a second.
+        """Return the unit tree, and check its version if the last check is over a second old.
 
-        A transaction that has changed the tree bypasses the cache.
+        A transaction that has changed the tree bypasses the cache, since it may yet be rolled back.
         """
         if session.info.get(TREE_CHANGED):
             return load_tree(session)
         now = time.monotonic()
         if now - self._checked_at <= CACHE_SECONDS:
             return self._tree
-        is_only_expired = self._checked_at != NEVER
-        if is_only_expired:
-            # Other threads may keep using the cached tree while this one checks the version. They
-            # must not if the cache is empty or was invalidated.
+        if self._checked_at != NEVER:
+            # The cached tree is merely old, and neither missing nor invalidated. Record the check
+            # in advance, so that other threads keep using the tree instead of all checking it.
             self._checked_at = now
         version = session.scalar(VERSION) or 0
         tree = self._tree if version == self._version else load_tree(session)
@@ -214,6 +214,6 @@ def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
     successors = dict(session.execute(closed).all())
     into = merge.into
     # Each link is removed as it is followed, so that a cycle of merges cannot loop for ever.
-    while successor := successors.pop(into, None):
-        into = successor
+    while successors.get(into):
+        into = not_none(successors.pop(into))
     return replace(merge, into=into)

@@ -6,11 +6,9 @@ kind fulfils that obligation, even if no offer was recorded.
 `complete_courses` locks what a batch depends on, checks each request in memory, stores the accepted
 completions, and publishes `course_completed`. A member can complete each course once a year.
 
-Who may record a completion depends on the course session:
-
-- For a session with a date, the caller needs access to the unit that holds it. A member whom the
-  caller cannot access must also have enrolled.
-- For a self-paced course (`always_open`), access to the member's unit is enough.
+An *own member* belongs to a unit that the caller can access. A caller can record a completion:
+- in a session that one of the caller's units holds, for an own member or anybody who enrolled;
+- in any self-paced course (`always_open`), for an own member.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -142,17 +140,18 @@ class _CompletionBatch:
         check_not_future("completed_on", request.completed_on)
 
         earlier = member.completion_in(course_session.course_id, request.completed_on.year)
-        # Always check a member of another unit. Otherwise `_check_retry` would reveal which courses
-        # they have completed.
-        if earlier is None or not is_own_member:
-            _check_session_held(course_session, request.completed_on)
-            if is_own_member:
-                self._check_own_member(course_session, member_id)
-            else:
-                self._check_member_of_other_unit(course_session, member_id)
+        if earlier is not None and is_own_member:
+            return _replay(earlier, request)
+
+        _check_session_held(course_session, request.completed_on)
+        if is_own_member:
+            self._check_own_member(course_session, member_id)
+        else:
+            self._check_member_of_other_unit(course_session, member_id)
+        # For a member of another unit, this comes after the checks. Otherwise any caller could
+        # find out which courses the member has completed.
         if earlier is not None:
-            _check_retry(earlier, request)
-            return CreateResult(earlier.id, earlier)
+            return _replay(earlier, request)
         if request.id in self.used_ids:
             raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
 
@@ -184,7 +183,10 @@ class _CompletionBatch:
         raise _no_access_to_session()
 
     def _check_own_member(self, course_session: CourseSession, member_id: UUID) -> None:
-        """Require a seat in a session with a date, or else that the member could have enrolled."""
+        """Require membership and the course's prerequisites, as enrolling does.
+
+        A seat in a session with a date is enough, because they were checked when it was given.
+        """
         has_seat = self.enrolment_states.get((course_session.id, member_id)) == "enrolled"
         if has_seat and not course_session.always_open:
             return
@@ -193,7 +195,10 @@ class _CompletionBatch:
             raise recheck_after_pending_events(invalid("member_id", obstacle.detail))
 
     def _check_member_of_other_unit(self, course_session: CourseSession, member_id: UUID) -> None:
-        """Require a seat, or a waiting or withdrawn enrolment of a member who could have had one.
+        """Require that the member enrolled in the session.
+
+        A seat is enough. A member who was waiting or withdrew may have come anyway, but is checked
+        for membership and prerequisites, and is not accepted for a self-paced course.
 
         Every refusal says that the member is unknown, so that the caller learns nothing about them.
         """
@@ -272,6 +277,18 @@ def _lock_course_sessions(
     return session.scalars(locking.execution_options(populate_existing=True)).all()
 
 
+def _may_report(
+    can_access: UnitAccessCheck, course_session: CourseSession, is_own_member: bool
+) -> bool:
+    """Whether the caller can access the session's unit, or for a self-paced course the member's."""
+    return can_access(course_session.unit) or (course_session.always_open and is_own_member)
+
+
+def _no_access_to_session() -> Forbidden:
+    text = "The token does not reach the session's unit. Use one that does."
+    return recheck_after_pending_events(Forbidden(text))
+
+
 def _check_session_held(course_session: CourseSession, completed_on: date) -> None:
     if not course_session.always_open:
         check_not_before(
@@ -283,8 +300,8 @@ def _check_session_held(course_session: CourseSession, completed_on: date) -> No
         raise Conflict("course_session_not_begun", text)
 
 
-def _check_retry(earlier: Completion, request: SessionCompletionRequest) -> None:
-    """Raise Conflict unless the request repeats the member's earlier completion in that year.
+def _replay(earlier: Completion, request: SessionCompletionRequest) -> CreateResult[Completion]:
+    """Return the year's earlier completion if the request is a retry of it, or raise Conflict.
 
     A retry has the same session and day. If it has an id, the id and the caller must match too.
     """
@@ -297,6 +314,7 @@ def _check_retry(earlier: Completion, request: SessionCompletionRequest) -> None
         raise Conflict(
             "course_completed", "The member has already completed this course in that year."
         )
+    return CreateResult(earlier.id, earlier)
 
 
 def _insert_all_or_none(session: Session, completions: Sequence[Completion]) -> bool:
@@ -365,6 +383,7 @@ def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> 
     for completion in session.scalars(
         select(Completion).where(Completion.member_id.in_(merged_ids))
     ).all():
+        # Remember the first owner, so that undoing the merge can give the completion back.
         completion.merged_from = completion.merged_from or completion.member_id
         completion.member_id = current_ids[completion.member_id]
     session.flush()
@@ -387,13 +406,16 @@ def _count_once(session: Session, completions: Sequence[Completion]) -> None:
     counted = set()
     for completion in completions:
         key = (completion.member_id, completion.course_id, completion.completed_on.year)
-        is_duplicate = key in counted
+        is_first = key not in counted
         counted.add(key)
-        if is_duplicate != completion.is_duplicate:
-            completion.is_duplicate = is_duplicate
-            completion.voided_at = clock.now() if is_duplicate else None
-            event_class = CourseCompletionVoided if is_duplicate else CourseCompleted
-            _publish(session, event_class, completion)
+        if is_first and completion.is_duplicate:
+            completion.is_duplicate = False
+            completion.voided_at = None
+            _publish(session, CourseCompleted, completion)
+        elif not is_first and not completion.is_duplicate:
+            completion.is_duplicate = True
+            completion.voided_at = clock.now()
+            _publish(session, CourseCompletionVoided, completion)
     session.flush()
 
 
@@ -407,15 +429,3 @@ def _publish(session: Session, event_class: type[CompletionEvent], completion: C
         member_id=completion.merged_from or completion.member_id,
     )
     outbox.append(session, event)
-
-
-def _may_report(
-    can_access: UnitAccessCheck, course_session: CourseSession, is_own_member: bool
-) -> bool:
-    """Whether the caller can access the session's unit, or for a self-paced course the member's."""
-    return can_access(course_session.unit) or (course_session.always_open and is_own_member)
-
-
-def _no_access_to_session() -> Forbidden:
-    text = "The token does not reach the session's unit. Use one that does."
-    return recheck_after_pending_events(Forbidden(text))

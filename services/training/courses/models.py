@@ -49,7 +49,7 @@ class Course(Replayable):
     always_open: Mapped[bool] = mapped_column(server_default=false())
     link: Mapped[str | None] = mapped_column(String(500))
     version: Mapped[int] = mapped_column(server_default="1")
-    digest: Mapped[bytes | None]
+    digest: Mapped[bytes | None]  # A hash of the creating request, by which a retry is recognised.
 
 
 class Requirement(Base):
@@ -97,10 +97,11 @@ class CourseSession(Replayable):
     open: Mapped[bool]
     status: Mapped[str] = mapped_column(String(20), server_default="planned")
     cancel_reason: Mapped[str | None] = mapped_column(String(20))
+    # The organiser has reported that there are no more completions to record.
     nobody_completed: Mapped[bool] = mapped_column(default=False, server_default=false())
     version: Mapped[int] = mapped_column(server_default="1")
     seat_changes: Mapped[int] = mapped_column(server_default="0")
-    digest: Mapped[bytes | None]
+    digest: Mapped[bytes | None]  # A hash of the creating request, by which a retry is recognised.
 
     @property
     def always_open(self) -> bool:
@@ -149,17 +150,22 @@ class CourseSession(Replayable):
 
     @property
     def is_queue_closed(self) -> bool:
-        """Whether it is too late for a waiting member to come."""
+        """Whether it is too late for a waiting member to get a seat.
+
+        That is so once a one-day session has begun, and from the last day of a longer session.
+        """
         return not self.always_open and self.has_begun and self.last_day <= clock.today()
 
     @property
     def last_offer_day(self) -> date:
-        """The last day on which an offer of this session counts, or `date.min` if cancelled."""
+        """The last day on which an offer of this session counts."""
         if self.always_open:
-            return date.max
-        return self.last_day if self.status == "planned" else date.min
+            return date.max  # Every offer counts.
+        if self.status != "planned":
+            return date.min  # No offer counts.
+        return self.last_day
 
-    def check_has_day(self) -> None:
+    def check_not_self_paced(self) -> None:
         if self.always_open:
             raise Conflict(
                 "course_always_open",
@@ -178,7 +184,7 @@ class CourseSession(Replayable):
 
     def change(self, changed: "CourseSession") -> None:
         """Copy the editable fields from the given course session."""
-        self.check_has_day()
+        self.check_not_self_paced()
         self.check_planned()
         for name in CHANGEABLE_FIELDS:
             setattr(self, name, getattr(changed, name))
@@ -191,7 +197,7 @@ class CourseSession(Replayable):
 
         Returns False if it was already cancelled for the same reason.
         """
-        self.check_has_day()
+        self.check_not_self_paced()
         if self.cancel_reason == reason:
             return False
         self.check_planned()

@@ -57,7 +57,7 @@ def summarise_unreported(session: Session, unit: str) -> UnreportedSessions | No
 
 def set_nobody_completed(course_session: CourseSession, value: bool) -> None:
     """Record that nobody else completed the course, or undo that. The session must be locked."""
-    course_session.check_has_day()
+    course_session.check_not_self_paced()
     course_session.check_planned()
     if value and not course_session.has_begun:
         raise Conflict("course_session_not_begun", "The session has not begun. Cancel it instead.")

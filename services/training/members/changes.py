@@ -153,7 +153,8 @@ def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]
     if former := former_members(session, survivor_ids):
         release_and_store_seats(session, former)
     _reassign_offers_and_offices(session, current_ids)
-    # A duplicate's erasure can arrive before the merge, and must now reach the moved records too.
+    # Erasures can arrive before the merge. If both members are erased already, the records that
+    # have just been moved must be erased too.
     if erased := erased_members(session, causes):
         erase_members(session, erased)
     recompute_members(session, causes)
@@ -169,11 +170,7 @@ def _reassign_offers_and_offices(session: Session, current_ids: Mapping[UUID, UU
 
 
 def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
-    """Undo mistaken merges, restoring each member's own obligations and records.
-
-    For example, Bo was merged into Anna, that merge was undone, and Anna was then merged into Cia.
-    If the last event arrived before the void, Bo's records are now Cia's, and are taken from her.
-    """
+    """Undo mistaken merges, restoring each member's own obligations and records."""
     causes = {}
     for void in voids:
         causes[void.data.member_id] = void
@@ -181,17 +178,26 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     lock_members(session, causes)
     store_revisions(session, voids)
     for void in voids:
-        member_id = void.data.member_id
-        survivor_id = _survivor_of(session, void.data.into_id)
-        lock_members(session, [survivor_id])
-        causes[survivor_id] = void
-        # Given a void, `store_merges` marks the member as unmerged, unless it has a newer merge.
-        store_merges(session, MergedMember, [void])
-        is_still_merged = _survivor_of(session, member_id) == survivor_id
-        if not is_still_merged:
-            return_records(session, member_id, survivor_id)
-    # A newer merge of Bo into somebody else may be stored too. His records then move on to them.
+        holder_id = _undo_merge(session, void)
+        causes[holder_id] = void
+    # A member who was merged again after the void may already have that newer merge stored.
     _move_to_survivors(session, causes)
+
+
+def _undo_merge(session: Session, void: Event[MergeData]) -> UUID:
+    """Undo Bo's merge into Anna, and return the id of the member who was holding his records.
+
+    That is normally Anna. But if a merge of Anna into Cia was handled first, it is Cia.
+    """
+    duplicate_id = void.data.member_id
+    holder_id = _survivor_of(session, void.data.into_id)
+    lock_members(session, [holder_id])
+    # This marks Bo as unmerged, unless a newer merge of him is already stored.
+    store_merges(session, MergedMember, [void])
+    is_merged_into_holder_again = _survivor_of(session, duplicate_id) == holder_id
+    if not is_merged_into_holder_again:
+        return_records(session, duplicate_id, holder_id)
+    return holder_id
 
 
 def _survivor_of(session: Session, member_id: UUID) -> UUID:
@@ -201,8 +207,8 @@ def _survivor_of(session: Session, member_id: UUID) -> UUID:
 def erase_members(session: Session, members: Collection[UUID]) -> None:
     """Erase the members' personal data, keeping only ids, dates and kinds of training."""
     mark_erased(session, members)
-    # If Bo was merged into Anna, his records are now hers. If she has been erased too, erase her
-    # again, because the merge may have arrived after her erasure.
+    # If Bo was merged into Anna, his records are now hers, and erasing him leaves them alone. But
+    # if she is erased too, erase her records again: she may have received his after her erasure.
     survivor_ids = resolve_merged_ids(session, members).values()
     erased_ids = {*members, *erased_members(session, survivor_ids)}
     # The API no longer shows these completions, so subscribers are told that they have changed.

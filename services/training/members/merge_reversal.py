@@ -39,17 +39,17 @@ def return_records(session: Session, member_id: UUID, survivor_id: UUID) -> None
     The reversal must already be stored in `MergedMember`.
     """
     # Either member can have other duplicates, which remain merged into them.
-    member_ids = with_duplicates(session, MergedMember, [member_id])
-    survivor_ids = with_duplicates(session, MergedMember, [survivor_id])
-    owners = dict.fromkeys(survivor_ids, survivor_id) | dict.fromkeys(member_ids, member_id)
+    ids_to_return = with_duplicates(session, MergedMember, [member_id])
+    ids_to_keep = with_duplicates(session, MergedMember, [survivor_id])
+    owners = dict.fromkeys(ids_to_keep, survivor_id) | dict.fromkeys(ids_to_return, member_id)
 
     course_sessions = _lock_sessions_with_merged_enrolments(session, set(owners))
-    _return_completions(session, member_ids, member_id, survivor_id)
-    _return_offers(session, member_ids, member_id, survivor_id)
+    _return_completions(session, ids_to_return, member_id, survivor_id)
+    _return_offers(session, ids_to_return, member_id, survivor_id)
     for course_session in course_sessions:
         _return_enrolments(session, course_session, owners)
     _return_released_seats(session, member_id)
-    offices = update(ElectedOffice).where(ElectedOffice.holder_id.in_(member_ids))
+    offices = update(ElectedOffice).where(ElectedOffice.holder_id.in_(ids_to_return))
     session.execute(offices.values(member_id=member_id))
     session.execute(delete(MovedRecord).where(MovedRecord.member_id == member_id))
 
@@ -63,10 +63,10 @@ def _lock_sessions_with_merged_enrolments(
 
 
 def _return_completions(
-    session: Session, member_ids: Collection[UUID], member_id: UUID, survivor_id: UUID
+    session: Session, ids_to_return: Collection[UUID], member_id: UUID, survivor_id: UUID
 ) -> None:
     moved = select(Completion).where(
-        Completion.member_id == survivor_id, Completion.merged_from.in_(member_ids)
+        Completion.member_id == survivor_id, Completion.merged_from.in_(ids_to_return)
     )
     for completion in session.scalars(moved).all():
         _give_back(completion, member_id)
@@ -75,9 +75,9 @@ def _return_completions(
 
 
 def _return_offers(
-    session: Session, member_ids: Collection[UUID], member_id: UUID, survivor_id: UUID
+    session: Session, ids_to_return: Collection[UUID], member_id: UUID, survivor_id: UUID
 ) -> None:
-    moved_ids = select(MovedRecord.record_id).where(MovedRecord.member_id.in_(member_ids))
+    moved_ids = select(MovedRecord.record_id).where(MovedRecord.member_id.in_(ids_to_return))
     offers = update(Offer).where(Offer.id.in_(moved_ids), Offer.member_id == survivor_id)
     session.execute(offers.values(member_id=member_id))
 
@@ -95,11 +95,13 @@ def _return_enrolments(session: Session, course_session: CourseSession, owners: 
     """Give each of the two members their own enrolment in a locked course session.
 
     For example, Anna and Bo both had seats. The merge parked Bo's enrolment, and somebody who was
-    waiting got his seat. Anna now keeps her seat, and Bo returns to the waiting list. The merge
-    published no SeatReleased for Bo, who seemed to be Anna, so that event is published now.
+    waiting got his seat. Anna now keeps her seat, and Bo returns to the waiting list.
+
+    Subscribers still believe that Bo has a seat, because a merge publishes no SeatReleased. That
+    event is therefore published now, for anybody who turns out not to have the seat.
     """
     own_enrolments = _choose_enrolments(session, course_session, owners)
-    announced_seats = _announced_seats(own_enrolments)
+    believed_seats = _seats_known_to_subscribers(own_enrolments)
 
     requeued = []
     for owner_id, enrolment in own_enrolments.items():
@@ -113,7 +115,7 @@ def _return_enrolments(session: Session, course_session: CourseSession, owners: 
     if requeued:
         fill_free_seats(session, course_session, requeued)
 
-    for member_id, seat in announced_seats.items():
+    for member_id, seat in believed_seats.items():
         has_seat = member_id in own_enrolments and own_enrolments[member_id].state == "enrolled"
         if not has_seat:
             publish_release(session, course_session, seat, member_id)
@@ -139,16 +141,18 @@ def _preference(enrolment: Enrolment) -> tuple[bool, int]:
     return _is_parked(enrolment), STATES.index(_unparked_state(enrolment))
 
 
-def _announced_seats(own_enrolments: Mapping[UUID, Enrolment]) -> dict[UUID, Enrolment]:
-    """Return the seats among these enrolments, by the member who has them as far as others know.
-
-    That is the survivor for a seat that the merge kept, and the owner for a seat that it parked.
-    """
-    return {
-        enrolment.member_id or owner_id: enrolment
-        for owner_id, enrolment in own_enrolments.items()
-        if _unparked_state(enrolment) == "enrolled"
-    }
+def _seats_known_to_subscribers(own_enrolments: Mapping[UUID, Enrolment]) -> dict[UUID, Enrolment]:
+    """Map each member whom subscribers believe to have a seat to that seat, before the reversal."""
+    seats = {}
+    for owner_id, enrolment in own_enrolments.items():
+        if _unparked_state(enrolment) != "enrolled":
+            continue
+        if _is_parked(enrolment):
+            seats[owner_id] = enrolment
+        else:
+            # The merge gave this seat to the survivor, even if it was the duplicate's.
+            seats[not_none(enrolment.member_id)] = enrolment
+    return seats
 
 
 def _is_parked(enrolment: Enrolment) -> bool:

@@ -226,11 +226,12 @@ class Obligation(Base):
         self.counted_in = None
         end = self._membership_end(member)
         for transfer in member.transfers:
-            if self.opened_on <= transfer.moved_on <= end:
-                is_later_year = self.due_on and transfer.moved_on.year > self.due_on.year
-                if is_later_year and self.counted_in is None:
-                    self.counted_in = self.unit
-                self.unit = transfer.to_unit
+            if not self.opened_on <= transfer.moved_on <= end:
+                continue
+            is_after_deadline_year = self.due_on and transfer.moved_on.year > self.due_on.year
+            if is_after_deadline_year and self.counted_in is None:
+                self.counted_in = self.unit  # Only the first such transfer fixes it.
+            self.unit = transfer.to_unit
 
     def _status_for(self, member: MemberState, *, has_new_deadline: bool) -> str:
         if self.offered_on is not None:
@@ -248,23 +249,25 @@ class Obligation(Base):
     def _first_offer(self, member: MemberState) -> date | None:
         """Return the day on which the member counts as offered this training, or None.
 
-        That is the day of the offer that was recorded first, or else of the first completion. An
-        invitation that Samtal mailed is used instead if it is earlier.
+        Of the offers that officers record, only the first to be recorded counts, so a late offer
+        cannot be made punctual by recording another with an earlier date. Without such an offer,
+        the first completion counts. An invitation that Samtal mailed wins if it is earlier.
 
         For example, Samtal mails Anna an invitation on 1 August, after her deadline. An officer
-        then records that he offered her the course on 5 March. She counts as offered on 5 March,
-        although the mail was stored first. Recording another offer for 1 March changes nothing.
+        then records that he offered her the course on 5 March. She counts as offered on 5 March.
+        Recording another offer for 1 March changes nothing.
         """
         offers = [offer for offer in member.offers if offer.kind == self.kind]
-        mailed_days = [offer.offered_on for offer in offers if offer.is_mailed]
-        recorded_days = [offer.offered_on for offer in offers if not offer.is_mailed]
-
-        candidates = self._during_membership(member, mailed_days)
-        recorded_days = self._during_membership(member, recorded_days)
+        mailed_days = self._during_membership(
+            member, [offer.offered_on for offer in offers if offer.is_mailed]
+        )
+        recorded_days = self._during_membership(
+            member, [offer.offered_on for offer in offers if not offer.is_mailed]
+        )
         first_day = recorded_days[0] if recorded_days else self._first_completion(member)
-        if first_day is not None:
-            candidates.append(first_day)
-        return min(candidates, default=None)
+        if first_day is None:
+            return min(mailed_days, default=None)
+        return min([first_day, *mailed_days])
 
     def _first_completion(self, member: MemberState) -> date | None:
         days = self._during_membership(member, member.completion_days(self.kind))

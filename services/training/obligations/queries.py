@@ -47,20 +47,22 @@ EXPORT_COLUMNS = (
     "status",
 )
 
-_STILL_GONE_CONDITION = MemberDeparture.left_on > MemberDeparture.rejoined_after
-_MEMBERSHIP_ENDED_CONDITION = and_(
+_FORMER_MEMBER_CONDITION = MemberDeparture.left_on > MemberDeparture.rejoined_after
+
+# Anna leaves and rejoins on 1 March. Her obligations from January belong to an earlier membership,
+# but those that opened on 1 March do not. Leader education belongs to no single membership.
+_EARLIER_MEMBERSHIP_CONDITION = and_(
     Obligation.kind != LEADERS, MemberDeparture.left_on > Obligation.opened_on
 )
+
 DEPARTED_CONDITION = exists().where(
     MemberDeparture.member_id == Obligation.member_id,
     MemberDeparture.left_on >= Obligation.opened_on,
-    _STILL_GONE_CONDITION | _MEMBERSHIP_ENDED_CONDITION,
+    _FORMER_MEMBER_CONDITION | _EARLIER_MEMBERSHIP_CONDITION,
 )
-"""SQL condition: the member has left since the obligation opened, so it needs no more work.
+"""SQL condition: the obligation needs no more work, because the member has left since it opened.
 
-For example, Anna joins in January, leaves on 1 March, and rejoins on the same day. The condition
-holds for January's obligations, whose membership has ended, but not for those that opened on
-1 March. Nor does it hold for her leader education, which belongs to no single membership.
+They are either still a former member, or have rejoined and got new obligations.
 """
 
 ERASED_CONDITION = exists().where(
@@ -189,9 +191,11 @@ def summarise_parts(session: Session, tree: Tree, query: SummaryQuery) -> list[S
 
     Obligations that belong directly to `query.unit` get an extra summary at the end of the list.
     """
-    parts: dict[str, list[StatusCount]] = {child: [] for child in tree.children(query.unit)}
+    children = tree.children(query.unit)
+    parts: dict[str, list[StatusCount]] = {child: [] for child in children}
     for row in _count_by_status(session, tree, query):
-        part = next((child for child in parts if tree.within(row.unit, child)), query.unit)
+        containing = [child for child in children if tree.within(row.unit, child)]
+        part = containing[0] if containing else query.unit
         parts.setdefault(part, []).append(row)
     return [_summary(part, rows) for part, rows in parts.items()]
 

@@ -85,7 +85,7 @@ def recount_commitments(session: Session) -> list[Increment]:
 
 def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment]:
     """Return counter changes: +1 when a commitment is fulfilled, and -1 when it stops counting."""
-    counts: dict[tuple[str, str, str], dict[date, int]] = defaultdict(dict)
+    counts: dict[tuple[str, str], dict[date, int]] = defaultdict(dict)
     query = select(
         CountedCommitment.unit,
         CountedCommitment.key,
@@ -94,14 +94,17 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
     ).where(CountedCommitment.unit.in_(units))
     for unit, key, day, count in session.execute(query):
         if applies_to(key, units[unit].kind):
-            counts[unit, key, units[unit].kind][day] = count
-    return [
-        Increment(unit, COMMITMENTS.of(level), day, amount)
-        for (unit, key, level), by_day in counts.items()
-        for day, amount in interval_steps(
-            (first, units[unit].until(end)) for first, end in _intervals(key, by_day)
-        )
-    ]
+            counts[unit, key][day] = count
+
+    increments = []
+    for (unit, key), by_day in counts.items():
+        state = units[unit]
+        measure = COMMITMENTS.of(state.kind)
+        # `until` ends an interval early if the unit closes.
+        intervals = [(first, state.until(end)) for first, end in _intervals(key, by_day)]
+        for day, amount in interval_steps(intervals):
+            increments.append(Increment(unit, measure, day, amount))
+    return increments
 
 
 def open_commitments(session: Session, unit: str, unit_kind: str, day: date) -> list[str]:
@@ -117,7 +120,9 @@ def fulfilled_on_day(session: Session, units: Collection[str], day: date) -> set
     for unit, key, changed_on, count in session.execute(rows):
         if key in CATALOGUE:
             counts[unit, key][changed_on] = count
-    return {pair for pair, by_day in counts.items() if _is_fulfilled(pair[1], by_day, day)}
+    return {
+        (unit, key) for (unit, key), by_day in counts.items() if _is_fulfilled(key, by_day, day)
+    }
 
 
 def _is_fulfilled(key: str, counts: Mapping[date, int], day: date) -> bool:
@@ -130,18 +135,20 @@ def _intervals(key: str, counts: Mapping[date, int]) -> Iterator[Interval]:
 
     `counts` maps each day to fulfilments minus undone fulfilments. The commitment is fulfilled
     while the running total is positive. For a yearly commitment, the total resets every year.
+
+    For example, {1 March: +1, 1 May: -1, 1 June: +1} gives 1 March to 1 May, and then 1 June to
+    None (no end), or to 1 January for a yearly commitment. An interval excludes its end.
     """
     days = sorted(counts)
+    next_days = [*days[1:], None]
     total = 0
-    year = 0
-    for day, following in zip(days, [*days[1:], None], strict=True):
-        if CATALOGUE[key].yearly and day.year != year:
-            total = 0
-            year = day.year
+    for day, next_day in zip(days, next_days, strict=True):
         total += counts[day]
         if total > 0:
-            ends = [end for end in (_expiry(key, day), following) if end is not None]
+            ends = [end for end in (_expiry(key, day), next_day) if end is not None]
             yield day, min(ends, default=None)
+        if CATALOGUE[key].yearly and next_day and next_day.year != day.year:
+            total = 0
 
 
 def _expiry(key: str, fulfilled_on: date) -> date | None:

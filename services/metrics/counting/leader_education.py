@@ -73,18 +73,20 @@ class CountedOffer(LatestState):
 
 
 def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
-    """Store the events about roles, and return the changes to filled roles and elected members."""
+    """Store the events about roles, and return the changes to two counts that share their table.
+
+    `apply_officers` counts the units in which a role is filled, and this module counts elected
+    members. A chair is in both counts, but a councillor only in the second.
+    """
     elected = [event for event in events if may_owe_training(event.data)]
     if not elected:
         return apply_officers(session, events)
     lock_roles(session)
     current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
-    members = {*current_ids.values(), *_holders(session, elected)}
+    members = {*current_ids.values(), *_members_of_stored_roles(session, elected)}
     before = counted_leaders(session, members)
-    # `apply_officers` stores the dates of an elected role such as chair, so it must follow the
-    # count above. It stores neither holders nor elected offices, which `store_roles` then adds.
-    filled_roles = apply_officers(session, events)
-    store_roles(session, elected, current_ids)
+    filled_roles = apply_officers(session, events)  # Stores a chair's dates, but not who it is.
+    store_roles(session, elected, current_ids)  # Adds who it is, and stores a councillor's office.
     after = counted_leaders(session, members)
     return [*filled_roles, *reversed_increments(before), *after]
 
@@ -191,11 +193,12 @@ def _counted_on(
     held_offices = [office for office in offices if office.is_held(day)]
     if not held_offices:
         return set()
-    reached = [measure for measure, first_day in first_days.items() if first_day <= day]
+    achieved = [measure for measure, first_day in first_days.items() if first_day <= day]
     in_office_since = max(start for start in deadlines if start <= day)
-    if OFFERED not in reached and day <= deadlines[in_office_since]:
+    can_still_be_offered = OFFERED not in achieved and day <= deadlines[in_office_since]
+    if can_still_be_offered:
         return set()
-    return {(held_offices[0].unit, measure) for measure in (DUE, *reached)}
+    return {(held_offices[0].unit, measure) for measure in (DUE, *achieved)}
 
 
 def _increments(
@@ -224,7 +227,7 @@ def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[Cou
     return offices
 
 
-def _holders(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
+def _members_of_stored_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
     """Return the member ids stored on the roles that these events refer to.
 
     A stored id can differ from the event's member id, because an earlier event may have named a

@@ -168,8 +168,9 @@ class GoalReader:
             with_flows = True
         else:
             stocks = goal.stocks
+            is_based_on_flows = not goal.stocks
             # If the number of members must grow, its status also needs the flow `lapsed_in_year`.
-            with_flows = not goal.stocks or goal.must_grow
+            with_flows = is_based_on_flows or goal.must_grow
         # Any goal's status can depend on whether the unit has members.
         stocks |= MEMBERS.stocks | {LAPSED}
         measures = values_in_year(
@@ -189,7 +190,7 @@ class GoalReader:
         """
         day = self.period.day
         if day.year != self.period.year:
-            return
+            return  # Another year is shown as it stands on 31 December.
         names = set(stocks)
         if self.period.cut_off_at_day:
             for unit_measures in measures.values():
@@ -253,17 +254,13 @@ class GoalReader:
     ) -> Pace:
         """Compare the value with the target. The first exception that applies sets the status."""
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
-        is_not_started = self._is_not_started(goal, unit, value, target, measures)
-        is_behind = pace.status == "behind" and not is_not_started
-        awaits_conference = goal.counter == "conference" and is_behind and self._awaits_conference
-
         if target and self.tree.is_closed_on(unit, self.period.as_of):
             return Pace("closed")
         if goal.kind is Kind.PANEL:
             return self._judge_survey(goal, unit, measures, targets, pace)
-        if is_not_started:
+        if self._is_not_started(goal, unit, value, target, measures):
             return replace(pace, status="not_started", rate_needed=None)
-        if awaits_conference:
+        if goal.counter == "conference" and pace.status == "behind" and self._awaits_conference:
             return Pace("too_early")
         # A goal must not look good only because nobody has ended the lapsed memberships.
         if target and pace.status in ("met", "on_pace") and lapses.count_lapsed(goal, measures):
@@ -288,7 +285,7 @@ class GoalReader:
         if self._has_members(measures) or has_result:
             return False
         # A goal such as "every branch has a chair" gets its target only once there are members.
-        return bool(target) or self._has_counted_units(goal, unit)
+        return bool(target) or self._counts_any_unit_in(goal, unit)
 
     def _has_members(self, measures: Mapping[str, int]) -> bool:
         """Return whether a unit has members, apart from the chair whom `samtal setup` creates."""
@@ -328,16 +325,20 @@ class GoalReader:
         return self.members([ROOT])[ROOT] == 1
 
     def _is_yes_or_no(self, goal: Goal, unit: str) -> bool:
-        """Return whether the goal asks one thing of the unit itself, and nothing of those below."""
-        kind = self.tree.check_known(unit).kind
-        if goal.counter == "commitments" or kind not in goal.per_unit:
+        """Return whether the goal asks one thing of the unit itself, and nothing of those below.
+
+        "Every branch has a chair" is a yes or no for a branch, but a number for its district.
+        """
+        if goal.counter == "commitments":
+            return False  # A unit has several commitments.
+        if self.tree.check_known(unit).kind not in goal.per_unit:
             return False
-        return not any(self._has_counted_units(goal, child) for child in self.tree.children(unit))
+        return not any(self._counts_any_unit_in(goal, child) for child in self.tree.children(unit))
 
-    def _has_counted_units(self, goal: Goal, unit: str) -> bool:
-        """Return whether the goal asks something of each unit at a level in this unit's subtree.
+    def _counts_any_unit_in(self, goal: Goal, unit: str) -> bool:
+        """Return whether the goal counts units, such as branches, and this subtree has any.
 
-        For a goal that every branch has a union leader, this is true of a branch and of a district.
+        `goal.per_unit` has the kinds of unit that the goal counts, and is empty for other goals.
         """
         if not goal.per_unit:
             return False

@@ -11,7 +11,7 @@ from services.metrics.counting.counters import FIRST_TASK
 from services.metrics.counting.queries import DECIDING_KINDS, changes_after, first_tasks, matches
 from services.metrics.counting.reported_totals import segment_totals, year_totals
 from services.metrics.goals.pace import Period, as_number
-from services.metrics.goals.programme import PANEL_UNITS
+from services.metrics.goals.programme import LARGE_UNIT_KINDS
 
 SUMMED_MEASURES = {
     "participants": ("participants.",),
@@ -73,7 +73,7 @@ def reported_figures(session: Session, node: Node, period: Period) -> dict[str, 
     if node.kind in UNITS_WITH_YEAR_TOTALS:
         figures |= year_totals(session, unit, year, day)
     # Like survey results, the sizes of groups of members are shown only for large units.
-    if node.kind in PANEL_UNITS:
+    if node.kind in LARGE_UNIT_KINDS:
         figures |= segment_totals(session, unit, year, day)
     return figures
 

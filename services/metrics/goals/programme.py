@@ -25,7 +25,7 @@ from infra.programme import model
 from infra.programme.counters import COUNTERS, SHARES, Chapter, Kind
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import TRAINING_OBLIGATIONS
-from services.metrics.counting.counters import STOCKS, is_stock
+from services.metrics.counting.counters import STOCKS
 from services.metrics.counting.queries import matches, ratio
 
 SUMS = frozenset({Kind.FLOW, Kind.CEILING})
@@ -34,8 +34,8 @@ SUMS = frozenset({Kind.FLOW, Kind.CEILING})
 FROM_BASELINE = frozenset({Kind.CEILING, Kind.PANEL})
 """The kinds of goal whose target is derived from the goal's starting value (its baseline)."""
 
-PANEL_UNITS = ("party", "district")
-"""Unit kinds that show survey results and reasons for leaving.
+LARGE_UNIT_KINDS = ("party", "district")
+"""The kinds of unit that are large enough to show survey results and reasons for leaving.
 
 In smaller units, this data could identify a member.
 """
@@ -85,13 +85,17 @@ class Goal(model.Goal):
     @cached_property
     def stocks(self) -> frozenset[str]:
         """The full names of the goal's measures that are stocks. Empty if it has only flows."""
-        # STOCKS supplies the full names for a prefix, such as `leader_education.due`.
-        known_stocks = {name for name in STOCKS if matches(name, self.measures)}
-        return frozenset(known_stocks | {name for name in self.measures if is_stock(name)})
+        if self.counter == "roles":
+            return frozenset(self.measures)  # These are stocks, although STOCKS does not list them.
+        return frozenset(name for name in STOCKS if matches(name, self.measures))
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
-        """How much each unit adds to the target, by kind: 1 per branch that must fill a role."""
+        """For a goal whose target is a count of units, how much a unit of each kind adds to it.
+
+        "Every branch has a chair" gives `{"branch": 1}`, and a unit with five commitments adds 5.
+        It is empty for all other goals.
+        """
         if self.counter == "commitments":
             return COMMITMENTS_OF_KIND
         levels = ("district", "branch") if self.counter == "conference" else self.levels
@@ -107,7 +111,7 @@ class Goal(model.Goal):
         return self.target
 
     def is_followed_in(self, unit_kind: str) -> bool:
-        return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
+        return self.kind is not Kind.PANEL or unit_kind in LARGE_UNIT_KINDS
 
     def check_followed(self, unit_kind: str, year: int) -> None:
         """Raise Invalid unless this kind of unit has the goal in that year."""
@@ -140,7 +144,7 @@ class Goal(model.Goal):
 
         In a small unit, listing departures by reason could reveal why a specific member left.
         """
-        return self.kind is not Kind.CEILING or unit_kind in PANEL_UNITS
+        return self.kind is not Kind.CEILING or unit_kind in LARGE_UNIT_KINDS
 
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
         """Return the goal's value by category, such as recruitment source or departure reason.
@@ -148,12 +152,12 @@ class Goal(model.Goal):
         Departures are listed by every reason, including reasons that do not count in the value.
         Conversations get the subtotal `in_person` in addition to their arenas.
         """
-        names = ("left.",) if self.kind is Kind.CEILING else self.measures
-        parts = {
-            name.rpartition(".")[2]: count
-            for name, count in sorted(measures.items())
-            if count and "." in name and matches(name, names)
-        }
+        patterns = ("left.",) if self.kind is Kind.CEILING else self.measures
+        parts = {}
+        for measure, count in sorted(measures.items()):
+            _, dot, category = measure.rpartition(".")  # `left.unpaid` has the category `unpaid`.
+            if count and dot and matches(measure, patterns):
+                parts[category] = count
         if self.counts == "conversations":
             remote = parts.get("phone", 0) + parts.get("online", 0)
             parts["in_person"] = sum(parts.values()) - remote

@@ -1,4 +1,8 @@
-"""Publishes an event when the status of a goal changes."""
+"""Publishes an event when the status of a goal changes.
+
+A job calls `find_changes` without locks, to compare each current status with the stored one.
+`publish_changes` then locks the stored statuses, updates them and publishes the events.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,6 +18,7 @@ from infra.events import outbox
 from infra.events.versions import next_version
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode, Version
+from infra.validation.schema import not_none
 from services.metrics.events import MetricsEvent
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import STATUSES, Period
@@ -95,53 +100,70 @@ def watched_units(tree: Tree) -> list[str]:
 def find_changes(
     session: Session, tree: Tree, units: Sequence[str], today: date
 ) -> list[StatusChange]:
+    # Last year's statuses can change too, at New Year and through late reports.
     years = (today.year - 1, today.year)
     query = select(
         GoalStatus.unit, GoalStatus.year, GoalStatus.goal, GoalStatus.status, GoalStatus.version
     ).where(GoalStatus.unit.in_(units), GoalStatus.year.in_(years))
-    stored = {(u, y, g): (status, version) for u, y, g, status, version in session.execute(query)}
+    stored = {(row.unit, row.year, row.goal): row for row in session.execute(query)}
     changes: list[StatusChange] = []
     for year in years:
         goals_of_units = GoalReader(session, tree, Period(year, today)).goals(units)
         for unit, goals in goals_of_units.items():
             for goal in goals:
-                previous, version = stored.get((unit, year, goal.key), (None, 0))
-                if goal.status != previous:
-                    changes.append(StatusChange(unit, year, goal, previous, version))
+                row = stored.get((unit, year, goal.key))
+                if row is None:
+                    changes.append(StatusChange(unit, year, goal, previous=None, version=0))
+                elif goal.status != row.status:
+                    changes.append(StatusChange(unit, year, goal, row.status, row.version))
     return changes
 
 
 def publish_changes(session: Session, changes: Sequence[StatusChange]) -> int:
     """Store and publish the status changes, and return the number published.
 
-    A goal's first status is stored without an event. Changes that another replica has already
-    published are skipped.
+    A goal's first status is stored without an event.
     """
-    first = [
-        GoalStatus(unit=c.unit, year=c.year, goal=c.goal.key, status=c.goal.status, version=1)
-        for c in changes
-        if c.previous is None
-    ]
-    insert_ignore(session, GoalStatus, first, returning="unit")
-    known = {(c.unit, c.year, c.goal.key): c for c in changes if c.previous is not None}
-    if not known:
+    _store_first_statuses(session, [change for change in changes if change.previous is None])
+    updates = {
+        (change.unit, change.year, change.goal.key): change
+        for change in changes
+        if change.previous is not None
+    }
+    if not updates:
         return 0
     query = (
         select(GoalStatus)
         .where(
-            GoalStatus.unit.in_({change.unit for change in known.values()}),
-            GoalStatus.year.in_({change.year for change in known.values()}),
+            GoalStatus.unit.in_({change.unit for change in updates.values()}),
+            GoalStatus.year.in_({change.year for change in updates.values()}),
         )
         .order_by(GoalStatus.unit, GoalStatus.year, GoalStatus.goal)
     )
     events = []
-    for status in session.scalars(query.with_for_update()):
-        change = known.get((status.unit, status.year, status.goal))
-        if change is not None and status.version == change.version:
+    for stored in session.scalars(query.with_for_update()):
+        change = updates.get((stored.unit, stored.year, stored.goal))
+        # If the version has risen since `find_changes`, another replica has published the change.
+        if change is not None and stored.version == change.version:
             events.append(_event(change, next_version(session, change.version)))
+    # An event has all the columns of its `GoalStatus`, so it serves as the new row.
     update_all(session, GoalStatus, [vars(event) for event in events], "status", "version")
     outbox.append(session, *events)
     return len(events)
+
+
+def _store_first_statuses(session: Session, changes: Sequence[StatusChange]) -> None:
+    rows = [
+        GoalStatus(
+            unit=change.unit,
+            year=change.year,
+            goal=change.goal.key,
+            status=change.goal.status,
+            version=1,
+        )
+        for change in changes
+    ]
+    insert_ignore(session, GoalStatus, rows, returning="unit")
 
 
 def _event(change: StatusChange, version: int) -> GoalStatusChanged:
@@ -151,7 +173,7 @@ def _event(change: StatusChange, version: int) -> GoalStatusChanged:
         unit=change.unit,
         year=change.year,
         status=goal.status,
-        previous=change.previous or "",
+        previous=not_none(change.previous),
         version=version,
         value=None if goal.value is None else float(goal.value),
         target=None if goal.target is None else float(goal.target),

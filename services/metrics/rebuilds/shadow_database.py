@@ -11,6 +11,7 @@ from typing import Any, cast
 from sqlalchemy import (
     JSON,
     ColumnElement,
+    FromClause,
     MetaData,
     Table,
     Text,
@@ -75,25 +76,8 @@ class ShadowDatabase:
             session.execute(text(f"SET LOCAL statement_timeout = '{TABLE_TIMEOUT_SECONDS}s'"))
             session.execute(text(f"ANALYZE {self._name}.{live.name}"))
         rebuilt = live.to_metadata(MetaData(), schema=self._name)
-        current = live.alias("there")
-        # Joining on the primary key is six times faster than comparing the rows as sets.
-        keys = [column.name for column in live.primary_key]
-        same_key_condition = and_(*(current.c[name] == rebuilt.c[name] for name in keys))
-        changed_condition = or_(
-            *(_distinct_condition(current.c[c.name], rebuilt.c[c.name]) for c in live.c)
-        )
-        outdated = (
-            select(*(current.c[name] for name in keys))
-            .select_from(current.outerjoin(rebuilt, same_key_condition))
-            .where(changed_condition)
-        )
-        session.execute(delete(live).where(tuple_(*(live.c[name] for name in keys)).in_(outdated)))
-        missing = (
-            select(rebuilt)
-            .select_from(rebuilt.outerjoin(current, same_key_condition))
-            .where(current.c[keys[0]].is_(None))
-        )
-        session.execute(insert(live).from_select([column.name for column in live.c], missing))
+        _delete_outdated_rows(session, live, rebuilt)
+        _insert_missing_rows(session, live, rebuilt)
 
     def _url(self) -> str:
         url = self._live.engine.url
@@ -120,14 +104,50 @@ class ShadowDatabase:
 
 
 @contextmanager
-def shadow_database(live: Database, number: str) -> Iterator[ShadowDatabase]:
+def shadow_database(live: Database, rebuild_id: str) -> Iterator[ShadowDatabase]:
     """Create an empty copy of `live`, and drop it when the `with` block ends."""
-    shadow = ShadowDatabase(live, number)
+    shadow = ShadowDatabase(live, rebuild_id)
     try:
         shadow.create()
         yield shadow
     finally:
         shadow.drop()
+
+
+def _delete_outdated_rows(session: Session, live: Table, rebuilt: Table) -> None:
+    """Delete the live rows that the rebuilt table lacks, or has with other values."""
+    # The subquery needs an alias, because it reads the table from which the statement deletes.
+    current = live.alias("there")
+    keys = [column.name for column in live.primary_key]
+    differences = [
+        _distinct_condition(current.c[column.name], rebuilt.c[column.name]) for column in live.c
+    ]
+    # Joining on the primary key is six times faster than comparing the rows as sets.
+    outdated_keys = (
+        select(*(current.c[name] for name in keys))
+        .select_from(current.outerjoin(rebuilt, _same_key_condition(current, rebuilt, keys)))
+        .where(or_(*differences))
+    )
+    session.execute(delete(live).where(tuple_(*live.primary_key).in_(outdated_keys)))
+
+
+def _insert_missing_rows(session: Session, live: Table, rebuilt: Table) -> None:
+    """Copy the rebuilt rows that the live table lacks, including those that were outdated."""
+    current = live.alias("there")
+    keys = [column.name for column in live.primary_key]
+    no_match_condition = current.c[keys[0]].is_(None)
+    missing = (
+        select(rebuilt)
+        .select_from(rebuilt.outerjoin(current, _same_key_condition(current, rebuilt, keys)))
+        .where(no_match_condition)
+    )
+    session.execute(insert(live).from_select([column.name for column in live.c], missing))
+
+
+def _same_key_condition(
+    left: FromClause, right: FromClause, keys: list[str]
+) -> ColumnElement[bool]:
+    return and_(*(left.c[name] == right.c[name] for name in keys))
 
 
 def _distinct_condition(left: ColumnElement[Any], right: ColumnElement[Any]) -> ColumnElement[bool]:

@@ -32,6 +32,7 @@ from services.metrics.goals.schemas import FIRST_YEAR, GoalResponse
 from services.metrics.goals.targets.models import Target
 from services.metrics.reports import schemas, subtree
 from services.metrics.trends.panel_waves import panel_waves
+from services.metrics.trends.schemas import WaveResponse
 from services.metrics.trends.series import StepReader, cut_into_steps
 
 EARLIER_YEARS = 3
@@ -122,8 +123,9 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
     reported = tuple(subtree.REPORTED_MEASURES.values())
     installed_in = _year_of_installation(reader.session)
-    was_installed = year == this_year or year >= installed_in
-    was_used = was_installed or any(flows[name] for name in flows if matches(name, reported))
+    was_installed = year >= min(installed_in, this_year)
+    has_reported_work = any(count for name, count in flows.items() if matches(name, reported))
+    was_used = was_installed or has_reported_work
     return was_used and any(reader.measures([unit])[unit].values())
 
 
@@ -140,11 +142,7 @@ def _figure(key: str, value: float | None) -> float | None:
 def _goal(
     reader: GoalReader, unit: str, response: GoalResponse, *, has_data: bool
 ) -> schemas.AnnualReportGoal:
-    """Turn a goal on the board into a goal in the report, with its texts and its latest survey.
-
-    The goal is `not_reported` if the unit has no data at all for the year, or if its value is zero
-    or missing for lack of reports.
-    """
+    """Turn a goal on the board into a goal in the report, with its texts and its latest survey."""
     goal = GOALS[response.key]
     split = response.split if has_data else {}
     result = from_attributes(
@@ -161,19 +159,32 @@ def _goal(
     )
     if not has_data:
         return _as_not_reported(result)
-    if goal.kind is Kind.PANEL:
-        if response.status == "not_measured":
-            return result
-        waves = panel_waves(reader.session, reader.tree, goal, unit).waves
-        closed = [wave for wave in waves if wave.closed_on <= reader.period.as_of]
-        if closed:
-            return replace(result, wave=closed[-1])
-    if goal.kind is Kind.SHARE and response.value is None:
-        # Nobody was owed a call or an offer, so there was nothing to report.
-        return result
-    if _value_if_reported(goal, response.value) is None:
+    wave = _latest_wave(reader, unit, goal, response)
+    if wave is not None:
+        return replace(result, wave=wave)
+    if _lacks_reports(goal, response):
         return _as_not_reported(result)
     return result
+
+
+def _latest_wave(
+    reader: GoalReader, unit: str, goal: Goal, response: GoalResponse
+) -> WaveResponse | None:
+    """Return the survey behind a panel goal's value. Other goals have none."""
+    if goal.kind is not Kind.PANEL or response.status == "not_measured":
+        return None
+    waves = panel_waves(reader.session, reader.tree, goal, unit).waves
+    closed = [wave for wave in waves if wave.closed_on <= reader.period.as_of]
+    return closed[-1] if closed else None
+
+
+def _lacks_reports(goal: Goal, response: GoalResponse) -> bool:
+    """Return whether the goal's value is zero or missing because nobody reported anything."""
+    if response.status == "not_measured":
+        return False  # No survey was held in the year, which the status already says.
+    if goal.kind is Kind.SHARE and response.value is None:
+        return False  # Nobody was owed a call or an offer, so there was nothing to report.
+    return _value_if_reported(goal, response.value) is None
 
 
 def _as_not_reported(goal: schemas.AnnualReportGoal) -> schemas.AnnualReportGoal:

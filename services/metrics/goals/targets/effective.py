@@ -27,8 +27,8 @@ from services.metrics.goals.pace import Period, as_number
 from services.metrics.goals.programme import (
     FROM_BASELINE,
     GOALS,
+    LARGE_UNIT_KINDS,
     MEMBERS,
-    PANEL_UNITS,
     Goal,
     max_departures,
 )
@@ -213,7 +213,7 @@ def effective_targets(
     }
     panel_units = []
     if any(goal.kind is Kind.PANEL for goal in goals):
-        panel_units = [unit for unit in units if tree.check_known(unit).kind in PANEL_UNITS]
+        panel_units = [unit for unit in units if tree.check_known(unit).kind in LARGE_UNIT_KINDS]
     first_waves = {}
     last_wave_on = None
     if panel_units:

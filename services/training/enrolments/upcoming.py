@@ -113,9 +113,11 @@ def select_upcoming() -> Select[CourseSession]:
 def open_near_unit_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
     """SQL filter: sessions open to all units, and held nearby, in the district or by the party."""
     district_condition = related_unit_condition(CourseSession.unit, tree, _district_of(tree, unit))
-    # The column `place` is a municipality's code, which is also the code of its branch.
-    municipality = func.coalesce(CourseSession.place, CourseSession.unit)
-    nearby_condition = municipality.in_(_distances(tree, unit))
+    # The column `place` is a municipality's code, which is also the code of its branch. Without a
+    # place, the session is held where its unit is, which may be an association below a branch.
+    location = func.coalesce(CourseSession.place, CourseSession.unit)
+    nearby_units = [code for branch in _distances(tree, unit) for code in tree.subtree(branch)]
+    nearby_condition = location.in_(nearby_units)
     return CourseSession.open & (district_condition | nearby_condition)
 
 

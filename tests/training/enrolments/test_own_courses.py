@@ -1,5 +1,6 @@
 """A member's own courses."""
 
+from dataclasses import replace
 from uuid import UUID
 
 import pytest
@@ -112,6 +113,19 @@ def test_next_session_is_nearest_with_free_seat(
     assert shown(session, tree, ANNA)[lund.id].km == 16
     record_completion(session, plan_day(session, tree, basic_course, HELD_ON), ANNA, HELD_ON)
     assert next_id() is None
+
+
+def test_session_of_nearby_association_in_another_district_is_shown(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    lund = replace(tree.check_known("1281"), parent="other")
+    district = replace(tree.check_known("skane"), code="other")
+    association = replace(lund, code="1281-norr", kind="association", parent="1281")
+    tree = Tree([*tree, district, lund, association])
+
+    nearby = plan(session, tree, basic_course, unit=association.code, place=None)
+
+    assert shown(session, tree, ANNA)[nearby.id].km == 16
 
 
 def test_member_cannot_enrol_late_or_unprepared(

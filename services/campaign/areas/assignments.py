@@ -61,9 +61,7 @@ def assign_area(
         unit=area.unit,
         assignee=request.assignee,
         mode=request.mode or area.mode,
-        round=area.round,
         assigned_at=assigned_at,
-        until=request.until,
         activity_id=activity_id,
         campaign_id=_campaign_unless_over(session, campaign_id or area.campaign_id, assigned_at),
     )
@@ -71,11 +69,10 @@ def assign_area(
     def prepare() -> None:
         check_assignment(tree, area.unit, request.assigned_at, request.until)
         _check_assignee_has_not_left(session, request.assignee)
-        _end_previous_assignment(session, area.id)
-        if request.assigned_at is not None:
-            _check_free_since(session, area.id, request.assigned_at)
-        _advance_closed_round(session, area)
+        _make_area_ready(session, area, request.assigned_at)
+        # The round is read only now, because `_make_area_ready` may have begun a new round.
         assignment.round = area.round
+        # Converting a time in the year 9999 can overflow, so this waits for `check_assignment`.
         assignment.until = request.until.astimezone(UTC)
 
     # `create_one` calls `prepare` just before the insert, and not at all for a replay.
@@ -95,7 +92,9 @@ def _campaign_unless_over(
     session: Session, campaign_id: UUID | None, instant: datetime
 ) -> UUID | None:
     campaign = session.get(Campaign, campaign_id) if campaign_id else None
-    return None if campaign is None or campaign.is_over(clock.day_of(instant)) else campaign.id
+    if campaign is None or campaign.is_over(clock.day_of(instant)):
+        return None
+    return campaign.id
 
 
 def is_replay(assignment: AreaAssignment, request: AreaAssignmentRequest) -> bool:
@@ -129,6 +128,17 @@ def _check_assignee_has_not_left(session: Session, assignee: str) -> None:
         )
 
 
+def _make_area_ready(session: Session, area: Area, backdated_to: datetime | None) -> None:
+    """Check that the area is free, and make sure that its round accepts visits.
+
+    An assignment can be recorded afterwards. The area must then have been free since its start.
+    """
+    _end_previous_assignment(session, area.id)
+    if backdated_to is not None:
+        _check_free_since(session, area.id, backdated_to)
+    _advance_closed_round(session, area)
+
+
 def _end_previous_assignment(session: Session, area_id: UUID) -> None:
     """End an assignment that has expired since the job last ran. Raise Conflict if it is active."""
     query = select(AreaAssignment).where(
@@ -139,7 +149,7 @@ def _end_previous_assignment(session: Session, area_id: UUID) -> None:
         return
     if previous.is_active(clock.now()):
         raise assigned_conflict(previous)
-    end_assignments(session, [previous], "expired")
+    _mark_expired(session, [previous])
 
 
 def _advance_closed_round(session: Session, area: Area) -> None:
@@ -170,7 +180,7 @@ def release_area(session: Session, area: Area, request: ReleaseRequest) -> Updat
     assignment = _find_assignment(session, area.id, request.assignment_id)
     if assignment.is_active(now):
         assignment.release_reason = request.reason
-        end_assignments(session, [assignment], "released", now)
+        release_assignments(session, [assignment], now)
         return Updated(assignment, has_changed=True)
     if assignment.end_reason != "released":
         raise Conflict(
@@ -200,20 +210,25 @@ def _find_assignment(session: Session, area_id: UUID, assignment_id: UUID | None
     raise invalid("assignment_id", "The area has no such assignment.")
 
 
-def end_assignments(
-    session: Session,
-    assignments: Sequence[AreaAssignment],
-    reason: str,
-    ended_at: datetime | None = None,
+def release_assignments(
+    session: Session, assignments: Sequence[AreaAssignment], now: datetime
 ) -> None:
-    """End the assignments and publish AreaReleased for each.
+    """End active assignments before their expiry. The caller must hold their row locks."""
+    for assignment in assignments:
+        assignment.ended_at = now
+    _record_ends(session, assignments, "released")
 
-    If `ended_at` is None, each assignment ends at its expiry time. The caller must hold the row
-    locks.
-    """
+
+def _mark_expired(session: Session, assignments: Sequence[AreaAssignment]) -> None:
+    for assignment in assignments:
+        assignment.ended_at = assignment.until
+    _record_ends(session, assignments, "expired")
+
+
+def _record_ends(session: Session, assignments: Sequence[AreaAssignment], reason: str) -> None:
+    """Store why the assignments ended, and publish AreaReleased, which is also for an expiry."""
     events = []
     for assignment in assignments:
-        assignment.ended_at = ended_at or assignment.until
         assignment.end_reason = reason
         events.append(
             from_attributes(AreaReleased, assignment, assignment_id=assignment.id, reason=reason)
@@ -235,7 +250,7 @@ def expire_assignments(session: Session, now: datetime, limit: int) -> int:
     assignments = take_batch(
         session, query.with_for_update(skip_locked=True), id_column=AreaAssignment.id
     )
-    end_assignments(session, assignments, "expired")
+    _mark_expired(session, assignments)
     return len(assignments)
 
 
@@ -247,7 +262,7 @@ def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
     assignments = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
     now = clock.now()
     active = [assignment for assignment in assignments if assignment.is_active(now)]
-    end_assignments(session, active, "released", now)
+    release_assignments(session, active, now)
 
 
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:

@@ -140,7 +140,9 @@ def replace_districts(
     tree.check_active_on(unit, clock.today())
     lock_unit(session, unit)
     stored = _districts_by_code(session, unit)
-    if {d.code: d.name for d in districts} == {d.code: d.name for d in stored.values()}:
+    new_names = {district.code: district.name for district in districts}
+    old_names = {district.code: district.name for district in stored.values()}
+    if new_names == old_names:
         for district in districts:
             stored[district.code].borders = district.borders
         return

@@ -76,24 +76,34 @@ class AreaRound(Base):
 
 
 CURRENT_ROUND_CONDITION = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
-# A removed door has no ordinal, and is kept only if it has visits.
-_REMOVED_VISITED_DOORS = (
-    # PostgreSQL would return the sum of uncast counts as a decimal.
-    select(func.count().cast(Integer))
-    .where(Door.area_id == AreaRound.area_id, Door.round == AreaRound.round, Door.ordinal.is_(None))
-    .correlate(AreaRound)
-    .scalar_subquery()
-)
-# An ended round has stored its size. For the current round, the size is computed.
-_ROUND_SIZE = func.coalesce(AreaRound.door_count, Area.door_count + _REMOVED_VISITED_DOORS)
-# A round has no `AreaRound` row until its first report.
-_KNOCKED_DOORS = func.coalesce(AreaRound.doors, 0)
-_UNVISITED_DOORS = _ROUND_SIZE - _KNOCKED_DOORS
-DOORS_LEFT = case((_UNVISITED_DOORS < 0, 0), else_=_UNVISITED_DOORS)
-"""SQL for an area's unvisited doors. It is never negative, although tallies can count doors twice.
 
-The query must outer join `AreaRound` on CURRENT_ROUND_CONDITION.
-"""
+
+def _round_size() -> ColumnElement[int | None]:
+    """SQL for a round's size, in a query that joins `Area` and `AreaRound`.
+
+    An ended round has stored its size. The current round's size is the area's doors, plus those
+    that were visited in the round and then removed.
+    """
+    removed_condition = Door.ordinal.is_(None)
+    removed_visited_doors = (
+        # PostgreSQL would return the sum of uncast counts as a decimal.
+        select(func.count().cast(Integer))
+        .where(Door.area_id == AreaRound.area_id, Door.round == AreaRound.round, removed_condition)
+        .correlate(AreaRound)
+        .scalar_subquery()
+    )
+    return func.coalesce(AreaRound.door_count, Area.door_count + removed_visited_doors)
+
+
+def doors_left_in_round() -> ColumnElement[int]:
+    """SQL for an area's unvisited doors. Outer join `AreaRound` on CURRENT_ROUND_CONDITION.
+
+    A round has no `AreaRound` row until its first report, and all the area's doors are then left.
+    """
+    knocked = func.coalesce(AreaRound.doors, 0)
+    unvisited = _round_size() - knocked
+    # Tallies can count a door twice, so more doors can be knocked on than the round has.
+    return case((unvisited < 0, 0), else_=unvisited)
 
 
 class RoundProgress(NamedTuple):
@@ -122,7 +132,9 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
 def advance_round(session: Session, area: Area) -> None:
     """Store the current round's size, and begin the next round of the locked area."""
     query = (
-        select(AreaRound, _ROUND_SIZE).join(Area, CURRENT_ROUND_CONDITION).where(Area.id == area.id)
+        select(AreaRound, _round_size())
+        .join(Area, CURRENT_ROUND_CONDITION)
+        .where(Area.id == area.id)
     )
     row = session.execute(query).one_or_none()
     # A round without reports has no row in which to store the size.
@@ -134,7 +146,7 @@ def advance_round(session: Session, area: Area) -> None:
 
 def rounds_of_area(session: Session, area_id: UUID) -> list[schemas.RoundResponse]:
     """Return the area's rounds that have recorded progress, in round order."""
-    query = select(AreaRound, _ROUND_SIZE).join(Area).where(Area.id == area_id)
+    query = select(AreaRound, _round_size()).join(Area).where(Area.id == area_id)
     return [
         _round_response(area_round, size)
         for area_round, size in session.execute(query.order_by(AreaRound.round))
@@ -164,7 +176,7 @@ def _sum_areas(session: Session, unit_condition: ColumnElement[bool]) -> Row[*tu
     """Sum the areas' doors, and count the areas by status. Each status names a column."""
     status = area_status(clock.now()).label("status")
     areas = (
-        select(status, Area.door_count, DOORS_LEFT.label("doors_left"))
+        select(status, Area.door_count, doors_left_in_round().label("doors_left"))
         .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
         .where(unit_condition)
         .subquery()
@@ -183,12 +195,11 @@ def _sum_rounds(
 ) -> list[schemas.RoundResponse]:
     """Sum the progress of the areas by round.
 
-    A round's size covers all areas, also those that have no `AreaRound` row for it. So it starts
-    from `total_door_count`, and each row corrects it by how much the row's size differs from its
-    area's doors today. For example, two areas have 16 and 30 doors, and only the first has a
-    round 1, whose size was 17. The size of round 1 is then 46 + (17 - 16) = 47.
+    A round's size covers all areas, also those that have no `AreaRound` row for it. For example,
+    area A has 16 doors today, but had 17 in round 1. Area B has 30 doors, and no reports. The size
+    of round 1 is `total_door_count`, which is 46, plus A's correction of 17 - 16, so 47.
     """
-    size_correction = func.sum(_ROUND_SIZE - Area.door_count).label("size_correction")
+    size_correction = func.sum(_round_size() - Area.door_count).label("size_correction")
     sums = [func.sum(getattr(AreaRound, name)).label(name) for name in COUNTS]
     query = (
         select(AreaRound.round, size_correction, *sums)

@@ -15,9 +15,9 @@ from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import (
     CURRENT_ROUND_CONDITION,
-    DOORS_LEFT,
     AreaRound,
     area_status,
+    doors_left_in_round,
 )
 from services.campaign.areas.schemas import (
     AreaAssignmentResponse,
@@ -42,7 +42,7 @@ def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse
     """Build the response for each area, with its status, progress and active assignment."""
     now = clock.now()
     status = area_status(now).label("status")
-    doors_left = DOORS_LEFT.label("doors_left")
+    doors_left = doors_left_in_round().label("doors_left")
     conversations = func.coalesce(AreaRound.conversations, 0).label("conversations")
     query = (
         select(Area.id, status, doors_left, conversations, AreaAssignment)

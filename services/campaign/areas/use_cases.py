@@ -111,7 +111,7 @@ def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
         Area.south < north,
         Area.north > south,
     )
-    prepare(polygon)
+    prepare(polygon)  # Shapely indexes the polygon, which speeds up repeated comparisons.
     for area_id, geojson in session.execute(nearby_areas):
         outer_ring, *holes = geojson["coordinates"]
         point = find_overlap(polygon, Polygon(outer_ring, holes))

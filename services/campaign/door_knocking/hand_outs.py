@@ -26,8 +26,8 @@ from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import (
     assign_area,
     check_assignment,
-    end_assignments,
     is_replay,
+    release_assignments,
 )
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.events import MODES
@@ -293,7 +293,7 @@ def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> T
         )
     )
     held = session.scalars(query.where(active_assignment_condition(now)).with_for_update()).all()
-    end_assignments(session, held, "released", now)
+    release_assignments(session, held, now)
     if request.done_since is None:
         return TakeBackResponse(released=len(held), reopened=0)
     query = query.where(

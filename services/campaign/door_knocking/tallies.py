@@ -82,12 +82,10 @@ def _validate_and_link(session: Session, tree: Tree, area: AreaSummary, tally: T
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
     assignments = assignments_of_areas(session, [area.id]).get(area.id, [])
-    allowed = [
-        candidate for candidate in assignments if tally.assignment_id in (None, candidate.id)
-    ]
-    assignment = assignment_on(
-        [candidate for candidate in allowed if candidate.mode == "tally"], tally.on
-    )
+    candidates = [candidate for candidate in assignments if candidate.mode == "tally"]
+    if tally.assignment_id is not None:
+        candidates = [candidate for candidate in candidates if candidate.id == tally.assignment_id]
+    assignment = assignment_on(candidates, tally.on)
     if assignment is None:
         field = "on" if tally.assignment_id is None else "assignment_id"
         raise invalid(

@@ -1,4 +1,11 @@
-"""Voids door visits and tallies (an area's totals for a day), along with their conversations."""
+"""Voids visits and tallies, one at a time or all that a volunteer's phone sent on one day.
+
+A visit or a tally is a *door report*. Its conversations are stored as conversation reports, whose
+`door_report_id` refers to it, and `void_door_reports` voids those along with it.
+
+For a whole phone, the route calls `void_in_area` for each area of `list_areas_of_device`, and then
+`void_conversations` for the phone's remaining conversation reports.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
@@ -48,27 +55,39 @@ def void_visits(
 
     The caller must have locked the areas.
     """
-    valid = [visit for visit in visits if visit.voided_at is None]
-    doors = DoorStates(session, areas, {visit.door_id for visit in valid})
-    progress = [doors.remove_visit(visit) for visit in valid]
-    counts: defaultdict[tuple[UUID, str, date], Counter[str]] = defaultdict(Counter)
-    for visit, change in zip(valid, progress, strict=True):
+    to_void = [visit for visit in visits if visit.voided_at is None]
+    doors = DoorStates(session, areas, {visit.door_id for visit in to_void})
+    progress = []
+    visits_by_area: defaultdict[UUID, list[Visit]] = defaultdict(list)
+    for visit in to_void:
+        change = doors.remove_visit(visit)
+        progress.append(change)
+        # A visit does not store its area, but the change of progress names it.
+        visits_by_area[change.area_id].append(visit)
         visit.voided_at = clock.now()
-        day = clock.day_of(min(visit.visited_at, visit.logged_at))
-        counts[change.area_id, visit.unit, day][visit.outcome] += 1
     doors.save()
     add_progress(session, progress)
-    void_door_reports(session, [visit.id for visit in valid], reason)
-    events = [
+    void_door_reports(session, [visit.id for visit in to_void], reason)
+    for area_id, area_visits in visits_by_area.items():
+        outbox.append(session, *_count_in_events(area_id, area_visits))
+
+
+def _count_in_events(area_id: UUID, visits: list[Visit]) -> list[VisitsVoided]:
+    """Return one event for each unit and day, with the number of voided visits by outcome."""
+    counts: defaultdict[tuple[str, date], Counter[str]] = defaultdict(Counter)
+    for visit in visits:
+        # A visit from a phone whose clock is fast was counted on the day when it arrived.
+        day = clock.day_of(min(visit.visited_at, visit.logged_at))
+        counts[visit.unit, day][visit.outcome] += 1
+    return [
         VisitsVoided(
             area_id=area_id,
             unit=unit,
             visited_on=day,
-            **{name: of_day[name] for name in OUTCOMES},
+            **{outcome: by_outcome[outcome] for outcome in OUTCOMES},
         )
-        for (area_id, unit, day), of_day in counts.items()
+        for (unit, day), by_outcome in counts.items()
     ]
-    outbox.append(session, *events)
 
 
 def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | None) -> None:
@@ -93,6 +112,8 @@ def void_conversation_at_door(
     voided = void_conversation(session, conversation_id, reason)
     conversation = voided.value
     if voided.has_changed and conversation.door_report_id is not None:
+        # There is no visit if the door report is a tally, which stays, or if the visit has been
+        # deleted at the end of its retention period.
         visit = session.get(Visit, conversation.door_report_id)
         if visit is not None and conversation.area_id is not None:
             areas = area_summaries(session, [conversation.area_id], lock=True)

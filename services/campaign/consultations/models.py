@@ -66,14 +66,8 @@ class Consultation(Replayable):
     `unit` is the unit that asks the question. Members of `units`, and of the units below them, can
     answer. The opening lists them all in `units_at_opening`, unless the whole party is asked.
 
-    `opens_at` and `closes_at` are the scheduled times. Closing early moves `closes_at`. `opened_at`
-    and `closed_at` are set when the corresponding events are published. Closing also stores
-    `results`, `statement_result` and the day by which the board must answer.
-
-    Only a draft can be changed. Its scheduled times are the time of its creation. An extension
-    moves `closes_at`, and keeps the earlier time in `extended_from`.
-
-    A withdrawn consultation has a `withdrawal_reason` and no results.
+    Closing early moves `closes_at`. So does an extension, which keeps the earlier time in
+    `extended_from`.
     """
 
     __tablename__ = "consultation"

@@ -114,8 +114,9 @@ class _PairSums(NamedTuple):
         For 20 statements and 500 ballots, that is (1 + 0.2) ** 2 = 1.44.
         """
         answer_counts = np.maximum(np.diag(self.ballots), 1.0)
-        # With 500 complete ballots, each cell is 1 / 500, so a row of 20 cells sums to 20 / 500.
-        # Summing cells makes the ratio allow for ballots that leave out some statements.
+        # Two statements can go together by chance only in the ballots that answer both, so the
+        # ratio is summed pair by pair. With 500 complete ballots, each cell is 500 / (500 * 500),
+        # and a row of 20 cells sums to 20 / 500. A pair that no ballot answers adds nothing.
         overlaps = self.ballots / np.outer(answer_counts, answer_counts)
         statements_to_ballots = overlaps.sum(axis=1).mean()
         return float((1 + np.sqrt(statements_to_ballots)) ** 2)
@@ -166,7 +167,7 @@ class Sums:
         band = np.searchsorted(BAND_LIMITS, self._position(values, answered, scatter))
         self._band_sizes[band] += 1
         for row, answer in enumerate(ANSWERS):
-            self._band_answers[band, row] += (values == answer) * answered
+            self._band_answers[band, row] += [given == answer for given in ballot]
 
     def total(self) -> Tally:
         return self._tally(slice(None))
@@ -185,9 +186,9 @@ class Sums:
         explained = self._variation_explained_by_cuts()
         if explained.max() < MIN_EXPLAINED * self._variation(self._pairs.scatter()):
             return None
-        cut = int(explained.argmax()) + 1
-        first = self._tally(slice(cut))
-        second = self._tally(slice(cut, None))
+        last_band_of_first = int(explained.argmax())
+        first = self._tally(slice(last_band_of_first + 1))
+        second = self._tally(slice(last_band_of_first + 1, None))
         return (first, second) if first.people >= second.people else (second, first)
 
     def _update_line(self, scatter: NDArray[np.float64]) -> None:
@@ -197,6 +198,7 @@ class Sums:
         the previous line keeps its two ends from swapping, which would mix the camps in the bands.
         """
         for _ in range(LINE_UPDATE_STEPS):
+            # If all ballots are alike, `scatter` is zero, and the second term keeps the old line.
             turned = scatter @ self._line + NEGLIGIBLE * self._line
             self._line[:] = turned / np.linalg.norm(turned)
 
@@ -207,18 +209,22 @@ class Sums:
     def _position(
         self, values: NDArray[np.int32], answered: NDArray[np.int32], scatter: NDArray[np.float64]
     ) -> float:
-        """Return a ballot's position on the line, in standard deviations from the middle."""
+        """Return a ballot's position on the line, in standard deviations from the middle.
+
+        A position is a sum over the answers, so short ballots lie nearer the middle, and need a
+        smaller standard deviation. It is calculated for ballots as long as this one. For example,
+        if the variation is 200 over 1,000 answers, a ballot with 20 answers has the variance 4 and
+        the standard deviation 2. A ballot with 5 answers has the standard deviation 1.
+        """
         variation = self._variation(scatter)
         if variation < NEGLIGIBLE:
             return 0.0
         differences = (values - self._pairs.means()) * answered
-        # If all ballots are equally long, `ballot_count` is their number, and `scale` is 1 divided
-        # by the standard deviation. A ballot with half the usual answers would lie too near the
-        # middle. It gets twice the `ballot_count`, which moves it outwards.
-        answers_in_all_ballots = np.trace(self._pairs.ballots)
-        ballot_count = answers_in_all_ballots / answered.sum()
-        scale = np.sqrt(ballot_count / variation)
-        return float(differences @ self._line * scale)
+        position = differences @ self._line
+        answers_in_all_ballots = np.diag(self._pairs.ballots).sum()
+        variance_per_answer = variation / answers_in_all_ballots
+        standard_deviation = np.sqrt(variance_per_answer * answered.sum())
+        return float(position / standard_deviation)
 
     def _variation_explained_by_cuts(self) -> NDArray[np.float64]:
         """Return, for a cut after each band, how much variation the two groups would explain.

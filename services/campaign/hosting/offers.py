@@ -1,4 +1,12 @@
-"""A member's offer to host an activity. No activity exists until an officer accepts the offer."""
+"""Lets a member offer to host an activity, and an officer accept or decline the offer.
+
+The member chooses a template, such as a study evening, and a time and place. The offer then waits
+for the member's branch. No activity exists until an officer accepts, which plans an open activity
+with the member as its leader. The member is mailed the answer.
+
+An offer expires when the activity would begin, or at the end of its retention period if that is
+earlier. A job then deletes it.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -49,6 +57,7 @@ class HostOffer(Base):
     ends_at: Mapped[datetime] = mapped_column(UtcDateTime)
     place: Mapped[str | None] = mapped_column(String(200))
     link: Mapped[str | None] = mapped_column(String(500))
+    # The member's consent to be named in public, and the privacy notice that they were shown.
     leader_is_public: Mapped[bool]
     notice_version: Mapped[int | None]
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -109,6 +118,7 @@ def make_offer(
     home = member.require_confirmed_unit()
     unit = tree.branch_of(home) or home
     expires_at = min(request.starts_at, clock.now() + RETENTION.host_offers)
+    # Otherwise concurrent requests could give the member more than MAX_WAITING offers.
     advisory_lock(session, AdvisoryLock.HOST_OFFERS)
     return create_one(
         session,
@@ -128,7 +138,8 @@ def _check_offer(
     check_times(request.starts_at, request.ends_at)
     if (request.place is None) == (request.link is None):
         raise invalid("place", "Give either a public `place` or the `link` of an online meeting.")
-    if len(session.scalars(select_waiting().filter_by(member_id=member.id)).all()) >= MAX_WAITING:
+    waiting = session.scalars(select_waiting().filter_by(member_id=member.id)).all()
+    if len(waiting) >= MAX_WAITING:
         text = f"You have {MAX_WAITING} waiting offers. Withdraw one, or wait for an answer."
         raise Conflict("too_many_host_offers", text)
 
@@ -143,7 +154,16 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
     if answer == "declined":
         _announce_declined(session, offer)
         return
-    if not (template := session.get_one(Template, offer.template_id)).members_may_host:
+    activity = _plan_offered_activity(session, tree, offer)
+    _make_member_host(session, tree, activity, offer)
+    outbox.append(
+        session, MailRequested(kind="host_accepted", to_ids=[offer.member_id], about_id=activity.id)
+    )
+
+
+def _plan_offered_activity(session: Session, tree: Tree, offer: HostOffer) -> Activity:
+    template = session.get_one(Template, offer.template_id)
+    if not template.members_may_host:
         raise invalid("answer", "Members may no longer host the template. Decline the offer.")
     request = ActivityRequest(
         unit=offer.unit,
@@ -157,21 +177,28 @@ def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer)
         open=True,
         template_id=offer.template_id,
     )
-    activity = get_activity(session, plan_activity(session, tree, request).value.id)
+    created = plan_activity(session, tree, request)
+    # `created.value` is not attached to the session, so changes to it would not be saved.
+    return get_activity(session, created.value.id)
+
+
+def _make_member_host(session: Session, tree: Tree, activity: Activity, offer: HostOffer) -> None:
     activity.is_hosted = True
     activity.leader_id = offer.member_id
     activity.leader_answer = "accepted"
     if offer.leader_is_public:
         activity.leader_is_public = True
         activity.leader_notice_version = offer.notice_version
+    # The member may have left, or moved to another branch, since making the offer.
     check_leader(session, tree, activity)
-    outbox.append(
-        session, MailRequested(kind="host_accepted", to_ids=[offer.member_id], about_id=activity.id)
-    )
 
 
 def cancel_hosted_by(session: Session, member_ids: Collection[UUID]) -> None:
-    """Cancel the upcoming activities that these members host. Those who signed up are mailed."""
+    """Cancel the upcoming activities that these members host. Those who signed up are mailed.
+
+    If the host has declined, an activity is upcoming only because an officer restored it without
+    them, so it is left alone.
+    """
     hosted = select(Activity).where(
         Activity.leader_id.in_(member_ids),
         Activity.is_hosted,
@@ -186,9 +213,8 @@ def expire_offers(session: Session) -> None:
     """Delete the expired offers. An offer that nobody has answered counts as declined."""
     lock_merges(session)
     expired = select(HostOffer).where(HostOffer.expires_at <= clock.now())
-    for offer in take_batch(
-        session, expired.with_for_update(skip_locked=True), id_column=HostOffer.id
-    ):
+    offers = take_batch(session, expired.with_for_update(skip_locked=True), id_column=HostOffer.id)
+    for offer in offers:
         if offer.answer is None and not has_left(session, offer.member_id):
             _announce_declined(session, offer)
         session.delete(offer)

@@ -55,6 +55,7 @@ def set_author(session: Session, cipher: Cipher, proposal: Proposal, member_id: 
 def written_by_condition(
     session: Session, cipher: Cipher, member_ids: Collection[UUID]
 ) -> ColumnElement[bool]:
+    """SQL condition: the proposal is in any of the members' slots, in any week."""
     weeks = session.scalars(select(Proposal.week).distinct()).all()
     slots = [slot for member_id in member_ids for week in weeks for slot in _slots(member_id, week)]
     return Proposal.author_index.in_([index for slot in slots for index in cipher.derive_all(slot)])
@@ -84,7 +85,8 @@ def find_authors(session: Session, cipher: Cipher, ids: Collection[UUID]) -> dic
     query = select(Proposal.id, Proposal.author).where(Proposal.id.in_(ids))
     authors = {}
     for proposal_id, encrypted in session.execute(query).all():
-        if (author_id := read_author(cipher, encrypted)) != NOBODY:
+        author_id = read_author(cipher, encrypted)
+        if author_id != NOBODY:
             current_id = resolve_member_ids(session, [author_id])[author_id]
             # `own_ids` leaves out a merge that can still be undone, since it may be a mistake.
             if current_id is not None and author_id in own_ids(session, current_id):

@@ -40,12 +40,7 @@ def answer_proposals(
 ) -> int:
     proposals = _lock_and_authorise(session, tree, caller, request.ids)
     _detach_lone_duplicates(proposals)
-    # A repeated request finds that the proposals already have this answer.
-    to_answer = [
-        proposal
-        for proposal in proposals
-        if proposal.answer != request.text or proposal.is_declined != request.is_declined
-    ]
+    to_answer = [proposal for proposal in proposals if not _has_answer(proposal, request)]
     _check_waiting(to_answer)
     for proposal in to_answer:
         proposal.answer = request.text
@@ -54,28 +49,39 @@ def answer_proposals(
     return len(proposals)
 
 
+def _has_answer(proposal: Proposal, request: schemas.ProposalAnswerRequest) -> bool:
+    """Return whether the proposal already has this very answer, as when a request is repeated."""
+    return proposal.answer == request.text and proposal.is_declined == request.is_declined
+
+
 def pass_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalPassRequest
 ) -> int:
     proposals = _lock(session, request.ids)
-    to_pass = [proposal for proposal in proposals if proposal.to_unit != request.to_unit]
     for proposal in proposals:
-        if proposal in to_pass:
-            caller.require_access(tree, proposal.to_unit)
-        else:
-            # A branch that repeats its request has no access to the district's inbox, where the
-            # proposal now is. Access to the unit that the proposal came from is then enough.
-            caller.require_access(tree, proposal.unit)
-        if not tree.within(proposal.to_unit, request.to_unit):
-            raise recheck_after_pending_events(
-                invalid("to_unit", "Choose a unit above the one that has it now.")
-            )
+        _check_may_pass(tree, caller, proposal, request.to_unit)
+    to_pass = [proposal for proposal in proposals if proposal.to_unit != request.to_unit]
     _check_waiting(to_pass)
     _detach_lone_duplicates(to_pass)
     for proposal in to_pass:
         proposal.to_unit = request.to_unit
     _alert_authors(session, to_pass)
     return len(proposals)
+
+
+def _check_may_pass(tree: Tree, caller: Caller, proposal: Proposal, new_unit: str) -> None:
+    """Raise unless the caller has access to the proposal's inbox, and `new_unit` is above it."""
+    is_already_passed = proposal.to_unit == new_unit
+    if is_already_passed:
+        # A branch that repeats its request has no access to the district's inbox, where the
+        # proposal now is. Access to the unit that the proposal came from is then enough.
+        caller.require_access(tree, proposal.unit)
+    else:
+        caller.require_access(tree, proposal.to_unit)
+    if not tree.within(proposal.to_unit, new_unit):
+        raise recheck_after_pending_events(
+            invalid("to_unit", "Choose a unit above the one that has it now.")
+        )
 
 
 def include_proposals(
@@ -93,18 +99,22 @@ def include_proposals(
     statement_ids = {statement.id for statement in draft.statements}
     to_include = [proposal for proposal in proposals if proposal.statement_id not in statement_ids]
     _check_waiting(to_include)
+    # A statement takes its origin, and by default its text, from an original.
     originals = [proposal for proposal in to_include if proposal.original_id is None]
     if request.text and originals:
         statement = _find_or_add_statement(session, draft, request.text, made_from=originals[0])
-        for proposal in to_include:
-            proposal.statement_id = statement.id
+        _link_to_statement(to_include, statement)
     else:
         for original in originals:
             statement = _find_or_add_statement(session, draft, original.text, made_from=original)
             duplicates = [other for other in to_include if other.original_id == original.id]
-            for proposal in (original, *duplicates):
-                proposal.statement_id = statement.id
+            _link_to_statement([original, *duplicates], statement)
     return len(proposals)
+
+
+def _link_to_statement(proposals: Sequence[Proposal], statement: Statement) -> None:
+    for proposal in proposals:
+        proposal.statement_id = statement.id
 
 
 def _find_or_add_statement(
@@ -154,7 +164,10 @@ def classify_proposals(
 
 
 def delete_proposals(session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]) -> int:
-    """Delete only the named proposals. Their duplicates, statements and counts stay."""
+    """Delete only the named proposals. Their duplicates, statements and counts stay.
+
+    The database clears the `original_id` of those duplicates, which makes them separate proposals.
+    """
     proposals = _lock_and_authorise(session, tree, caller, ids)
     _detach_lone_duplicates(proposals)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
@@ -181,7 +194,10 @@ def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
     found = {proposal.id: proposal for proposal in session.scalars(query)}
     if not found.keys() >= set(ids):
         raise invalid("ids", "A proposal does not exist, or was deleted. Read the list again.")
-    return [found[proposal_id] for proposal_id in dict.fromkeys([*ids, *found])]
+    distinct_ids = dict.fromkeys(ids)
+    named = [found[proposal_id] for proposal_id in distinct_ids]
+    duplicates = [proposal for proposal in found.values() if proposal.id not in distinct_ids]
+    return named + duplicates
 
 
 def _lock_and_authorise(

@@ -1,3 +1,5 @@
+"""The routes for a member who leads an activity, or offers to lead activities."""
+
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -36,7 +38,7 @@ class LeaderEntrypoints(Service):
     @http("PUT", "/me/leader-offer", "me")
     def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
         """Volunteer to lead activities, or withdraw. Only public office holders can volunteer."""
-        member_id = self._lock_member(session)
+        member_id = self._member_id_under_merge_lock(session)
         leaders.set_offer(session, member_id, body)
         return leaders.get_offer(session, member_id)
 
@@ -59,7 +61,7 @@ class LeaderEntrypoints(Service):
 
         If a host declines, their upcoming activity is cancelled.
         """
-        member_id = self._lock_member(session)
+        member_id = self._member_id_under_merge_lock(session)
         activity = use_cases.answer_request(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
@@ -73,7 +75,7 @@ class LeaderEntrypoints(Service):
         self, session: Session, tree: Tree, activity_id: UUID, body: SheetReport
     ) -> LedActivity:
         """Record who came to an activity that the caller leads, which marks it as held."""
-        member_id = self._lock_member(session)
+        member_id = self._member_id_under_merge_lock(session)
         activity = use_cases.report_sheet(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
@@ -85,7 +87,8 @@ class LeaderEntrypoints(Service):
     )
     def cancel_hosted(self, session: Session, tree: Tree, activity_id: UUID) -> LedActivity:
         """Cancel an activity that the caller hosts. Those who have signed up are mailed."""
-        activity = use_cases.cancel_hosted(session, self._lock_member(session), activity_id)
+        member_id = self._member_id_under_merge_lock(session)
+        activity = use_cases.cancel_hosted(session, member_id, activity_id)
         return use_cases.describe_led(session, tree, activity)
 
     @internal_rpc(LIST_LEADERS, "person:export")
@@ -109,6 +112,6 @@ class LeaderEntrypoints(Service):
             self.authorise_unit(session, ROOT)
             return use_cases.get_sheet(session, body)
 
-    def _lock_member(self, session: Session) -> UUID:
+    def _member_id_under_merge_lock(self, session: Session) -> UUID:
         lock_merges(session)
         return signed_in_member(session, self.caller).id

@@ -138,12 +138,13 @@ def list_led(session: Session, tree: Tree, member_id: UUID, query: Paging) -> Pa
 
 def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivity:
     template_id = activity.template_id if activity.is_hosted else None
+    signups = count_signups(session, [activity.id])[activity.id]
     return from_attributes(
         LedActivity,
         activity,
         unit_name=tree.check_known(activity.unit).name,
         link=activity.link if activity.leader_answer == "accepted" else None,
-        signed_up=sum(count_signups(session, [activity.id])[activity.id]),
+        signed_up=signups.members + signups.prospects,
         plan=latest_texts(session, template_id) if template_id else None,
         has_sheet=_has_sheet(activity),
         public_path=public_path_of(tree, activity.unit, activity.id) if activity.open else None,
@@ -164,16 +165,16 @@ def answer_request(
     activity.check_planned()
     if host_declines and activity.ends_at > clock.now():
         cancel_activity(session, activity, "no_leader")
-    later_dates = _later_dates_with_same_answer(session, activity) if request.series else []
+    repeats = _repeats_with_same_answer(session, activity) if request.series else []
     if _counts_towards_daily_limit(activity, request):
-        count_own_action(session, "accept_to_lead", member_id)
-    for series_date in (activity, *later_dates):
-        _store_answer(series_date, request)
+        count_own_action(session, "accept_to_lead", member_id)  # Raises if over the daily limit.
+    for answered_activity in (activity, *repeats):
+        _store_answer(answered_activity, request)
     return activity
 
 
-def _later_dates_with_same_answer(session: Session, activity: Activity) -> list[Activity]:
-    """Return the series' later dates that have the same leader and answer as the activity."""
+def _repeats_with_same_answer(session: Session, activity: Activity) -> list[Activity]:
+    """Return the later activities in the series that have the same leader and answer."""
     return [
         later
         for later in lock_later_dates(session, activity)
@@ -243,26 +244,38 @@ def report_sheet(
             "You can tick who came once you have accepted, and the activity has begun.",
         )
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
-    entries = sheet.entries
-    present = set(report.present)
-    recorded_present = {entry.id for entry in entries if entry.came}
-    changes_attendance = present != recorded_present or report.guests != sheet.guests
+    _check_not_outdated(activity, sheet, report)
+    record_attendance(session, activity, _attendance_of(activity, sheet, report))
+    count_own_action(session, "report_attendance", member_id)
+    return activity
+
+
+def _check_not_outdated(activity: Activity, sheet: Sheet, report: SheetReport) -> None:
+    """Raise Conflict if the report would overwrite an attendance that the leader has not seen.
+
+    A repeated request also has an old `version`, but it changes nothing, and is accepted.
+    """
     is_outdated = activity.status == "held" and report.version != activity.version
+    recorded_present = {entry.id for entry in sheet.entries if entry.came}
+    changes_attendance = set(report.present) != recorded_present or report.guests != sheet.guests
     if is_outdated and changes_attendance:
         raise Conflict(
             "attendance_changed",
             "Somebody has recorded the attendance meanwhile. Read the sheet again.",
         )
-    if not present <= {entry.id for entry in entries}:
+
+
+def _attendance_of(activity: Activity, sheet: Sheet, report: SheetReport) -> AttendanceRequest:
+    """Turn the leader's report into the request that an officer would send."""
+    present_ids = set(report.present)
+    if not present_ids <= {entry.id for entry in sheet.entries}:
         raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
-    prospects = [entry.id for entry in entries if entry.id in present and not entry.is_member]
-    request = AttendanceRequest(
-        member_ids=[entry.id for entry in entries if entry.id in present and entry.is_member],
-        prospect_ids=prospects,
-        absent=[entry.id for entry in entries if entry.id not in present],
-        guests=report.guests + len(prospects),
+    present = [entry for entry in sheet.entries if entry.id in present_ids]
+    prospect_ids = [entry.id for entry in present if not entry.is_member]
+    return AttendanceRequest(
+        member_ids=[entry.id for entry in present if entry.is_member],
+        prospect_ids=prospect_ids,
+        absent=[entry.id for entry in sheet.entries if entry.id not in present_ids],
+        guests=report.guests + len(prospect_ids),
         held_on=activity.held_on,
     )
-    record_attendance(session, activity, request)
-    count_own_action(session, "report_attendance", member_id)
-    return activity

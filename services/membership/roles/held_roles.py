@@ -132,8 +132,9 @@ def start_role(
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict as conflict:
-        # A concurrent transaction may have given the position to another member. If so, raise that
-        # more specific error.
+        # Some roles can have only one holder, which a unique index on `single_role` enforces. If a
+        # concurrent request has just filled the role, `create_one` sees its insert fail, and blames
+        # the id. Checking again raises the right error.
         if conflict.code == "id_in_use":
             check_role_is_free(session, requested)
         raise
@@ -141,6 +142,51 @@ def start_role(
         _publish_start(session, created.value, imported=imported)
         _apply_start(session, created.value)
     return created
+
+
+def _prepare_new_role(
+    session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole
+) -> None:
+    """Validate a new role, and fill in `first`, `days_since_joined` and the default title."""
+    check_role_fields(request)
+    check_open_unit(tree, request.unit)
+    member = lock_eligible_member(
+        session, tree, request.member_id, request.unit, "member_id", request.started_on
+    )
+    check_not_before("mandate_until", request.mandate_until, request.started_on, "the role starts")
+    if request.task_id is not None:
+        task = lock_task_of_unit(session, request.task_id, request.unit)
+        held_role.title = request.title or task.title
+    check_role_is_free(session, held_role)
+    # The treasurer cannot also get an elected office with the title "Treasurer".
+    if request.role == "elected_office" and _lock_same_office(session, held_role):
+        raise Conflict("role_already_held", "The member already holds the role with this name.")
+    held_role.first = first_role_day(session, member.id) is None
+    held_role.days_since_joined = member.days_since_joined(request.started_on)
+
+
+def _lock_same_office(session: Session, held_role: HeldRole) -> list[HeldRole]:
+    """Lock and return the member's other records of the same office in the unit.
+
+    An office can be recorded in two ways: as the programme's role `treasurer`, which grants
+    permissions, or as an elected office with the title "Treasurer", which grants none.
+    """
+    if programme_role_of(held_role) is None:
+        # A task, or a title that none of the programme's roles has, can be recorded in one way.
+        return []
+    open_roles = lock_open_roles(session, held_role.member_id)
+    others = [other for other in open_roles if other.id != held_role.id]
+    return [other for other in others if is_same_office(held_role, other)]
+
+
+def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:
+    """Fill in the request's default title, so that a replay can be recognised.
+
+    The default is the task's title, but the task may have been renamed since the first request. The
+    title is therefore copied from the stored role.
+    """
+    uses_title_of_task = request.task_id is not None and request.title is None
+    return replace(request, title=stored.title) if uses_title_of_task else request
 
 
 def _publish_start(session: Session, held_role: HeldRole, *, imported: bool) -> None:
@@ -157,8 +203,7 @@ def _publish_start(session: Session, held_role: HeldRole, *, imported: bool) -> 
 
 def _apply_start(session: Session, held_role: HeldRole) -> None:
     """Make the other changes that follow from a new role."""
-    # A member who gets the role `treasurer` may already be recorded with the title "Treasurer", as
-    # an elected office without permissions. The role replaces that record.
+    # The role `treasurer` replaces the member's elected office with the title "Treasurer".
     replaced_offices = _lock_same_office(session, held_role)
     end_roles(session, replaced_offices, held_role.started_on)
     confirm_member(session, session.get_one(Member, held_role.member_id))
@@ -207,9 +252,14 @@ def _republish_if_outdated(session: Session, held_role: HeldRole) -> None:
 def _publish_ends(
     session: Session, held_roles: Sequence[HeldRole], who_unit: str | None = None
 ) -> None:
-    outbox.append(session, *map(_ended, held_roles))
+    outbox.append(session, *map(_end_event, held_roles))
     record_roles(session, "role_ended", *held_roles, who_unit=who_unit)
     _recheck_commitments(session, held_roles)
+
+
+def _end_event(held_role: HeldRole) -> RoleEnded:
+    ended_on = not_none(held_role.ended_on)
+    return from_attributes(RoleEnded, held_role, role_id=held_role.id, ended_on=ended_on)
 
 
 def _recheck_commitments(session: Session, held_roles: Sequence[HeldRole]) -> None:
@@ -226,50 +276,6 @@ def end_roles_of_unit(session: Session, unit: str, on: date) -> None:
     if person and any(held_role.role not in TASK_ROLES for held_role in held_roles):
         person.require_recent_auth()
     end_roles(session, held_roles, on)
-
-
-def _prepare_new_role(
-    session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole
-) -> None:
-    """Validate a new role, and fill in `first`, `days_since_joined` and the default title."""
-    check_role_fields(request)
-    check_open_unit(tree, request.unit)
-    member = lock_eligible_member(
-        session, tree, request.member_id, request.unit, "member_id", request.started_on
-    )
-    check_not_before("mandate_until", request.mandate_until, request.started_on, "the role starts")
-    if request.task_id is not None:
-        task = lock_task_of_unit(session, request.task_id, request.unit)
-        held_role.title = request.title or task.title
-    check_role_is_free(session, held_role)
-    if request.role == "elected_office" and _lock_same_office(session, held_role):
-        raise Conflict("role_already_held", "The member already holds the role with this name.")
-    held_role.first = first_role_day(session, member.id) is None
-    held_role.days_since_joined = member.days_since_joined(request.started_on)
-
-
-def _lock_same_office(session: Session, held_role: HeldRole) -> list[HeldRole]:
-    """Return the member's other records of the same office in the unit, as a role or a title."""
-    if programme_role_of(held_role) is None:
-        return []
-    open_roles = lock_open_roles(session, held_role.member_id)
-    others = [other for other in open_roles if other.id != held_role.id]
-    return [other for other in others if is_same_office(held_role, other)]
-
-
-def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:
-    """Fill in the request's default title, so that a replay can be recognised.
-
-    The default is the task's title, but the task may have been renamed since the first request. The
-    title is therefore copied from the stored role.
-    """
-    has_title = request.title is not None or request.task_id is None
-    return request if has_title else replace(request, title=stored.title)
-
-
-def _ended(held_role: HeldRole) -> RoleEnded:
-    ended_on = not_none(held_role.ended_on)
-    return from_attributes(RoleEnded, held_role, role_id=held_role.id, ended_on=ended_on)
 
 
 def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:
@@ -316,7 +322,7 @@ def _publish_again(session: Session, held_role: HeldRole) -> None:
         started = from_attributes(RoleStarted, held_role, role_id=held_role.id, uninvited=None)
         outbox.append(session, started)
         if held_role.ended_on is not None:
-            outbox.append(session, _ended(held_role))
+            outbox.append(session, _end_event(held_role))
     _recheck_commitments(session, [held_role])
 
 

@@ -44,13 +44,15 @@ def check_may_change(
     """Raise Forbidden if the member is an officer whose record the caller may not change.
 
     The caller must be allowed to appoint to all the member's roles. For example, Malmö's chair may
-    change Malmö's treasurer, but not a member in Malmö who is the district's secretary. Roles that
-    ended when the member left count too, since undoing the departure restores them. Pass `left_on`
-    to include the roles that ended with another departure than the latest.
+    change Malmö's treasurer, but not a member in Malmö who is the district's secretary. Officers
+    may also change their own record. A human caller must have confirmed their identity recently.
 
-    Officers may also change their own record, unless the change can move or restore roles
-    (`moves_roles`, as in a merge), since nobody may appoint themselves. A human caller must have
-    confirmed their identity recently. The member's row must be locked.
+    Pass `moves_roles` if the change can move or restore roles, as a merge does. Officers then get
+    no exception for their own record, since nobody may appoint themselves.
+
+    Roles that ended when a former member left count too, since undoing the departure restores
+    them. To undo a departure of a member who has since rejoined, pass its day as `left_on`. The
+    member's row must be locked.
     """
     current = context.current()
     is_background_job = current.unit is None
@@ -60,16 +62,22 @@ def check_may_change(
     if not role_units:
         return
     person = current.person
-    if moves_roles or not _may_edit_own_record(session, person, member, role_units):
-        may_appoint = APPOINT_SCOPE in current.scopes and _covers(session, current.unit, role_units)
-        if not may_appoint:
-            raise Forbidden(
-                "The member holds a role, or did on leaving. Ask a chair who could appoint all "
-                f"their roles, or use a token with the scope {APPOINT_SCOPE} that reaches them.",
-                code="member_holds_role",
-            )
+    is_own_edit = not moves_roles and _may_edit_own_record(session, person, member, role_units)
+    if not is_own_edit:
+        _check_may_appoint(session, role_units)
     if person is not None:
         person.require_recent_auth()
+
+
+def _check_may_appoint(session: Session, role_units: Collection[str]) -> None:
+    current = context.current()
+    may_appoint = APPOINT_SCOPE in current.scopes and _covers(session, current.unit, role_units)
+    if not may_appoint:
+        raise Forbidden(
+            "The member holds a role, or did on leaving. Ask a chair who could appoint all "
+            f"their roles, or use a token with the scope {APPOINT_SCOPE} that reaches them.",
+            code="member_holds_role",
+        )
 
 
 def _may_edit_own_record(

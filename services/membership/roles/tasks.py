@@ -1,6 +1,12 @@
-"""The volunteer tasks that a unit defines, and the members who suit its unassigned tasks."""
+"""The volunteer tasks that a unit defines, and the members who suit its unassigned tasks.
+
+A task is *open* while nobody holds it and it has not been withdrawn. Its `interests`, like a
+member's interests and competences, are words from the party's vocabulary, which `check_words`
+verifies.
+"""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import Annotated
@@ -31,6 +37,7 @@ from services.membership.member_details.vocabulary import (
 )
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import (
+    ConsentingMember,
     TaskConsent,
     consenting_members,
 )
@@ -125,7 +132,7 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
     """Change an unassigned task. The caller must hold the row lock."""
     changes = provided_fields(request)
     if any(getattr(task, name) != value for name, value in changes.items()):
-        _check_not_held(session, task)
+        _check_is_open(session, task)
         check_words(session, request, task)
         for name, value in changes.items():
             setattr(task, name, value)
@@ -137,7 +144,7 @@ def withdraw_task(session: Session, task: LocalTask) -> None:
     Members who held the task earlier still have its title in their list of past roles.
     """
     if not task.withdrawn:
-        _check_not_held(session, task)
+        _check_is_open(session, task)
         task.withdrawn = True
 
 
@@ -151,7 +158,7 @@ def lock_task_of_unit(session: Session, task_id: UUID, unit: str) -> LocalTask:
     return task
 
 
-def _check_not_held(session: Session, task: LocalTask) -> None:
+def _check_is_open(session: Session, task: LocalTask) -> None:
     if task.withdrawn:
         raise Conflict("task_withdrawn", "The task was withdrawn. Define a new one.")
     held_condition = exists().where(HeldRole.task_id == task.id, HeldRole.ended_on.is_(None))
@@ -179,20 +186,42 @@ def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page
     tasks = page(session, statement, (LocalTask.id,), query, ascending=True)
     units = {task.unit for task in tasks.items}
     members = consenting_members(session, tree, units, TaskConsent.tasks) if units else ()
-    places = {member.id: place for place, member in enumerate(members)}
-    by_word = defaultdict(list)
-    for member in members:
-        for word in member.competences if query.competence else member.interests:
-            by_word[word].append(member)
+    volunteers = _Volunteers(members, by_competence=bool(query.competence))
     items = []
     for task in tasks.items:
-        matching: set[UUID] = set()
-        for word in [query.competence] if query.competence else task.interests:
-            in_unit = (member.id for member in by_word[word] if tree.within(member.unit, task.unit))
-            matching.update(islice(in_unit, MAX_MEMBERS + 1))
-        member_ids = sorted(matching, key=places.__getitem__)[:MAX_MEMBERS]
-        truncated = len(matching) > MAX_MEMBERS
-        items.append(
-            from_attributes(OpenTaskResponse, task, member_ids=member_ids, truncated=truncated)
+        words = [query.competence] if query.competence else task.interests
+        # The one extra member shows whether the limit cuts the list short.
+        member_ids = volunteers.find(tree, task.unit, words, limit=MAX_MEMBERS + 1)
+        response = from_attributes(
+            OpenTaskResponse,
+            task,
+            member_ids=member_ids[:MAX_MEMBERS],
+            truncated=len(member_ids) > MAX_MEMBERS,
         )
+        items.append(response)
     return Page(items, tasks.next)
+
+
+class _Volunteers:
+    """Members who have offered to help, indexed by their interests or by their competences.
+
+    The index saves reading every member again for each task. `members` must come newest first.
+    """
+
+    def __init__(self, members: Sequence[ConsentingMember], *, by_competence: bool) -> None:
+        self._positions = {member.id: position for position, member in enumerate(members)}
+        self._by_word: defaultdict[str, list[ConsentingMember]] = defaultdict(list)
+        for member in members:
+            words = member.competences if by_competence else member.interests
+            for word in words:
+                self._by_word[word].append(member)
+
+    def find(self, tree: Tree, unit: str, words: Sequence[str], *, limit: int) -> list[UUID]:
+        """Return the ids of the newest members in or below `unit` who have any of the words."""
+        found: set[UUID] = set()
+        for word in words:
+            members = self._by_word[word]
+            in_unit = (member.id for member in members if tree.within(member.unit, unit))
+            found.update(islice(in_unit, limit))
+        newest_first = sorted(found, key=lambda member_id: self._positions[member_id])
+        return newest_first[:limit]

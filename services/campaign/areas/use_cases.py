@@ -143,7 +143,7 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
     if "mode" in sent or "entrances" in sent:
         _check_mode(sent.get("mode", area.mode), entrances_of(area))
     if "door_count" in sent:
-        new_values["door_count"] = _new_door_count(area, request.door_count)
+        new_values["door_count"] = door_count_of_entrances(entrances_of(area), request.door_count)
     for name, value in new_values.items():
         setattr(area, name, value)
     if not (area.door_count or area.entrances or area.polygon):
@@ -161,13 +161,6 @@ def _read_new_polygon(session: Session, area: Area, geojson: GeoPolygon | None) 
     if polygon is not None:
         _check_overlap(session, area, polygon)
     return _map_columns(geojson, polygon)
-
-
-def _new_door_count(area: Area, sent_count: int | None) -> int | None:
-    """Return the number that was sent. If null was sent, count the doors of the entrances."""
-    if sent_count is not None:
-        return sent_count
-    return door_count_of_entrances(entrances_of(area), door_count=None)
 
 
 def delete_area(session: Session, area: Area) -> None:

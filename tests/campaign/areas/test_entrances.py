@@ -211,3 +211,14 @@ def test_area_with_invalid_door_count_or_entrances_is_refused(database: Database
     with pytest.raises(Invalid) as refused:
         load(AreaRequest, {"unit": "1280", "name": "Rosengård"})
     assert set(refused.value.errors) == {"door_count"}
+
+
+def test_door_count_cannot_be_lowered_below_the_entrances_doors(database: Database) -> None:
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO).value.id
+
+    with database.transaction() as session:
+        area = get_row(session, Area, area_id, lock=True)
+        with pytest.raises(Invalid) as refused:
+            change_area(session, units.load_tree(session), area, AreaChange(door_count=4))
+
+    assert set(refused.value.errors) == {"door_count"}

@@ -14,6 +14,7 @@ from infra.core.errors import Conflict, invalid
 from infra.core.ids import new_id
 from infra.database import Created, insert_ignore
 from infra.database.idempotent_create import create_one, digest, matches_request
+from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
@@ -185,6 +186,9 @@ def change_entry(
     plan.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))
     if "version" in changes:
         template = session.get_one(Template, entry.template_id)
+        is_other_version = request.version != entry.version
+        if is_other_version and not template.is_visible_to(load_tree(session), plan.unit):
+            raise invalid("version", "The template is no longer shared. Keep the entry's version.")
         _check_version(session, template, request.version, "version")
     if "withdrawn" in changes:
         is_withdrawn = changes.pop("withdrawn")
@@ -199,7 +203,8 @@ def copy_annual_plan(
 ) -> Created[AnnualPlan]:
     """Copy an annual plan and its entries, moving all dates forward by `request.years`.
 
-    The copy is a draft without the withdrawn entries, and uses the latest template versions.
+    The copy is a draft without the withdrawn entries, and uses the latest template versions. If a
+    template is no longer shared with the plan's unit, the entry keeps its version.
     """
     copy = AnnualPlan(
         id=request.id,
@@ -216,22 +221,28 @@ def copy_annual_plan(
     )
     created = _insert_annual_plan(session, tree, copy)
     if created.is_new:
-        _copy_entries(session, plan.id, request)
+        _copy_entries(session, tree, plan, request)
     return created
 
 
-def _copy_entries(session: Session, plan_id: UUID, request: NextAnnualPlanRequest) -> None:
-    entries = active_entries(session, plan_id)
+def _copy_entries(
+    session: Session, tree: Tree, plan: AnnualPlan, request: NextAnnualPlanRequest
+) -> None:
+    entries = active_entries(session, plan.id)
     template_ids = {entry.template_id for entry in entries}
-    query = select(Template.id, Template.version).where(Template.id.in_(template_ids))
-    versions = dict(session.execute(query).all())
+    templates = session.scalars(select(Template).where(Template.id.in_(template_ids)))
+    latest_versions = {
+        template.id: template.version
+        for template in templates
+        if template.is_visible_to(tree, plan.unit)
+    }
     now = clock.now()
     copies = [
         AnnualPlanEntry(
             id=new_id(),
             plan_id=request.id,
             template_id=entry.template_id,
-            version=versions[entry.template_id],
+            version=latest_versions.get(entry.template_id, entry.version),
             title=entry.title,
             phase=entry.phase,
             from_on=_later(entry.from_on, request.years),

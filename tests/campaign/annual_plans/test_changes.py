@@ -17,6 +17,7 @@ from tests.campaign.factories.annual_plan import (
     make_annual_plan,
     make_annual_plan_activity,
     make_entry,
+    make_template,
     publish,
     unit_tree_of,
     version_request,
@@ -86,3 +87,20 @@ def test_invalid_change_leaves_the_entry_as_it_was(
 
     assert list(refused.value.errors) == [field]
     assert entry.title == "Temamöte i mars"
+
+
+def test_entry_cannot_get_another_version_of_an_unshared_template(session: Session) -> None:
+    template = make_template(session, unit="0180")
+    template.share()
+    annual_plan = make_annual_plan(session, unit="skane")
+    entry = make_entry(session, annual_plan.id, template_id=template.id, units=["skane"])
+    template.unshare()
+    add_version(session, template, version_request())
+
+    with pytest.raises(Invalid) as refused:
+        change_entry(session, annual_plan, entry.id, EntryChange(version=2))
+    change_entry(session, annual_plan, entry.id, EntryChange(title="Ny", version=1))
+
+    assert list(refused.value.errors) == ["version"]
+    assert entry.version == 1
+    assert entry.title == "Ny"

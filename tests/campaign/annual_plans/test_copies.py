@@ -85,3 +85,17 @@ def test_annual_plan_can_be_given_a_conference_when_copied(session: Session) -> 
             plan,
             next_annual_plan_request(conference_id=make_annual_plan_activity(session).id),
         )
+
+
+def test_copied_entry_keeps_its_version_of_an_unshared_template(session: Session) -> None:
+    template = make_template(session, unit="0180")
+    template.share()
+    plan = make_annual_plan(session, unit="skane")
+    make_entry(session, plan.id, template_id=template.id, units=["skane"])
+    template.unshare()
+    add_version(session, template, version_request())
+
+    copy = copy_annual_plan(session, unit_tree_of(session), plan, next_annual_plan_request()).value
+
+    (copied,) = entries_of_annual_plan(session, copy.id)
+    assert copied.version == 1

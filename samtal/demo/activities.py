@@ -3,6 +3,9 @@
 `generate` invents the calendar. `planning` then creates each activity eight weeks ahead, and
 `reports` records its attendance afterwards. A Count whose name has a dot, such as
 `planning.open_activity`, is not a counter, but a commitment that the activity fulfils.
+
+The "demo branch" is the one that visitors sign in to. `plan.started_on` is the day of the demo's
+first run, and `plan.day(14)` is two weeks after it.
 """
 
 from collections.abc import Iterator
@@ -74,6 +77,7 @@ WEDNESDAY = 2
 THURSDAY = 3
 SATURDAY = 5
 WEEK = timedelta(days=7)
+DURATION_HOURS = 2
 SERIES_COUNT = 6
 PLANNED_AHEAD = timedelta(days=56)
 MAX_YEARS_OF_GROWTH = 2
@@ -120,11 +124,12 @@ def generate(plan: Plan) -> list[Activity]:
     activities += [_new_years_coffee(plan, year) for year in years]
     activities += _canvasses(plan)
     activities += _coming_members_meetings(plan)
-    return sorted(_stagger(activities), key=lambda activity: activity.day)
+    return sorted(_avoid_clashes(activities), key=lambda activity: activity.day)
 
 
 def _regular_activities(plan: Plan, year: int) -> Iterator[Activity]:
     """Yield a year's Tuesday evenings. Where a branch knocks doors, every third is a canvass."""
+    # `number` counts each branch's activities of the year, from 0.
     for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
         activity_id = plan.id("meeting", branch.code, year, number)
         if branch.profile.knocks_doors and number % 3 == 1:
@@ -134,13 +139,11 @@ def _regular_activities(plan: Plan, year: int) -> Iterator[Activity]:
 
 
 def _evening(branch: Branch, number: int) -> Template:
-    """Return the next of EVENINGS in rotation. The demo branch begins with the second.
-
-    The rotation takes two steps per three activities, so that canvasses make it skip no evening:
-    the activities 0, 2, 3 and 5 get the evenings 0, 1, 2 and 3.
-    """
+    """Return the next of EVENINGS in rotation. The demo branch begins with the second."""
     first = 1 if branch.is_demo else 0
-    return EVENINGS[(first + number * 2 // 3) % len(EVENINGS)]
+    # Two of three activities are evenings, so the activities 0, 2, 3, 5 are evenings 0, 1, 2, 3.
+    evening_number = number * 2 // 3
+    return EVENINGS[(first + evening_number) % len(EVENINGS)]
 
 
 def _turn_nearest_into_coffee(activities: list[Activity], branch: Branch, day: date) -> None:
@@ -174,16 +177,18 @@ def _coming_members_meetings(plan: Plan) -> Iterator[Activity]:
             yield Activity(plan.id("meeting", branch.code), branch, day, MEMBERS_MEETING)
 
 
-def _stagger(activities: list[Activity]) -> list[Activity]:
-    """Start an activity earlier in the day if a later one in the list has its branch and hour."""
-    slots: dict[tuple[str, date, int], Activity] = {}
-    for activity in reversed(activities):
+def _avoid_clashes(activities: list[Activity]) -> list[Activity]:
+    """If a branch has two activities at the same time, start the first two hours earlier."""
+    taken: set[tuple[Branch, date, int]] = set()
+    moved = []
+    for activity in reversed(activities):  # The last in the list keeps its hour.
         hour = activity.template.hour
-        while (activity.branch.code, activity.day, hour) in slots:
-            hour -= 2
-        moved = activity._replace(template=activity.template._replace(hour=hour))
-        slots[activity.branch.code, activity.day, hour] = moved
-    return list(reversed(slots.values()))
+        while (activity.branch, activity.day, hour) in taken:
+            hour -= DURATION_HOURS
+        taken.add((activity.branch, activity.day, hour))
+        moved.append(activity._replace(template=activity.template._replace(hour=hour)))
+    moved.reverse()
+    return moved
 
 
 def _activity_weight(day: date) -> float:
@@ -219,14 +224,15 @@ def _body(plan: Plan, activity: Activity) -> dict[str, object]:
         "mode": "physical",
         "place": template.place,
         "starts_at": starts_at.isoformat(),
-        "ends_at": (starts_at + timedelta(hours=2)).isoformat(),
+        "ends_at": (starts_at + timedelta(hours=DURATION_HOURS)).isoformat(),
         **annual_plan.links(plan, template.kind, day),
     }
 
 
-def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) -> list[Request]:
-    """Return the members' sign-ups. An activity that is further in the future has fewer."""
-    usual = activity.template.members * (1 - 0.8 * (activity.day - on) / PLANNED_AHEAD)
+def _signups(plan: Plan, activity: Activity, members: list[Member], as_of: date) -> list[Request]:
+    """Return the members' sign-ups so far. An activity eight weeks ahead has a fifth of them."""
+    share_not_signed_up = 0.8 * (activity.day - as_of) / PLANNED_AHEAD
+    usual = activity.template.members * (1 - share_not_signed_up)
     staying = [member for member in members if not member.left_on]
     path = f"/activities/{activity.id}/signups"
     return [
@@ -235,7 +241,7 @@ def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) ->
             path,
             {"id": plan.id("sign-up", activity.id, member_id), "member_id": member_id},
         )
-        for member_id in _draw_members(plan.random("sign-ups", activity.id), staying, on, usual)
+        for member_id in _draw_members(plan.random("sign-ups", activity.id), staying, as_of, usual)
     ]
 
 
@@ -256,9 +262,14 @@ def series(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     day = next(first_day for first_day in first_days if not _series_meets_holiday(first_day))
     activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)
-    body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
-    body |= {"entry_id": None, "capacity": max(1, len(signups) - 1), "every": "week"}
-    body["count"] = SERIES_COUNT
+    body = _body(plan, activity) | {
+        "mode": "hybrid",
+        "link": "https://mote.example.org/skolan",
+        "entry_id": None,  # The series is not part of the annual plan.
+        "capacity": max(1, len(signups) - 1),  # One seat too few.
+        "every": "week",
+        "count": SERIES_COUNT,
+    }
     yield StoryEvent(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
 
 
@@ -266,17 +277,21 @@ def _series_meets_holiday(first_day: date) -> bool:
     return any(is_holiday(first_day + week * WEEK) for week in range(SERIES_COUNT))
 
 
-def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
-    """Return the demo branch's coming activities with several guests, as of the first run."""
-    last_day = plan.started_on + PLANNED_AHEAD
-    coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
-    return [activity for activity in coming if activity.template.guests > 1]
+def coming_with_guests(plan: Plan, activities: list[Activity]) -> list[Activity]:
+    """Return the demo branch's activities that draw several guests, and lie ahead at first run."""
+    return [
+        activity
+        for activity in activities
+        if activity.branch.is_demo
+        and activity.template.guests > 1
+        and plan.started_on < activity.day <= plan.started_on + PLANNED_AHEAD
+    ]
 
 
 def guests(plan: Plan, activities: list[Activity]) -> Iterator[StoryEvent]:
-    """Yield the sign-ups of guests on the demo branch's public page."""
-    chosen = cycle(next_open(plan, activities)[:2])
-    for phone, wish, activity in zip(people.MOBILE_NUMBERS, WISHES, chosen, strict=False):
+    """Yield the sign-ups of guests on the demo branch's public page, one for each of WISHES."""
+    next_two = coming_with_guests(plan, activities)[:2]
+    for phone, wish, activity in zip(people.MOBILE_NUMBERS, WISHES, cycle(next_two), strict=False):
         body = {
             "id": plan.id("guest", phone),
             "token": plan.id("guest's token", phone),
@@ -300,32 +315,45 @@ def reports(
     therefore always finds that many which still need a report.
     """
     in_demo = [activity for activity in activities if activity.branch.is_demo]
-    reported_after = {
+    delayed_until = {
         activity.id: later.day
         for activity, later in zip(in_demo, in_demo[TO_REPORT:], strict=False)
     }
     for activity in activities:
-        _, branch, day, template = activity
-        if day >= plan.today:
-            break
-        rng = plan.random("report", activity.id)
-        path = f"/activities/{activity.id}"
-        size = 1 if branch.is_demo else 0.6
-        present = _draw_members(rng, members[branch], day, template.members * size)
-        guests = round(template.guests * size * rng.uniform(0.5, 1.5))
-        steps = [
-            Request("campaign", f"{path}/attendance", {"member_ids": present, "guests": guests})
-        ]
-        if branch.is_demo and rng.random() < 0.15:
-            evaluation = {"grade": rng.randint(3, 5), **EVALUATION}
-            steps.append(Request("campaign", f"{path}/evaluation", evaluation))
-        changes = {"local_activities": 1, "participants": len(present), "guests": guests}
-        changes["planning.open_activity"] = 1
-        if template.kind == "union_meeting":
-            changes["union.activity"] = 1
-        counts = [Count(name, day, branch.path, change) for name, change in changes.items()]
-        reported_on = reported_after.get(activity.id, day) + timedelta(days=1)
-        yield StoryEvent(reported_on, steps, [] if template.kind == DECISION_MEETING else counts)
+        if activity.day < plan.today:
+            reported_on = delayed_until.get(activity.id, activity.day) + timedelta(days=1)
+            yield _report(plan, activity, members[activity.branch], reported_on)
+
+
+def _report(plan: Plan, activity: Activity, members: list[Member], reported_on: date) -> StoryEvent:
+    """Invent an activity's attendance. The demo branch also evaluates some of its activities."""
+    rng = plan.random("report", activity.id)
+    template = activity.template
+    turnout = 1 if activity.branch.is_demo else 0.6
+    member_ids = _draw_members(rng, members, activity.day, template.members * turnout)
+    guest_count = round(template.guests * turnout * rng.uniform(0.5, 1.5))
+    path = f"/activities/{activity.id}"
+    attendance = {"member_ids": member_ids, "guests": guest_count}
+    steps = [Request("campaign", f"{path}/attendance", attendance)]
+    if activity.branch.is_demo and rng.random() < 0.15:
+        evaluation = {"grade": rng.randint(3, 5), **EVALUATION}
+        steps.append(Request("campaign", f"{path}/evaluation", evaluation))
+    return StoryEvent(reported_on, steps, _counts(activity, len(member_ids), guest_count))
+
+
+def _counts(activity: Activity, member_count: int, guest_count: int) -> list[Count]:
+    if activity.template.kind == DECISION_MEETING:
+        return []
+    changes = {
+        "local_activities": 1,
+        "participants": member_count,
+        "guests": guest_count,
+        "planning.open_activity": 1,
+    }
+    if activity.template.kind == "union_meeting":
+        changes["union.activity"] = 1
+    path = activity.branch.path
+    return [Count(name, activity.day, path, change) for name, change in changes.items()]
 
 
 def conferences(plan: Plan) -> Iterator[StoryEvent]:

@@ -108,9 +108,11 @@ def _campaign_targets(plan: Plan, report_events: list[StoryEvent]) -> dict[Branc
     outdoor_counters = [f"conversations.{arena}" for arena in OUTDOORS]
     so_far_by_branch = Counter[str]()
     for event in report_events:
-        for name, day, path, change in event.counts:
-            if name in outdoor_counters and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
-                so_far_by_branch[path[0]] += change
+        for count in event.counts:
+            is_in_first_half = plan.day(-CAMPAIGN_DAYS) <= count.on <= plan.started_on
+            if count.name in outdoor_counters and is_in_first_half:
+                branch_code = count.path[0]
+                so_far_by_branch[branch_code] += count.change
     shares = plan.divide_by_size(2 * so_far_by_branch.total(), seed=("campaign",))
     return {
         branch: max(share, so_far_by_branch[branch.code] * 3 // 2)
@@ -120,38 +122,50 @@ def _campaign_targets(plan: Plan, report_events: list[StoryEvent]) -> dict[Branc
 
 def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEvent]:
     """Yield conversation reports by active members, which add up to each year's planned total."""
-    active = {branch: [m.id for m in own if m.is_active] for branch, own in members.items()}
+    active_ids = {
+        branch: [member.id for member in own if member.is_active] for branch, own in members.items()
+    }
     for year in plan.years:
         rng = plan.random("conversations", year)
-        mean = ELECTION_YEAR_REPORT_SIZE if is_election_year(year) else REPORT_SIZE
-        sizes = {
-            branch: _split(rng, total, REPORT_SIZE if branch.is_demo else mean)
-            for branch, total in yearly_totals(plan, year).items()
-        }
+        sizes = _draw_report_sizes(plan, rng, year)
         reports_per_branch = {branch: len(report_sizes) for branch, report_sizes in sizes.items()}
         for day, branch, number in plan.schedule(reports_per_branch, year, _talking_weight):
-            arenas = [a for a in ARENAS if branch.profile.knocks_doors or a not in OUTDOORS]
-            (arena,) = rng.choices(arenas, [ARENAS[candidate] for candidate in arenas])
-            if arena == "door" and branch.is_demo and canvass_day(plan) <= day <= plan.started_on:
-                arena = "neighbourhood"  # The latest results at the doors are those of the canvass.
+            arena = _draw_arena(plan, rng, branch, day)
             size = sizes[branch][number]
-            is_in_campaign = abs((day - plan.started_on).days) <= CAMPAIGN_DAYS
+            is_in_campaign = arena in OUTDOORS and abs(day - plan.started_on).days <= CAMPAIGN_DAYS
             body = {
                 "id": plan.id("report", branch.code, year, number),
                 "unit": branch.code,
                 "arena": arena,
                 "held_on": day,
                 "count": size,
-                "logged_by": rng.choice(active[branch]),
+                "logged_by": rng.choice(active_ids[branch]),
                 "topics": draw_topics(rng),
-                "campaign_id": plan.id("campaign")
-                if is_in_campaign and arena in OUTDOORS
-                else None,
+                "campaign_id": plan.id("campaign") if is_in_campaign else None,
             }
             if arena == "workplace" and branch.is_demo:
                 body["workplace"] = rng.choice(WORKPLACES)
             item = BatchItem("campaign", "/conversations/batch", body)
             yield StoryEvent(day, [item], count_conversations(day, branch.path, arena, size))
+
+
+def _draw_report_sizes(plan: Plan, rng: Random, year: int) -> dict[Branch, list[int]]:
+    """Return the number of conversations in each report that a branch makes in `year`."""
+    sizes = {}
+    for branch, total in yearly_totals(plan, year).items():
+        has_large_reports = is_election_year(year) and not branch.is_demo
+        mean = ELECTION_YEAR_REPORT_SIZE if has_large_reports else REPORT_SIZE
+        sizes[branch] = _split(rng, total, mean)
+    return sizes
+
+
+def _draw_arena(plan: Plan, rng: Random, branch: Branch, day: date) -> str:
+    arenas = [arena for arena in ARENAS if branch.profile.knocks_doors or arena not in OUTDOORS]
+    (drawn,) = rng.choices(arenas, [ARENAS[arena] for arena in arenas])
+    # Visitors should find the demo branch's canvass as its latest result at the doors.
+    if drawn == "door" and branch.is_demo and canvass_day(plan) <= day <= plan.started_on:
+        return "neighbourhood"
+    return drawn
 
 
 def _split(rng: Random, total: int, mean: int) -> list[int]:

@@ -69,8 +69,8 @@ def areas(plan: Plan) -> Iterator[StoryEvent]:
         area = {"name": name, "district": codes[name]}
         yield _area(plan, plan.demo, area, street, earlier_canvass_day(plan))
     for branch in plan.branches:
-        for name, street in zip(AREAS_IN_CAPITAL, STREETS, strict=False):
-            if branch.code == CAPITAL:
+        if branch.code == CAPITAL:  # A small demo lacks this branch.
+            for name, street in zip(AREAS_IN_CAPITAL, STREETS, strict=False):
                 yield _area(plan, branch, {"name": name}, street, canvass_day(plan))
 
 

@@ -6,6 +6,7 @@ The Counts here predict those two counters, and so repeat the rules in `docs/goa
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
+from typing import NamedTuple
 
 from infra.localisation import clock
 from infra.localisation.clock import add_months
@@ -31,6 +32,14 @@ OWN_SESSIONS = (
     (SPEAKING, -1, 12, 5),
 )
 """The demo branch's course sessions: (kind, days after the demo was set up, seats, enrolments)."""
+
+
+class Obligation(NamedTuple):
+    """A kind of training that a new member must be offered. `offered_on` is None if nobody does."""
+
+    kind: str
+    due_on: date
+    offered_on: date | None
 
 
 def catalogue(plan: Plan) -> Iterator[StoryEvent]:
@@ -95,8 +104,8 @@ def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryE
             due = Count(f"{kind}.due", due_on, member.path)
             yield _expect(member.joined_on, due)
             if offered_on is not None:
-                change = 1 if offered_on <= due_on else 0
-                on_time = Count(f"{kind}.on_time", due_on, member.path, change)
+                is_on_time = offered_on <= due_on
+                on_time = Count(f"{kind}.on_time", due_on, member.path, int(is_on_time))
                 yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
             elif member.left_on is not None:
                 # A member who leaves without an offer is no longer due one.
@@ -145,17 +154,25 @@ def _day_of_leader_offer(plan: Plan, held_role: HeldRole) -> date | None:
     return plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
 
 
-def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:
-    """Yield each training that a new member is owed, as (kind, deadline, day offered or None)."""
-    joined_on = member.joined_on
-    is_offered = member.branch.profile.welcomes
+def _obligations(plan: Plan, member: Member) -> list[Obligation]:
+    """Return what a recruit is owed: the introduction in one month, and member education in six."""
     if not member.is_recruit:
-        return
-    # The welcome mail offers the introduction.
-    yield INTRODUCTION, add_months(joined_on, 1), joined_on if "email" in member.person else None
-    due_on = add_months(joined_on, 6)
-    offered_on = joined_on + timedelta(days=plan.random(member.id).randint(10, 60))
-    yield EDUCATION, due_on, offered_on if is_offered and member.is_member_on(offered_on) else None
+        return []
+    joined_on = member.joined_on
+    # The welcome mail offers the introduction, so a member without an address gets no offer.
+    mailed_on = joined_on if "email" in member.person else None
+    return [
+        Obligation(INTRODUCTION, add_months(joined_on, 1), mailed_on),
+        Obligation(EDUCATION, add_months(joined_on, 6), _day_of_education_offer(plan, member)),
+    ]
+
+
+def _day_of_education_offer(plan: Plan, member: Member) -> date | None:
+    """Return the day of the offer, or None if the branch makes none or the member leaves first."""
+    day = member.joined_on + timedelta(days=plan.random(member.id).randint(10, 60))
+    if member.branch.profile.welcomes and member.is_member_on(day):
+        return day
+    return None
 
 
 def _offer(plan: Plan, member: Member, kind: str, day: date) -> BatchItem:
@@ -164,6 +181,7 @@ def _offer(plan: Plan, member: Member, kind: str, day: date) -> BatchItem:
 
 
 def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, str]:
+    """Name the member and the next course session. The self-study introduction has a fixed id."""
     session_id = plan.id("session", kind, _next_session(offered_on))
     return {
         "member_id": member.id,
@@ -173,6 +191,12 @@ def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, 
 
 def completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Yield the members' course completions, including the self-study introduction."""
+    yield from _completions_by_new_members(plan, members)
+    yield from _recent_completions(plan, members)
+
+
+def _completions_by_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
+    """Let some of the members whose branch has welcomed them take the training that it offered."""
     rng = plan.random("completions")
     for member in members:
         if member.joined_on < plan.welcomes_from(member.branch):
@@ -185,11 +209,18 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
             if member.is_member_on(day):
                 yield _completion(plan, member, kind, offered_on, day)
                 yield _expect(day, Count(f"{kind}.took_part", due_on, member.path))
-    # New members are too few to give many districts a recent completion.
-    active = {member.branch: member for member in members if member.is_active}
+
+
+def _recent_completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
+    """Let one active member in each of several districts complete the introduction just now.
+
+    New members alone are too few for visitors to find recent completions in many districts.
+    """
+    last_active_by_branch = {member.branch: member for member in members if member.is_active}
     for year in plan.years:
         for branch, day in plan.busy_days(year).items():
-            yield _completion(plan, active[branch], INTRODUCTION, day, day)
+            member = last_active_by_branch[branch]
+            yield _completion(plan, member, INTRODUCTION, offered_on=day, day=day)
 
 
 def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> StoryEvent:

@@ -2,7 +2,11 @@
 
 `generate` invents each member's whole story in advance, including the day on which they will leave.
 The other functions turn it into requests. The earlier members joined before the demo's first year,
-and count as imported. Those who join later are recruits.
+and count as imported. Those who join later are recruits. "Active" members are the few in each
+branch who get its roles and report its conversations.
+
+The "demo branch" is the one that visitors sign in to. `plan.started_on` is the day of the demo's
+first run, and `plan.day(-3)` is three days before it.
 
 Keep the order in which random numbers are drawn, or the same seed gives different data.
 """
@@ -43,15 +47,14 @@ LATEST_JOINING_DAYS = (-1, -3, -6)
 
 WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
-"""The counter of new members who have not been called, dated by the day on which they joined.
-
-The check reads only its last WELCOME_DAYS. A late call therefore need not subtract from it.
-"""
+"""The counter of new members who have not been called, dated by the day on which they joined."""
 
 MIN_EARLIER_MEMBERSHIP_DAYS = 500
 MEAN_EARLIER_MEMBERSHIP_YEARS = 9
 MAX_EARLIER_MEMBERSHIP_YEARS = 40
 WITHOUT_EMAIL_EVERY = 12
+MEMBERS_MOBILE_NUMBERS = people.MOBILE_NUMBERS[10:60]
+"""The members' part of the few numbers that are reserved for fiction. Others get the rest."""
 
 INVOICE_DAYS = 45
 """How long before New Year the fee for a calendar year is invoiced."""
@@ -102,12 +105,7 @@ def generate(plan: Plan) -> list[Member]:
     for branch in plan.branches:
         for number in range(branch.size):
             member = _draw_member(plan, rng, len(members), branch, _draw_earlier_joining(plan, rng))
-            if number < (ACTIVE_IN_DEMO if branch.is_demo else ACTIVE):
-                member.is_active = True
-                member.left_on = None
-                member.paid_until = _end_of_fee_year(plan.started_on)
-            elif branch.is_demo and number % LAPSED_EVERY == 0 and not member.left_on:
-                member.paid_until = plan.first_day - timedelta(days=1)
+            _mark_active_or_lapsed(plan, member, number)
             members.append(member)
     joins = [(plan.day(offset), plan.demo) for offset in LATEST_JOINING_DAYS]
     for year in plan.years:
@@ -115,9 +113,22 @@ def generate(plan: Plan) -> list[Member]:
         joins += [(day, branch) for day, branch, _ in days_and_branches]
     for day, branch in joins:
         members.append(_draw_member(plan, rng, len(members), branch, day))
-    _give_contacts(plan, members)
+    _give_email_addresses(plan, members)
+    _give_phone_numbers(plan, members)
     _make_duplicates(earlier_in_demo(plan, members))
     return members
+
+
+def _mark_active_or_lapsed(plan: Plan, member: Member, number_in_branch: int) -> None:
+    """Make a branch's first members active, and let a few in the demo branch stop paying."""
+    is_in_demo = member.branch.is_demo
+    active_count = ACTIVE_IN_DEMO if is_in_demo else ACTIVE
+    if number_in_branch < active_count:
+        member.is_active = True
+        member.left_on = None
+        member.paid_until = _end_of_fee_year(plan.started_on)
+    elif is_in_demo and number_in_branch % LAPSED_EVERY == 0 and not member.left_on:
+        member.paid_until = plan.first_day - timedelta(days=1)
 
 
 def earlier_in_demo(plan: Plan, members: list[Member]) -> list[Member]:
@@ -149,7 +160,7 @@ def _draw_member(plan: Plan, rng: Random, number: int, branch: Branch, joined_on
     left_on = _draw_departure(plan, rng, branch, joined_on)
     path = _draw_unit(rng, branch)
     person = people.draw(rng, joined_on, new=is_recruit)
-    paid_until = _paid(plan, rng, joined_on)
+    paid_until = _draw_paid_until(plan, rng, joined_on)
     (reason,) = rng.choices(list(REASONS), list(REASONS.values()))
     if left_on is not None:
         # Everybody pays for their first year, and so cannot leave in it for an unpaid fee.
@@ -190,7 +201,7 @@ def _draw_unit(rng: Random, branch: Branch) -> Path:
     return path
 
 
-def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
+def _draw_paid_until(plan: Plan, rng: Random, joined_on: date) -> date:
     """Return the end of the last calendar year that a member has paid for at the first run."""
     delay = timedelta(days=min(300, int(rng.expovariate(1 / MEAN_PAYING_DAYS))))
     paid_until = _end_of_fee_year(plan.started_on - delay)
@@ -204,26 +215,28 @@ def _end_of_fee_year(paid_on: date) -> date:
     return date((paid_on + timedelta(days=INVOICE_DAYS)).year, 12, 31)
 
 
-def _give_contacts(plan: Plan, members: list[Member]) -> None:
-    """Give most members an e-mail address. New and demo branch members also get a phone number."""
+def _give_email_addresses(plan: Plan, members: list[Member]) -> None:
+    """Give an address to most members, and to all whom a visitor to the demo could sign in as."""
     for number, member in enumerate(members):
-        # A visitor who signs in as a member becomes one of the demo branch's earlier members.
-        needs_email = member.is_active or (
-            member.branch.is_demo and member.joined_on < plan.day(-180)
-        )
-        if needs_email or number % WITHOUT_EMAIL_EVERY != 0:
+        is_established_in_demo = member.branch.is_demo and member.joined_on < plan.day(-180)
+        if member.is_active or is_established_in_demo or number % WITHOUT_EMAIL_EVERY != 0:
             member.person["email"] = people.address_of(member.person["name"], number)
-    called = [
+
+
+def _give_phone_numbers(plan: Plan, members: list[Member]) -> None:
+    """Give a landline to new members and to the demo branch's. Its newest get a mobile instead."""
+    with_phone = [
         member for member in members if member.branch.is_demo or member.joined_on > plan.day(-45)
     ]
-    for member, phone in zip(called, people.FIXED_NUMBERS, strict=False):
+    for member, phone in zip(with_phone, people.FIXED_NUMBERS, strict=False):
         member.person["phone"] = phone
-    # Few mobile numbers are reserved for fiction. Guests get the first ones and prospects the last.
     in_demo = [
-        member for member in called if member.branch.is_demo and member.joined_on <= plan.started_on
+        member
+        for member in members
+        if member.branch.is_demo and member.joined_on <= plan.started_on
     ]
-    newest = sorted(in_demo, key=lambda member: member.joined_on, reverse=True)
-    for member, phone in zip(newest, people.MOBILE_NUMBERS[10:60], strict=False):
+    newest_first = sorted(in_demo, key=lambda member: member.joined_on, reverse=True)
+    for member, phone in zip(newest_first, MEMBERS_MOBILE_NUMBERS, strict=False):
         member.person["phone"] = phone
 
 
@@ -248,8 +261,10 @@ def join(member: Member) -> StoryEvent:
         **member.person,
     }
     names = ["members_total"]
-    names += ["members_recruited", "welcome_call.due", WAITING] if member.is_recruit else []
-    names += ["prospects_joined"] if member.prospect_id else []
+    if member.is_recruit:
+        names += ["members_recruited", "welcome_call.due", WAITING]
+    if member.prospect_id:
+        names.append("prospects_joined")
     counts = [Count(name, day, path) for name in names]
     return StoryEvent(day, [BatchItem("membership", "/members/batch", body)], counts)
 
@@ -261,6 +276,7 @@ def departures(members: list[Member]) -> Iterator[StoryEvent]:
             body = {"left_on": day, "reason": member.reason}
             counts = [
                 Count("members_total", day, member.path, -1),
+                # The goal for departures leaves out deaths.
                 Count("members_left", day, member.path, 0 if member.reason == "death" else 1),
             ]
             yield StoryEvent(
@@ -268,18 +284,26 @@ def departures(members: list[Member]) -> Iterator[StoryEvent]:
             )
 
 
-def calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
-    """Yield fee calls and welcome calls. The newest members are left for visitors to call."""
+def welcome_calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
+    """Yield the calls to new members. The newest members are left for visitors to call."""
     rng = plan.random("calls")
     for member in members:
         is_for_visitors = plan.day(-WELCOME_DAYS) <= member.joined_on <= plan.started_on
-        if member.joined_on >= plan.welcomes_from(member.branch) and not is_for_visitors:
-            days = rng.choice((1, 1, 2, 2, 3, 3, 4, 5, 6, 10))
-            day = member.joined_on + timedelta(days=days)
-            changes = {"welcome_call.on_time": 1, WAITING: -1}
-            counts = [Count(name, member.joined_on, member.path, n) for name, n in changes.items()]
-            steps = [_call(plan, member, day, "reached")]
-            yield StoryEvent(day, steps, counts if days <= WELCOME_DAYS else [])
+        if is_for_visitors or member.joined_on < plan.welcomes_from(member.branch):
+            continue
+        delay_days = rng.choice((1, 1, 2, 2, 3, 3, 4, 5, 6, 10))
+        day = member.joined_on + timedelta(days=delay_days)
+        # A call counts for the day of joining. A late call changes no counter, because `check.py`
+        # stops counting a member as waiting when the deadline passes.
+        counts = []
+        if delay_days <= WELCOME_DAYS:
+            counts.append(Count("welcome_call.on_time", member.joined_on, member.path))
+            counts.append(Count(WAITING, member.joined_on, member.path, -1))
+        yield StoryEvent(day, [_call(plan, member, day, "reached")], counts)
+
+
+def fee_calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
+    """Yield the FEE_CALLS, each to one of the demo branch's members who has not paid."""
     # Call only members whose grace period was already over on the day of the first call.
     first_call_offset, _ = FEE_CALLS[0]
     overdue_on = plan.day(first_call_offset - PROGRAMME.fees.grace_days)
@@ -309,8 +333,11 @@ def prospects(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     rng = plan.random("prospects")
     phones = reversed(people.MOBILE_NUMBERS)
     for branch in plan.featured:
-        for offset, answer in WAITING_PROSPECTS if branch.is_demo else WAITING_PROSPECTS[:1]:
-            day = plan.day(offset if branch.profile.welcomes else offset - 30)
+        waiting = WAITING_PROSPECTS if branch.is_demo else WAITING_PROSPECTS[:1]
+        # In a branch that calls nobody, the prospect has waited a month longer.
+        neglected_days = 0 if branch.profile.welcomes else 30
+        for offset, answer in waiting:
+            day = plan.day(offset - neglected_days)
             person = people.draw(rng, day, new=True) | {"phone": next(phones)}
             person |= {"id": plan.id("prospect", branch.code, offset), "source": "conversation"}
             yield _prospect(plan, person, branch.path, day, answer)

@@ -29,9 +29,13 @@ GOOD_SHARES = {
 }
 """The share of positive answers to each question of the member panel, in each survey wave."""
 
-GRADES = {True: (4, 4, 5), False: (1, 2, 3, 3)}
+GOOD_GRADES = (4, 4, 5)
+BAD_GRADES = (1, 2, 3, 3)
 ANSWERS = 1_200
+"""The number of answers to each wave in a full-size demo."""
 REPLY_SHARE = 0.8
+"""The share of the invited members who answer."""
+SPARE_INVITATIONS = 2
 MIN_PUBLISHED_ANSWERS = 10
 PANEL_LINK = re.compile(rb"/svara#p=([\w-]{64})")
 JOINING_CODE = re.compile(r"kod för att bli medlem i .*:\s+([\d ]{14})".encode())
@@ -69,6 +73,10 @@ class Mailbox:
                     yield match[1].decode()
                     break
 
+    def skip_existing(self, client: Client) -> None:
+        """Ignore the e-mails received so far, which an interrupted run can have left."""
+        list(self.read_new(client))
+
     def wait_for_new(self, client: Client) -> list[str]:
         deadline = time.monotonic() + STALLED_SECONDS
         while not (matches := list(self.read_new(client))):
@@ -84,7 +92,7 @@ class Wave:
     def __init__(self, plan: Plan, number: int) -> None:
         self._plan = plan
         self._number = number
-        # Metrics orders the waves of one day by id.
+        # Metrics orders the waves of one day by id, so the first wave gets the lowest id.
         self._id = sorted(plan.id("wave", name) for name in WAVES)[number]
         self._mailbox = Mailbox(PANEL_LINK)
         self._tokens: list[str] = []
@@ -93,7 +101,8 @@ class Wave:
         plan = self._plan
         wave = {"id": self._id, "name": WAVES[self._number]}
         term = {"opens_on": plan.started_on, "closes_on": plan.day(14)}
-        sample = {"seed": 0, "size": round(plan.scaled(ANSWERS) / REPLY_SHARE) + 2}
+        invited_count = round(plan.scaled(ANSWERS) / REPLY_SHARE) + SPARE_INVITATIONS
+        sample = {"seed": 0, "size": invited_count}
         steps = [
             Request("membership", "/panel/waves", {**wave, **term}),
             Request("membership", f"/panel/waves/{self._id}/invitations", sample),
@@ -101,29 +110,44 @@ class Wave:
         return StoryEvent(plan.started_on, steps)
 
     def answers(self) -> StoryEvent:
-        count = self._plan.scaled(ANSWERS)
-        rng = self._plan.random("wave", self._number)
-        columns = {}
-        for question, shares in GOOD_SHARES.items():
-            columns[question] = [n < count * shares[self._number] for n in range(count)]
-            rng.shuffle(columns[question])
-        steps: list[Step] = []
-        for n, participated in enumerate(columns["participated"]):
-            body: dict[str, object] = {q: rng.choice(GRADES[c[n]]) for q, c in columns.items()}
-            body["participated"] = participated
-            if not participated:
-                body["rewarding"] = None
-            steps.append(partial(self._answer, n, body))
+        """Return the steps that answer the mailed invitations, and then close the wave."""
+        forms = self._invent_forms()
+        steps: list[Step] = [partial(self._answer, *numbered) for numbered in enumerate(forms)]
         steps.append(Request("membership", f"/panel/waves/{self._id}/close", {}))
         day = self._plan.started_on
         counts = []
-        if self._number == len(WAVES) - 1 and count >= MIN_PUBLISHED_ANSWERS:
+        is_last_wave = self._number == len(WAVES) - 1
+        if is_last_wave and len(forms) >= MIN_PUBLISHED_ANSWERS:
             # The check reads every share as on_time / due. Here that is participated / answered.
-            counts.append(Count("panel.due", day, (ROOT,), count))
-            counts.append(Count("panel.on_time", day, (ROOT,), sum(columns["participated"])))
+            participant_count = sum(1 for form in forms if form["participated"])
+            counts.append(Count("panel.due", day, (ROOT,), len(forms)))
+            counts.append(Count("panel.on_time", day, (ROOT,), participant_count))
         return StoryEvent(day, steps, counts)
 
+    def _invent_forms(self) -> list[dict[str, object]]:
+        """Return each respondent's answers. Every question gets its share of positive answers."""
+        count = self._plan.scaled(ANSWERS)
+        rng = self._plan.random("wave", self._number)
+        is_positive: dict[str, list[bool]] = {}  # By question, and then by respondent.
+        for question, shares in GOOD_SHARES.items():
+            positive_count = count * shares[self._number]
+            is_positive[question] = [respondent < positive_count for respondent in range(count)]
+            rng.shuffle(is_positive[question])
+        forms = []
+        for respondent in range(count):
+            form: dict[str, object] = {}
+            for question in GOOD_SHARES:
+                grades = GOOD_GRADES if is_positive[question][respondent] else BAD_GRADES
+                form[question] = rng.choice(grades)
+            # This question takes yes or no instead. After a no, "rewarding" is not asked.
+            form["participated"] = is_positive["participated"][respondent]
+            if not form["participated"]:
+                form["rewarding"] = None
+            forms.append(form)
+        return forms
+
     def _answer(self, number: int, body: dict[str, object], client: Client) -> None:
+        """Send answer `number`, with the token of the invitation that arrived as that number."""
         while len(self._tokens) <= number:
             # A token begins with the id of its wave.
             tokens = self._mailbox.wait_for_new(client)
@@ -144,10 +168,10 @@ def application(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
 
 def _apply(form: dict[str, str], client: Client) -> None:
     if client.get("membership", "/applications", unit=form["unit"])["total"]:
-        return
+        return  # An earlier run has applied.
     token = uuid4().hex
     mailbox = Mailbox(JOINING_CODE)
-    list(mailbox.read_new(client))  # An interrupted run can have left a code.
+    mailbox.skip_existing(client)
     client.post("membership", "/joining", {**form, "token": token, "consent": True})
     code = mailbox.wait_for_new(client)[-1]
     client.post(
@@ -173,8 +197,9 @@ def petition(plan: Plan) -> Iterator[StoryEvent]:
 
 def _sign(petition_id: str, client: Client) -> None:
     mailbox = Mailbox(SIGNATURE_CODE)
-    list(mailbox.read_new(client))  # An interrupted run can have left a code.
-    for name in SIGNERS[client.get("membership", f"/petitions/{petition_id}")["online"] :]:
+    mailbox.skip_existing(client)
+    already_signed = client.get("membership", f"/petitions/{petition_id}")["online"]
+    for name in SIGNERS[already_signed:]:
         token = uuid4().hex
         email = f"{name.split()[0].lower()}@example.org"
         form = {

@@ -70,7 +70,7 @@ def stages(plan: Plan) -> list[Stage]:
             "The panel", (wave.answers() for wave in waves), voice.visibility(plan, cast.all_roles)
         ),
         _stage("Departures", members.departures(cast.everybody)),
-        _stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
+        _stage("Mailings", voice.mailings(plan, activities.coming_with_guests(plan, calendar))),
     ]
     return [_without_future(stage, plan.today) for stage in all_stages]
 
@@ -123,7 +123,8 @@ def _roles_and_calls(plan: Plan, cast: Cast, waves: list[replies.Wave]) -> Stage
         replies.petition(plan),
         (wave.invitation() for wave in waves),
         _appointments(plan, other_roles),
-        members.calls(plan, cast.everybody),
+        members.welcome_calls(plan, cast.everybody),
+        members.fee_calls(plan, cast.everybody),
         roles.mentorships(plan, cast.in_demo, cast.all_roles),
         roles.tasks(plan, cast.by_branch),
         organisation.commitments(plan),
@@ -153,7 +154,7 @@ def _activities_and_doors(
             activities.guests(plan, calendar),
             proposals.proposals(plan, cast.visitor, calendar),
             voice.host_offer(plan, cast.visitor.id),
-            voice.leaders(plan, cast.sign_in_roles, activities.next_open(plan, calendar)),
+            voice.leaders(plan, cast.sign_in_roles, activities.coming_with_guests(plan, calendar)),
         ),
     ]
 

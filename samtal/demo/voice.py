@@ -64,7 +64,7 @@ Styrelsen"""
 
 
 def consultations(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
-    """Yield the requests that create and answer the demo's polls, favouring the first option."""
+    """Yield the requests that create and answer the demo's polls. The first is then closed."""
     staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, question, options, answers) in enumerate(CONSULTATIONS):
         unit = plan.demo.path[level]
@@ -75,8 +75,11 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
         rng = plan.random("consultation", number)
         path = f"/consultations/{consultation_id}"
         asked = [member for member in staying if unit in member.path]
-        for member in rng.sample(asked, min(len(asked) // 2, plan.scaled(answers))):
-            (option,) = rng.choices(range(len(options)), range(len(options) + 1, 1, -1))
+        answer_count = min(len(asked) // 2, plan.scaled(answers))
+        # Earlier options are more popular: three options have the weights 4, 3 and 2.
+        weights = range(len(options) + 1, 1, -1)
+        for member in rng.sample(asked, answer_count):
+            (option,) = rng.choices(range(len(options)), weights)
             steps.append(partial(answer_as, member.id, consultation_id, option))
         if number == 0:
             steps.append(Request("campaign", f"{path}/close", {}))
@@ -131,9 +134,8 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
     """Make the demo branch's role holders show their names and contact details to members."""
     body = {"shows_name": True, "shows_phone": True, "shows_email": True}
     begun = [held_role for held_role in roles if held_role.started_on <= plan.started_on]
-    for holder in sorted(
-        {held_role.member.id for held_role in begun if held_role.path == plan.demo.path}
-    ):
+    holders = {held_role.member.id for held_role in begun if held_role.path == plan.demo.path}
+    for holder in sorted(holders):
         request = Request("membership", "/me/visibility", body, "PUT", partial(own_token, holder))
         yield StoryEvent(plan.started_on, [request])
 
@@ -142,16 +144,16 @@ def leaders(
     plan: Plan, roles: list[HeldRole], open_activities: list[Activity]
 ) -> Iterator[StoryEvent]:
     """Yield requests in which a councillor volunteers to lead, and two activities get a leader."""
-    begun = [role for role in roles if role.path == plan.demo.path and not role.member.is_recruit]
-    chosen = [role for role in begun if ELECTED_IN_DEMO.get(role.title) == "public"]
+    in_demo = [role for role in roles if role.path == plan.demo.path and not role.member.is_recruit]
+    councillors = [role for role in in_demo if ELECTED_IN_DEMO.get(role.title) == "public"]
+    activity_leaders = [role for role in in_demo if role.role == "activity_leader"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
     steps = [
         Request("campaign", "/me/leader-offer", offer, "PUT", partial(own_token, role.member.id))
-        for role in chosen
+        for role in councillors
     ]
-    chosen += [role for role in begun if role.role == "activity_leader"]
     answer = {"accepts": True, "is_public": True}
-    for held_role, activity in zip(chosen, open_activities, strict=False):
+    for held_role, activity in zip(councillors + activity_leaders, open_activities, strict=False):
         hosts = {"leader_id": held_role.member.id, "partners": ["abf"]}
         path = f"/me/led-activities/{activity.id}/answer"
         token = partial(own_token, held_role.member.id)

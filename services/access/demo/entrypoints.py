@@ -57,7 +57,7 @@ class DemoEntrypoints(AccessBase):
             raise Conflict(
                 "role_vacant", "That role is vacant. Sign in as a chair, and appoint a member."
             )
-        proof = Proof(member_id, "demo", ROOT, is_own_device=True)
+        proof = Proof(member_id, "demo", reach=ROOT, is_own_device=True)
         with self.database.transaction() as session:
             phones.close_session(session, phone_secret)
             header = open_session(session, self.settings, headers, proof)
@@ -77,11 +77,25 @@ class DemoEntrypoints(AccessBase):
         return tokens.issue_token(self.tokens)
 
     def _find_demo_member(self, role: str, unit: str) -> UUID | None:
-        if role != "member":
-            with self.database.read_only() as session:
-                return next(iter(holder_ids(session, [role], unit)), None)
+        """Return whom a visitor becomes by choosing `role`, or None if there is nobody."""
+        if role == "member":
+            return self._find_member_without_role(unit)
+        with self.database.read_only() as session:
+            return next(iter(holder_ids(session, [role], unit)), None)
+
+    def _find_member_without_role(self, unit: str) -> UUID | None:
+        """Choose the earliest such member, who stays the same when visitors add others."""
+        member_ids = self._list_members_by_seniority(unit)
+        with self.database.read_only() as session:
+            tree = self.units.tree(session)
+            for member_id in member_ids:
+                if not held_roles(session, tree, member_id):
+                    return member_id
+        return None
+
+    def _list_members_by_seniority(self, unit: str) -> list[UUID]:
+        """Ask membership for the unit's members. Those whose joining day is unknown come last."""
         token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
-        # Choose the earliest member without a role, who stays the same when visitors add others.
         query = {"status": "member"}
         members = []
         while True:
@@ -90,13 +104,7 @@ class DemoEntrypoints(AccessBase):
             if page["next"] is None:
                 break
             query["cursor"] = page["next"]
-        # Members whose joining day is unknown come last.
         members.sort(
             key=lambda member: (member["joined_on"] is None, member["joined_on"], member["id"])
         )
-        with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            ids = [UUID(member["id"]) for member in members]
-            return next(
-                (member_id for member_id in ids if not held_roles(session, tree, member_id)), None
-            )
+        return [UUID(member["id"]) for member in members]

@@ -1,9 +1,16 @@
+"""The routes and the job for invitations, with which role holders register a passkey.
+
+The job `send_invitations` mails a link with a secret token. The page that the link opens calls
+`preview_invitation`, and then `accept_invitation` with the new passkey. Access stores no names or
+e-mail addresses, so it asks membership for an Identity. Its `address_id` stands for the address.
+"""
+
 from uuid import UUID, uuid4
 
 from sqlalchemy import exists, select, update
 from sqlalchemy.orm import Session
 
-from infra.contracts.sign_in import AddressOwner, SecretMessage
+from infra.contracts.sign_in import AddressOwner, Identity, SecretMessage
 from infra.core.errors import Conflict, NotFound, invalid, recheck_after_pending_events
 from infra.database.paging import Page
 from infra.domain.organisation.roles import FIRST_LEADER
@@ -84,6 +91,7 @@ class InvitationEntrypoints(AccessBase):
             use_cases.reset_access(session, self.units.tree(session), body.member_id)
             role = KnownRole(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
             invitation = use_cases.invite(session, role, "setup")
+            # The operator hands the link over, so mark it as sent, or the job would mail another.
             invitation.state = "invited"
             invitation.digest = digest(token)
             return from_attributes(schemas.SetupInvitation, invitation, token=token)
@@ -94,7 +102,8 @@ class InvitationEntrypoints(AccessBase):
     ) -> schemas.InvitationPreview:
         """Show an invitation without using it."""
         headers.check_site()
-        invitation, name = self._check_invitation(body.token, named=True)
+        invitation, invitee = self._find_invitation_and_invitee(body.token, named=True)
+        name = invitee.name or ""
         with self.database.transaction() as session:
             unit_name = self.units.tree(session).check_known(invitation.unit).name
             options = passkeys.registration_options(
@@ -113,9 +122,11 @@ class InvitationEntrypoints(AccessBase):
         The new passkey replaces the member's passkeys for the same unit and the units below it.
         """
         headers.check_site()
-        member_id = self._check_invitation(body.token, named=False)[0].member_id
+        invitation, _ = self._find_invitation_and_invitee(body.token, named=False)
+        member_id = invitation.member_id
         with self.database.transaction() as session:
             lock_member(session, member_id)
+            # Read it again under the lock, since it may just have been used or revoked.
             invitation = find_invitation(session, body.token)
             verified = passkeys.verify_registration(session, self.settings.site, body.credential)
             use_cases.use_invitation(session, self.units.tree(session), invitation)
@@ -133,41 +144,56 @@ class InvitationEntrypoints(AccessBase):
                 return False
         with self.database.transaction() as session:
             invitation = use_cases.claim_next(session)
-        return invitation is not None and self._send_invitation(invitation)
+        if invitation is None:
+            return False
+        self._send_invitation(invitation)
+        return True
 
-    def _check_invitation(self, token: str, *, named: bool) -> tuple[Invitation, str]:
-        """Return the token's invitation, and the invitee's name if `named` is true.
+    def _find_invitation_and_invitee(
+        self, token: str, *, named: bool
+    ) -> tuple[Invitation, Identity]:
+        """Return the token's invitation and its member, who has a name only if `named` is true.
 
-        Raises NotFound if the invitee's e-mail address has changed since the invitation was mailed.
+        Raises NotFound if the member has left, or no longer has the address that the link was
+        mailed to. The first chair's link is not mailed, and so does not depend on an address.
         """
         with self.database.read_only() as session:
             invitation = find_invitation(session, token)
-        for member in self.get_identities([invitation.member_id], named=named):
-            if invitation.cause == "setup" or invitation.address_id == member.address_id:
-                return invitation, member.name or ""
-        raise NotFound(INVITATION_NOT_FOUND)
+        invitee = self._find_identity(invitation.member_id, named=named)
+        if invitee is None:
+            raise NotFound(INVITATION_NOT_FOUND)
+        was_mailed = invitation.cause != "setup"
+        if was_mailed and invitation.address_id != invitee.address_id:
+            raise NotFound(INVITATION_NOT_FOUND)
+        return invitation, invitee
 
-    def _send_invitation(self, invitation: Invitation) -> bool:
-        member_id = invitation.member_id
-        token = new_token()
-        address_id = next(
-            (identity.address_id for identity in self.get_identities([member_id])), None
-        )
-        if address_id is None:
+    def _find_identity(self, member_id: UUID, *, named: bool = False) -> Identity | None:
+        identities = self.get_identities([member_id], named=named)
+        return identities[0] if identities else None
+
+    def _send_invitation(self, invitation: Invitation) -> None:
+        """Store a new token's hash and then mail the token, so that the link works on arrival."""
+        invitee = self._find_identity(invitation.member_id)
+        if invitee is None or invitee.address_id is None:
             self._update_invitation(invitation.id, state="no_address")
-        elif self._update_invitation(invitation.id, digest=digest(token), address_id=address_id):
-            message = SecretMessage(
-                id=uuid4(),
-                kind="role_invitation",
-                owner=AddressOwner(member_id=member_id, address_id=address_id),
-                secret=f"/start#i={token}",
-                expires_at=invitation.expires_at,
-                role=invitation.role,
-                unit=invitation.unit,
-            )
-            self.send_secret(message)
-            self._update_invitation(invitation.id, state="invited")
-        return True
+            return
+        token = new_token()
+        still_exists = self._update_invitation(
+            invitation.id, digest=digest(token), address_id=invitee.address_id
+        )
+        if not still_exists:
+            return
+        message = SecretMessage(
+            id=uuid4(),
+            kind="role_invitation",
+            owner=AddressOwner(member_id=invitation.member_id, address_id=invitee.address_id),
+            secret=f"/start#i={token}",
+            expires_at=invitation.expires_at,
+            role=invitation.role,
+            unit=invitation.unit,
+        )
+        self.send_secret(message)
+        self._update_invitation(invitation.id, state="invited")
 
     def _update_invitation(self, invitation_id: UUID, **values: object) -> bool:
         """Update an invitation. Returns False if it has already been used or replaced."""

@@ -21,6 +21,7 @@ from services.access.pages.tints import derive_tints
 
 Point = complex
 """A point as x + yj, so that a multiplication both scales and turns a shape."""
+Polygon = list[Point]
 Circle = tuple[float, float, float]
 """The x and y of a bubble's centre, and its radius."""
 
@@ -28,6 +29,7 @@ Circle = tuple[float, float, float]
 class Layout(NamedTuple):
     """The positions of a cover's bubbles, from `covers.toml`. The `front` bubble holds the icon.
 
+    `faint` bubbles are nearly of the background's tint, and lie behind the `bold` ones.
     `anchor` is the part that survives cropping, as in SVG's `preserveAspectRatio`.
     """
 
@@ -37,6 +39,13 @@ class Layout(NamedTuple):
     faint: Sequence[Circle] = ()
     front: Circle | None = None
     anchor: str = "xMidYMid"
+
+
+class Bubble(NamedTuple):
+    circle: Circle
+    tint: str
+    marks: Sequence[Polygon] = ()
+    """The dots or lines that stand for text in the bubble."""
 
 
 LAYOUTS = {
@@ -69,26 +78,28 @@ BACKGROUND_OF_ICON = {"users": "brand", "pen-line": "deep", "heart": "deep"}
 FILE_NAME = re.compile(
     r"(?P<colour>[0-9a-f]{6})/(?P<icon>[a-z0-9-]+)/"
     rf"(?:(?P<layout>{'|'.join(LAYOUTS)})|preview)-(?P<variant>[0-{VARIANTS - 1}])"
-    r"\.(?(layout)svg|png)"
+    r"\.(?(layout)svg|png)"  # .svg if the group `layout` has matched, and otherwise .png.
 )
 """Matches `b5122e/users/preview-0.png`, or an SVG that has a layout's name instead of `preview`."""
 HEADERS = {"Cache-Control": "max-age=86400", "Content-Security-Policy": "default-src 'none'"}
 ICONS_FILE = Path(__file__).resolve().parents[3] / "web/lib/lucide/icons.js"
 
 
-def _arc(centre: Point, radius: float, start: int, end: int, step: int = 6) -> list[Point]:
+def _arc(centre: Point, radius: float, start: int, end: int, step: int = 6) -> Polygon:
     """Return points on a circle, clockwise from `start` to `end` degrees, where 0 is east."""
     angles = map(math.radians, range(start, end + 1, step))
     return [centre + radius * complex(math.cos(angle), math.sin(angle)) for angle in angles]
 
 
-def _stroke(start: Point, end: Point, radius: float) -> list[Point]:
+def _stroke(start: Point, end: Point, radius: float) -> Polygon:
+    """Return a horizontal line with round ends, which is a dot if `start` equals `end`."""
     return _arc(start, radius, 90, 270, 20) + _arc(end, radius, 270, 450, 20)
 
 
+# These shapes are for a bubble with its centre at 0 and the radius 1. The y axis points down.
 TAIL = [-0.62 + 1.02j, -0.86 + 1.07j, -1.12 + 1.08j, -0.97 + 0.9j, -0.89 + 0.7j]
-ROUND = _arc(0, 1, 150, 474) + TAIL
-SQUARE = [
+ROUND = _arc(0, 1, 150, 360 + 114) + TAIL  # The tail fills the gap from 114 to 150 degrees.
+SQUARE = [  # Four rounded corners, and two points for the tail.
     *_arc(-0.62 + 0.3j, 0.5, 90, 180, 10),
     *_arc(-0.62 - 0.3j, 0.5, 180, 270, 10),
     *_arc(0.62 - 0.3j, 0.5, 270, 360, 10),
@@ -98,6 +109,7 @@ SQUARE = [
 ]
 DOTS = [_stroke(x, x, 0.12) for x in (-0.42, 0, 0.42)]
 LINES = [_stroke(-0.48 - 0.2j, 0.48 - 0.2j, 0.075), _stroke(-0.48 + 0.2j, 0.1 + 0.2j, 0.075)]
+MARKS: tuple[list[Polygon], ...] = (DOTS, LINES, [])
 
 
 def cover_url(colour: str, kind: str, layout: str, seed: str) -> str:
@@ -130,32 +142,54 @@ def read_icons() -> dict[str, str]:
     return dict(re.findall(r'"([\w-]+)": svg`(.*)`', ICONS_FILE.read_text()))
 
 
-def _polygons(layout: Layout, background: str, variant: int) -> Iterator[tuple[list[Point], str]]:
-    """Yield each polygon with its tint, from back to front."""
+def _polygons(layout: Layout, background: str, variant: int) -> Iterator[tuple[Polygon, str]]:
+    """Yield each polygon with its tint, from back to front. A variant always looks the same."""
     dice = Random(variant)
-    first = dice.randrange(3)
-    has_room = layout.width > LAYOUTS["tile"].width
-    bubbles: list[tuple[Circle, str, list[list[Point]]]]
-    bubbles = [(circle, f"on_{background}", []) for circle in layout.faint]
-    for number, circle in enumerate(layout.bold):
-        marks = (DOTS, LINES, [])[number % 3] if has_room else []
-        bubbles.append((circle, BACKGROUNDS[background][(first + number) % 3], marks))
-    for (x, y, radius), tint, marks in bubbles:
-        centre = complex(x, y) + radius * complex(dice.uniform(-0.1, 0.1), dice.uniform(-0.1, 0.1))
-        tilted = radius * complex(1, dice.uniform(-0.16, 0.16))
-        outline = dice.choice([ROUND, SQUARE])
-        side = dice.choice([1, -1])
-        yield [centre + tilted * complex(side * point.real, point.imag) for point in outline], tint
+    for bubble in _list_bubbles(layout, background, dice):
+        outline, marks = _place_bubble(bubble, dice)
+        yield outline, bubble.tint
         for mark in marks:
-            yield [centre + tilted * point for point in mark], background
+            yield mark, background
     if layout.front:
-        (x, y, radius) = layout.front
-        (fill, ink) = _front_tints(background)
-        yield [complex(x, y) + radius * point for point in ROUND], fill
+        x, y, radius = layout.front
+        fill, ink = _front_tints(background)
+        yield _place(ROUND, complex(x, y), radius), fill
         # Pillow cannot draw the SVG icons, so a preview has dots instead.
         if layout is PREVIEW:
             for dot in DOTS:
-                yield [complex(x, y) + radius * point for point in dot], ink
+                yield _place(dot, complex(x, y), radius), ink
+
+
+def _list_bubbles(layout: Layout, background: str, dice: Random) -> list[Bubble]:
+    """Return the faint bubbles, and then the bold ones, which take the tints and marks in turn."""
+    faint_tint = f"on_{background}"
+    bubbles = [Bubble(circle, faint_tint) for circle in layout.faint]
+    tints = BACKGROUNDS[background]
+    first_tint = dice.randrange(len(tints))
+    has_room_for_marks = layout.width > LAYOUTS["tile"].width
+    for number, circle in enumerate(layout.bold):
+        tint = tints[(first_tint + number) % len(tints)]
+        marks = MARKS[number % len(MARKS)] if has_room_for_marks else []
+        bubbles.append(Bubble(circle, tint, marks))
+    return bubbles
+
+
+def _place_bubble(bubble: Bubble, dice: Random) -> tuple[Polygon, list[Polygon]]:
+    """Return a bubble's outline and marks, slightly moved and tilted, with a random shape."""
+    x, y, radius = bubble.circle
+    shift = complex(dice.uniform(-0.1, 0.1), dice.uniform(-0.1, 0.1))
+    tilt = complex(1, dice.uniform(-0.16, 0.16))
+    outline = dice.choice([ROUND, SQUARE])
+    has_tail_on_right = dice.choice([False, True])
+    if has_tail_on_right:
+        outline = [complex(-point.real, point.imag) for point in outline]
+    centre = complex(x, y) + radius * shift
+    scale = radius * tilt
+    return _place(outline, centre, scale), [_place(mark, centre, scale) for mark in bubble.marks]
+
+
+def _place(shape: Polygon, centre: Point, scale: complex) -> Polygon:
+    return [centre + scale * point for point in shape]
 
 
 def _front_tints(background: str) -> tuple[str, str]:
@@ -175,6 +209,7 @@ def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
         drawing += f'<polygon points="{pairs}" fill="{tints[tint]}"/>'
     if layout.front:
         x, y, radius = layout.front
+        # Centre the 24 by 24 icon in the front bubble, a little wider than the bubble's radius.
         drawing += (
             f'<g transform="translate({x} {y}) scale({radius / 21:.2f}) translate(-12 -12)" '
             f'fill="none" stroke="{tints[_front_tints(background)[1]]}" stroke-width="2" '

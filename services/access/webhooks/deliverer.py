@@ -116,13 +116,18 @@ class Deliverer:
         position = progress.position
         entries = self.read(key.source, position, progress.epoch).entries
         for entry in entries:
-            # Advance to the last entry even if it is unwanted, so the page is not read again.
-            if not _is_wanted(webhook, progress, entry) and entry is not entries[-1]:
+            # Skip unwanted events without writing to the database. The page's last entry is always
+            # recorded, though, or the same page would be read again.
+            is_last = entry is entries[-1]
+            if not (is_last or _is_wanted(webhook, progress, entry)):
                 continue
             if self.stopping.is_set():
                 return False
             lease = self._take_lease(key, position)
-            if lease is None or not self._advance(lease, progress, entry):
+            if lease is None:
+                return False
+            has_advanced = self._advance(lease, progress, entry)
+            if not has_advanced:
                 return False
             position = entry.position
         return bool(entries)
@@ -161,8 +166,11 @@ class Deliverer:
         return due
 
     def _deliver_all(self, key: Key) -> None:
+        """Deliver page after page. After an error, pause before `run` can start a new thread."""
         try:
-            while self.deliver(key):
+            may_have_more = True
+            while may_have_more:
+                may_have_more = self.deliver(key)
                 self._outage.succeeded(key)
         except Exception as error:
             if isinstance(error, DATABASE_ERRORS):
@@ -170,8 +178,6 @@ class Deliverer:
             elif not isinstance(error, OSError):  # A feed logs its own outage.
                 log.warning("webhook_paused", **key._asdict(), error=type(error).__name__)
             self.stopping.wait(ERROR_PAUSE_SECONDS)
-        else:
-            self._outage.succeeded(key)
 
     def _take_lease(self, key: Key, position: int) -> Lease | None:
         """Lease a FeedPosition. Returns None if it has moved from `position`, or is not due."""
@@ -193,7 +199,7 @@ class Deliverer:
 
     def _advance(self, lease: Lease, progress: FeedPosition, entry: Entry) -> bool:
         """Send `entry` if the webhook wants it, and move past it. Returns False on a failure."""
-        webhook = lease.webhook
+        webhook = lease.webhook  # As it is now, so it may no longer want the event.
         columns: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
         if _is_wanted(webhook, progress, entry):
             try:
@@ -212,9 +218,10 @@ class Deliverer:
         retry_at = _next_retry(failures, error)
         # Truncate the error to fit the column, because it can contain a long host name.
         columns = {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}
-        is_recorded = False
+        has_stopped_delivery = False
         try:
             is_recorded = self._record_and_release(lease, columns)
+            has_stopped_delivery = is_recorded and retry_at is None
         finally:
             log.warning(
                 "webhook_failed",
@@ -222,7 +229,7 @@ class Deliverer:
                 status=error.status,
                 **_identify_in_log(lease.key, entry),
                 failures=failures,
-                exhausted=is_recorded and retry_at is None,
+                exhausted=has_stopped_delivery,
                 error=str(error),
             )
 

@@ -75,6 +75,36 @@ class Refused(click.ClickException):
         super().__init__(f"{service} refused {request} ({self.status}): {reason}")
 
 
+class Retries:
+    """The retries of one request. `completed` counts all threads' answered requests, by service."""
+
+    def __init__(self, completed: Counter[str], service: str) -> None:
+        self._completed = completed
+        self._service = service
+        self._completed_earlier = completed[service]
+        self._count = 0
+
+    @property
+    def are_used_up(self) -> bool:
+        return self._count == len(RETRY_DELAYS_SECONDS)
+
+    def allow_after_error(self, error: requests.RequestException) -> bool:
+        """Whether to retry a request that got no response."""
+        has_ever_answered = self._completed_earlier > 0
+        limit = len(RETRY_DELAYS_SECONDS) if has_ever_answered else FIRST_CONTACT_RETRIES
+        return isinstance(error, requests.ConnectionError) and self._count < limit
+
+    def reset_if_others_succeed(self) -> None:
+        """Start over if other threads' requests get through, since the service is only busy."""
+        if self._completed[self._service] != self._completed_earlier:
+            self._completed_earlier = self._completed[self._service]
+            self._count = 0
+
+    def wait(self, min_seconds: int = 0) -> None:
+        time.sleep(max(min_seconds, RETRY_DELAYS_SECONDS[self._count]))
+        self._count += 1
+
+
 class Client:
     """A thread-safe HTTP client for the services. Its token grants the given scopes."""
 
@@ -132,30 +162,24 @@ class Client:
         service may still be working on it.
         """
         data = None if body is None else orjson.dumps(body)
-        retries = 0
-        completed_before = self._completed[service]
+        retries = Retries(self._completed, service)
         while True:
             try:
                 response = self._send(
                     service, method, path, CONNECT_READ_TIMEOUTS, headers, data=data, params=params
                 )
             except requests.RequestException as error:
-                if not _may_reconnect(error, retries, has_answered=completed_before > 0):
+                if not retries.allow_after_error(error):
                     raise self._unreachable(service, error) from error
-                retry_after = 0
-            else:
-                if response.status_code not in RETRIED_STATUSES:
-                    self._completed[service] += 1
-                    return _content(service, f"{method} {path}", response)
-                # If other threads' requests get through, the service is only busy, so keep trying.
-                if self._completed[service] != completed_before:
-                    retries = 0
-                    completed_before = self._completed[service]
-                if retries == len(RETRY_DELAYS_SECONDS):
-                    raise Refused(service, f"{method} {path}", response)
-                retry_after = _retry_after_seconds(response)
-            time.sleep(max(retry_after, RETRY_DELAYS_SECONDS[retries]))
-            retries += 1
+                retries.wait()
+                continue
+            if response.status_code not in RETRIED_STATUSES:
+                self._completed[service] += 1
+                return _content(service, f"{method} {path}", response)
+            retries.reset_if_others_succeed()
+            if retries.are_used_up:
+                raise Refused(service, f"{method} {path}", response)
+            retries.wait(min_seconds=_retry_after_seconds(response))
 
     def download(self, service: str, path: str, headers: Mapping[str, str]) -> bytes:
         try:
@@ -229,12 +253,6 @@ class Client:
 def sign_token(settings: Config, scopes: str, caller: str = CALLER) -> str:
     """Return a new party-wide token that is valid for one hour."""
     return Tokens(settings.secrets).sign(caller, scopes, ROOT, TOKEN_LIFE_SECONDS)
-
-
-def _may_reconnect(error: requests.RequestException, retries: int, *, has_answered: bool) -> bool:
-    """Whether to retry a request that got no response. `has_answered` is about earlier requests."""
-    max_retries = len(RETRY_DELAYS_SECONDS) if has_answered else FIRST_CONTACT_RETRIES
-    return isinstance(error, requests.ConnectionError) and retries < max_retries
 
 
 def _retry_after_seconds(response: requests.Response) -> int:

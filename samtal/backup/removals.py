@@ -8,9 +8,16 @@ the data folder, so that they survive a failed restore.
 An erased person leaves a row behind, but a deleted passkey, signature or picture does not. For
 those, we save what still exists, and afterwards remove whatever else the backup has.
 
-That is only right if the replaced data once had everything that the backup has. Suppose that the
-operator, on Friday, restores Wednesday's backup over Monday's restored data. That data lacks
-Wednesday's new passkeys although nobody revoked them. `_known_until` tells the two cases apart.
+That is only right if the replaced data once had everything that the backup has. Each database
+records when it was last backed up and restored, which tells these three cases apart:
+
+1. Normally, the backup was taken of the replaced data. Every removal is repeated.
+2. The backup is newer than all that the replaced data knows of. For example, the operator restores
+   Monday's backup, and then Wednesday's over it. Monday's data lacks Tuesday's new passkeys,
+   although nobody revoked them, so what was created after `_known_until` is kept.
+3. The replaced data was itself restored after the backup, and may have lost removals then.
+
+In the last two cases, pictures are left alone, and the report warns that removals may be missing.
 """
 
 import os
@@ -25,7 +32,7 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.config import Config
-from infra.database import insert_ignore
+from infra.database import Database, insert_ignore
 from infra.domain.organisation.units import load_tree
 from infra.domain.pictures import Picture
 from infra.events.feed_table import FeedHead
@@ -93,6 +100,7 @@ class Removals(TypedDict):
     A pseudonymised member has not left, so the reason is None and the day is not used.
     """
     prospects: list[str]
+    """The ids of the erased prospects."""
     indexes: list[tuple[str, str, str, str, str | None, bool]]
     """The fields of each SavedIndex."""
     index_keys: str | None
@@ -104,6 +112,7 @@ class Removals(TypedDict):
 
     # What still existed.
     signatures: list[str]
+    """The ids of the petitions' remaining signatures."""
     pictures: dict[str, dict[str, str]]
     """For each service whose data was readable, each picture's version by its owner's id."""
     valid_keys: list[str]
@@ -152,6 +161,7 @@ def _read(settings: Config) -> Removals:
                 for member in session.execute(erased).all()
                 for merged_id in merged_ids_of(session, member.id)
             },
+            # Plain tuples, because the JSON encoder does not accept a NamedTuple.
             indexes=[(*_as_saved(index),) for index in session.scalars(select(ErasedIndex))],
             index_keys=index_keys.decode() if index_keys else None,
             prospects=[str(prospect_id) for prospect_id in session.scalars(prospects)],
@@ -198,6 +208,7 @@ def reapply(settings: Config, taken_at: datetime) -> str:
     """
     since = f"Erasures, opt-outs and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
+    cipher = Cipher(settings.secrets.data_keys)
     with open_database(settings, "membership") as database:
         with database.transaction() as session:
             created_at = session.scalars(select(FeedHead.created_at)).one()
@@ -205,39 +216,60 @@ def reapply(settings: Config, taken_at: datetime) -> str:
         # Either no data was replaced, or it belonged to another installation.
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
-        cipher = Cipher(settings.secrets.data_keys)
         with database.transaction() as session:
             converter = _align_index_keys(session, cipher, removals["index_keys"])
-        vault = Vaults(cipher).open(database)
-        with database.transaction() as session:
-            erased = _erase_people(session, vault, removals)
-            if converter is not None:
-                _add_erased_indexes(session, removals, converter)
-            _delete_applications(session, removals)
+        erased = _repeat_erasures(database, cipher, removals, converter)
 
+    revoked, suspended = _repeat_revocations(settings, removals, taken_at)
+    report = [f"People erased again: {erased}. Passkeys and links ended again: {revoked}."]
+    report += [
+        f"The {label} differs from the backup, and is suspended: give it a new secret."
+        for label in suspended
+    ]
+    report += _repeat_opt_outs(settings, removals)
+    has_same_key_history = converter is not None
+    if has_same_key_history and _descends_from_backup(removals, taken_at):
+        report += _delete_removed_pictures(settings, removals)
+    else:
+        report.append(f"{since} may be missing: the replaced data was older, or itself restored.")
+    return "\n".join(report)
+
+
+def _repeat_erasures(
+    database: Database, cipher: Cipher, removals: Removals, converter: BlindIndex | None
+) -> int:
+    """Erase members, prospects and signers of petitions again, and return their number."""
+    vault = Vaults(cipher).open(database)
+    with database.transaction() as session:
+        count = _erase_members(session, vault, removals)
+        count += _erase_prospects(session, vault, removals)
+        count += withdraw_all_but(session, _ids(removals["signatures"]), _known_until(removals))
+        # Without a converter, the saved indexes would match nobody in the restored data.
+        if converter is not None:
+            _add_erased_indexes(session, removals, converter)
+        _delete_applications(session, removals)
+    return count
+
+
+def _repeat_revocations(
+    settings: Config, removals: Removals, taken_at: datetime
+) -> tuple[int, list[str]]:
+    """Return how many passkeys and links were revoked, and what connections were suspended."""
     known_until = _known_until(removals)
     with open_database(settings, "access") as database, database.transaction() as session:
         revoked = _revoke_passkeys_and_links(session, _ids(removals["valid_keys"]), known_until)
         suspended = connections.reapply(
             session, removals["connections"], knows_backup=taken_at <= known_until
         )
-    report = [f"People erased again: {erased}. Passkeys and links ended again: {revoked}."]
-    report += [
-        f"The {label} differs from the backup, and is suspended: give it a new secret."
-        for label in suspended
-    ]
+    return revoked, suspended
 
+
+def _repeat_opt_outs(settings: Config, removals: Removals) -> list[str]:
+    """Turn off the mail and calls that people have declined. Return any warning."""
     opt_outs.reapply(settings, removals["recorded_opt_outs"], removals["choices"] or [])
     if removals["choices"] is None:
-        report.append(
-            "People who unsubscribed may get mail again: their choices could not be read."
-        )
-
-    if converter is None or not _descends_from_backup(removals, taken_at):
-        report.append(f"{since} may be missing: the replaced data was older, or itself restored.")
-    else:
-        report += _delete_removed_pictures(settings, removals)
-    return "\n".join(report)
+        return ["People who unsubscribed may get mail again: their choices could not be read."]
+    return []
 
 
 def _known_until(removals: Removals) -> datetime:
@@ -295,14 +327,6 @@ def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -
     advance_indexes(session, cipher, saved)
     keys_only_in_backup = restored_keys[len(saved["keys"]) :]
     return blind_index_of_keys(keys_only_in_backup)
-
-
-def _erase_people(session: Session, vault: Vault, removals: Removals) -> int:
-    """Erase members, prospects and signers of petitions again, and return their number."""
-    count = _erase_members(session, vault, removals)
-    count += _erase_prospects(session, vault, removals)
-    count += withdraw_all_but(session, _ids(removals["signatures"]), _known_until(removals))
-    return count
 
 
 def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:

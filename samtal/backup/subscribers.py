@@ -12,9 +12,11 @@ from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import POLICY_PREFIX, Grant
 
 Definitions = dict[str, list[dict[str, Any]]]
+"""RabbitMQ's export format: a list for each kind of thing, such as "users" or "queues"."""
 
 SERVICE_QUEUES = [queue.name for service in SERVICES for queue in topology.queues(service)]
 IN_VHOST = ("permissions", "topic_permissions", "exchanges", "queues", "bindings", "policies")
+"""The kinds that belong to one virtual host. Users belong to the whole broker."""
 
 
 def export(management: ManagementApi) -> Definitions:
@@ -23,7 +25,7 @@ def export(management: ManagementApi) -> Definitions:
     Those of Samtal's own services are left out, because the installation recreates them.
     """
     everything = management.get("definitions")
-    saved = {
+    in_vhost = {
         kind: [
             definition
             for definition in everything.get(kind, [])
@@ -31,22 +33,24 @@ def export(management: ManagementApi) -> Definitions:
         ]
         for kind in IN_VHOST
     }
-    names = {permission["user"] for permission in saved["permissions"]} - RESERVED_NAMES
-    saved["users"] = [
+    permitted = {permission["user"] for permission in in_vhost["permissions"]}
+    other_systems = [
         user
         for user in everything["users"]
-        if user["name"] in names and "administrator" not in user["tags"]
+        if user["name"] in permitted - RESERVED_NAMES and "administrator" not in user["tags"]
     ]
-    names = {user["name"] for user in saved["users"]}
+    names = {user["name"] for user in other_systems}
+    saved = {"users": other_systems, "policies": in_vhost["policies"]}
     for kind in ("permissions", "topic_permissions"):
-        saved[kind] = [permission for permission in saved[kind] if permission["user"] in names]
-    saved["queues"] = [queue for queue in saved["queues"] if _is_subscriber_queue(queue["name"])]
+        saved[kind] = [permission for permission in in_vhost[kind] if permission["user"] in names]
+    saved["queues"] = [queue for queue in in_vhost["queues"] if _is_subscriber_queue(queue["name"])]
+    # An exchange that is named like an RPC client's reply queue belongs to no particular system.
     saved["exchanges"] = [
         exchange
-        for exchange in saved["exchanges"]
+        for exchange in in_vhost["exchanges"]
         if not re.search(users.STANDALONE_REPLIES, exchange["name"])
     ]
-    saved["bindings"] = _connecting(saved)
+    saved["bindings"] = _bindings_within(saved, in_vhost["bindings"])
     return saved
 
 
@@ -90,7 +94,6 @@ def _without(saved: Definitions, name: str) -> Definitions:
         "policies": [
             policy for policy in saved["policies"] if policy["name"] != POLICY_PREFIX + name
         ],
-        "bindings": saved["bindings"],
     }
     for kind in ("permissions", "topic_permissions"):
         rest[kind] = [permission for permission in saved[kind] if permission["user"] != name]
@@ -100,23 +103,24 @@ def _without(saved: Definitions, name: str) -> Definitions:
             for definition in saved[kind]
             if not re.search(users.owned_by(name), definition["name"])
         ]
-    return rest | {"bindings": _connecting(rest)}
+    return rest | {"bindings": _bindings_within(rest, saved["bindings"])}
 
 
-def _connecting(definitions: Definitions) -> list[dict[str, Any]]:
-    """Return the bindings whose source and destination are both in the definitions."""
+def _bindings_within(kept: Definitions, bindings: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the bindings whose source and destination are both among the `kept` definitions."""
     names = {
-        kind: {definition["name"] for definition in definitions[f"{kind}s"]}
-        for kind in ("queue", "exchange")
+        "queue": {queue["name"] for queue in kept["queues"]},
+        "exchange": {exchange["name"] for exchange in kept["exchanges"]},
     }
     return [
         binding
-        for binding in definitions["bindings"]
+        for binding in bindings
         if binding["source"] in names["exchange"]
         and binding["destination"] in names[binding["destination_type"]]
     ]
 
 
 def _is_subscriber_queue(name: str) -> bool:
-    for_calls = [*map(topology.rpc_queue_of, SERVICES), *map(topology.spare_queue_of, SERVICES)]
-    return not name.startswith("rpc.reply-") and name not in [*SERVICE_QUEUES, *for_calls]
+    """Whether a queue is neither one of Samtal's own, nor a temporary one for RPC replies."""
+    rpc_queues = [*map(topology.rpc_queue_of, SERVICES), *map(topology.spare_queue_of, SERVICES)]
+    return not name.startswith("rpc.reply-") and name not in [*SERVICE_QUEUES, *rpc_queues]

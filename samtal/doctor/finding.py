@@ -32,30 +32,35 @@ COPY = "off-site copy"
 """The name of the finding about the copy of the backups."""
 
 DEFAULT_PART: Part = "services"
+"""The part of the status page for a finding that no code has put in another."""
 
+# "mail" is a service's name, so the findings "mail waiting", "mail server" and "mail bounces" have
+# these kinds.
+MAIL_WAITING = "waiting"
+MAIL_SERVER = "server"
+MAIL_BOUNCES = "bounces"
+
+# For each kind of finding, the kinds whose failure would make it fail too. For example, a full disk
+# stops publishing, so if both checks fail, only "disk" is reported. An "outage" is what a running
+# service reports that it cannot reach, as in the finding "campaign database outage".
 CAUSES = {
     "publishing": {"disk", "broker disk", "broker memory", "broker queues"},
     "broker disk": {"disk"},
-    # These are the kinds of the findings "mail waiting" and "mail server".
-    "waiting": {"server"},
-    OPERATOR_MAIL: {"server"},
+    MAIL_WAITING: {MAIL_SERVER},
+    OPERATOR_MAIL: {MAIL_SERVER},
     "backup": {NIGHTLY_BACKUP},
     "certificate": {RENEWAL},
     "database outage": {"database", "database access", "database disk"},
     "broker outage": {"broker"},
     "publishing outage": {"broker", "broker disk", "broker memory", "broker queues"},
-    "mail server outage": {"server"},
-    "bounce mailbox outage": {"bounces"},
+    "mail server outage": {MAIL_SERVER},
+    "bounce mailbox outage": {MAIL_BOUNCES},
     **{
         kind: {"services", "restarts", "database", "broker"}
         for service in SERVICES
         for kind in (f"{service} outage", f"{service} feed outage")
     },
 }
-"""Maps each `Finding.kind` to the kinds whose failure would make it fail too.
-
-For example, a full disk stops publishing, so if both checks fail, only "disk" is reported.
-"""
 
 
 class Finding(NamedTuple):
@@ -110,7 +115,7 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
 
 
 def assign_part(part: Part, findings: Iterable[Finding]) -> list[Finding]:
-    """Put the findings in a part of the status page, unless they have chosen their own part."""
+    """Put the findings in a part of the status page, except those already moved to another."""
     return [
         finding._replace(part=part) if finding.part == DEFAULT_PART else finding
         for finding in findings
@@ -127,13 +132,20 @@ def list_causes(findings: Iterable[Finding]) -> list[Finding]:
         if not finding.ok:
             by_kind.setdefault(finding.kind, []).append(finding)
     causes = []
-    for kind, (first, *others) in by_kind.items():
+    for kind, failures in by_kind.items():
         is_explained = any(cause in by_kind for cause in CAUSES.get(kind, ()))
         if not is_explained:
-            services = ", ".join(other.name.partition(" ")[0] for other in others)
-            text = f"{first.text} (also in {services})" if others else first.text
-            causes.append(first._replace(text=text))
+            causes.append(_merge_alike(failures))
     return sorted(causes, key=lambda cause: cause.part != "disk")
+
+
+def _merge_alike(failures: Sequence[Finding]) -> Finding:
+    """Return the first failure, with an ending such as "(also in training, mail)" for the rest."""
+    first, *others = failures
+    if not others:
+        return first
+    services = ", ".join(other.name.partition(" ")[0] for other in others)
+    return first._replace(text=f"{first.text} (also in {services})")
 
 
 def list_needing_attention(findings: Sequence[Finding]) -> list[Finding]:

@@ -5,6 +5,7 @@ import ssl
 import warnings
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 import click
@@ -25,21 +26,34 @@ HOST_NAME_MISMATCH = (62, 64)
 """OpenSSL's error codes for a certificate that names another host or IP address."""
 
 
+class Target(NamedTuple):
+    """Where to reach the gateway: at the site's public URL, or at a local host:port."""
+
+    address: str
+    is_public: bool
+
+
+def _choose_target(settings: Config) -> Target:
+    if settings.gateway_address:
+        return Target(settings.gateway_address, is_public=False)
+    if settings.public_base_url:
+        return Target(settings.public_base_url, is_public=True)
+    return Target(DEFAULT_ADDRESS, is_public=False)
+
+
 def check_gateway(settings: Config, services: Sequence[str]) -> str:
     """Raise ClickException unless the gateway passes requests on to the given services."""
     if settings.embedded and not (settings.gateway_address or settings.public_base_url):
         return "built into access"
-    # Prefer the gateway's own address, if it is set. The last resort is its usual local port.
-    public_url = settings.public_base_url or ""
-    uses_public_url = bool(public_url) and not settings.gateway_address
-    target = public_url if uses_public_url else settings.gateway_address or DEFAULT_ADDRESS
+    target = _choose_target(settings)
     setting = "SAMTAL_GATEWAY_ADDRESS" if settings.gateway_address else "SAMTAL_PUBLIC_URL"
+    advice = f"{REMEDY}. If it is elsewhere, set {setting}"
     try:
-        url = target if uses_public_url else _local_url(target)
-        missed = [name for name in services if not _reaches(url, name, is_public=uses_public_url)]
+        url = target.address if target.is_public else _local_url(target.address)
+        missed = [name for name in services if not _reaches(url, name, is_public=target.is_public)]
     except requests.exceptions.SSLError as error:
         raise click.ClickException(
-            f"TLS fails at {target}. Check that its certificate is valid for this name. "
+            f"TLS fails at {target.address}. Check that its certificate is valid for this name. "
             "For a private certificate authority, set REQUESTS_CA_BUNDLE to its certificate"
         ) from error
     except OSError as error:
@@ -48,14 +62,11 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
                 f"does not answer. Run: {start_command('gateway')}. If it is running already, "
                 "run: docker compose restart gateway"
             ) from error
-        raise click.ClickException(
-            f"no answer at {target}. {REMEDY}. If it is elsewhere, set {setting}"
-        ) from error
+        raise click.ClickException(f"no answer at {target.address}. {advice}") from error
     if missed:
         paths = ", ".join(f"/{name}/" for name in missed)
-        raise click.ClickException(
-            f"{url} does not pass on {paths}. {REMEDY}. If it is elsewhere, set {setting}"
-        )
+        raise click.ClickException(f"{url} does not pass on {paths}. {advice}")
+    public_url = settings.public_base_url or ""
     if url.startswith("https:") and public_url.startswith("http:"):
         raise click.ClickException(f"{url} needs TLS. Begin SAMTAL_PUBLIC_URL with https://")
     return f"{url} reaches {', '.join(services)}"
@@ -108,31 +119,45 @@ def certificate_findings(settings: Config) -> Iterator[Finding]:
 
 def _check_certificate(name: str, address: tuple[str, int]) -> Finding:
     """Check that the certificate at `address` is for the host `name`, and not about to expire."""
+    served = _fetch_unverified_certificate(name, address)
+    certificate = x509.load_der_x509_certificate(served)
+    expiry = certificate.not_valid_after_utc
+    if _is_for_other_host(served, name, address):
+        problem = f"is not for {name}"
+    elif _expires_soon(certificate):
+        problem = f"{'expired' if expiry < clock.now() else 'expires'} on {expiry:%Y-%m-%d}"
+    else:
+        return Finding(True, "certificate", f"is valid until {expiry:%Y-%m-%d}", time=expiry)
+    text = f"{problem}. Install a new one: see docs/operating/install.md"
+    return Finding(False, "certificate", text, time=expiry)
+
+
+def _fetch_unverified_certificate(name: str, address: tuple[str, int]) -> bytes:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
-    served = _shake_hands(context, name, address)
-    certificate = x509.load_der_x509_certificate(served)
-    expiry = certificate.not_valid_after_utc
-    # Automatic renewal begins when a third of the lifetime is left, so complain only when half of
-    # that has passed too. A 6-day certificate thus gets a margin of 1 day, and not of 14.
-    margin = min(EXPIRY_MARGIN, (expiry - certificate.not_valid_before_utc) / 6)
-    problem = None
-    if expiry - clock.now() < margin:
-        problem = f"{'expired' if expiry < clock.now() else 'expires'} on {expiry:%Y-%m-%d}"
-    # Connect again, now trusting this very certificate, so that OpenSSL checks only the host name.
+    return _shake_hands(context, name, address)
+
+
+def _is_for_other_host(served: bytes, name: str, address: tuple[str, int]) -> bool:
+    """Let OpenSSL compare the host name, by connecting again and trusting this very certificate."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=served)
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-    context.check_hostname = True
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # Trust it without its issuer.
     try:
         _shake_hands(context, name, address)
     except ssl.SSLCertVerificationError as error:
-        if error.verify_code in HOST_NAME_MISMATCH:
-            problem = f"is not for {name}"
-    if problem:
-        text = f"{problem}. Install a new one: see docs/operating/install.md"
-        return Finding(False, "certificate", text, time=expiry)
-    return Finding(True, "certificate", f"is valid until {expiry:%Y-%m-%d}", time=expiry)
+        return error.verify_code in HOST_NAME_MISMATCH
+    return False
+
+
+def _expires_soon(certificate: x509.Certificate) -> bool:
+    expiry = certificate.not_valid_after_utc
+    lifetime = expiry - certificate.not_valid_before_utc
+    # Automatic renewal begins when a third of the lifetime is left, so complain only when half of
+    # that has passed too. A 6-day certificate thus gets a margin of 1 day, and not of 14.
+    margin = min(EXPIRY_MARGIN, lifetime / 6)
+    return expiry - clock.now() < margin
 
 
 def _shake_hands(context: ssl.SSLContext, name: str, address: tuple[str, int]) -> bytes:

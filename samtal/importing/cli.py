@@ -10,7 +10,7 @@ carries out the latest.
 
 import sys
 from collections.abc import Collection
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 import click
@@ -57,7 +57,16 @@ OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding
 """Maps each kind of error in reading a file to the command-line option that fixes it."""
 
 
+class UnconfirmedChange(NamedTuple):
+    """A change in a file of members that is left out by answering `question` with "skip"."""
+
+    question: str
+    how_to_confirm: str
+
+
 class ImportCommands(click.Group):
+    """Turns an unreadable file's error into a message that names the option to use."""
+
     def invoke(self, ctx: click.Context) -> Any:
         try:
             return super().invoke(ctx)
@@ -114,20 +123,23 @@ def members(
     upload = Upload(client, is_fees_only=fees_only)
     answers = parse_answers(answer)
     if options.date_order:
-        answers = dict.fromkeys(("date_order", "short_date_order"), options.date_order) | answers
+        # --date-order answers both questions about dates, unless an --answer does.
+        answers = {
+            "date_order": options.date_order,
+            "short_date_order": options.date_order,
+        } | answers
     with open_rejects(options.rejects, options.file) as rejects:
         try:
             fields = _choose_fields(upload, code, options)
             preview, answers = _settle_questions(upload, fields, answers)
             findings = upload.findings()
             check_answers(findings, answers)
-            withheld = {}
-            if not _is_terminal():
-                withheld = _list_unconfirmed(client, findings, preview, answers, ended)
-            if withheld:
-                skips = dict.fromkeys(withheld, "skip")
+            unconfirmed = _list_unconfirmed(client, findings, preview, answers, ended)
+            if unconfirmed:
+                skips = {change.question: "skip" for change in unconfirmed}
                 preview = upload.preview(fields, answers | skips)
-            _print(describe_findings(upload.findings()) + list(withheld.values()))
+            _print(describe_findings(upload.findings()))  # Those of the latest preview.
+            _print([change.how_to_confirm for change in unconfirmed])
             is_complete = _check_coverage(preview, complete=complete, any_year=any_year)
             _confirm(upload.summarise(preview), preview, ended)
             result = upload.apply(preview["counts"]["ended"], is_complete=is_complete)
@@ -137,7 +149,7 @@ def members(
         if options.rejects:
             rejects.write(upload.download_rejected())
     _report(upload.summarise(result), options)
-    if withheld:
+    if unconfirmed:  # Tell a script that a part of the file was not applied.
         sys.exit(1)
 
 
@@ -151,7 +163,13 @@ def conversations(unit: str | None, **values: Any) -> None:
     code = _code_of_unit(client, unit, KINDS) if unit else None
     fields = types_of(schema_of(ConversationRequest))
     importer = Importer(
-        client, "campaign", "/conversations", fields, ("id",), options.date_order, unit=code
+        client,
+        "campaign",
+        "/conversations",
+        fields,
+        keys=("id",),
+        date_order=options.date_order,
+        unit=code,
     )
     _import(importer, "conversations", options)
 
@@ -171,7 +189,13 @@ def completions(session: UUID | None, on: str | None, **values: Any) -> None:
     keys = ("member_number", "member_id")
     fields = types_of(schema_of(SessionCompletionRequest)) | {"member_number": "string"}
     importer = Importer(
-        client, "training", "/completions", fields, keys, options.date_order, defaults
+        client,
+        "training",
+        "/completions",
+        fields,
+        keys=keys,
+        date_order=options.date_order,
+        defaults=defaults,
     )
     _import(importer, "completions", options)
 
@@ -218,26 +242,23 @@ def _list_unconfirmed(
     preview: Json,
     answers: dict[str, str],
     confirmed_departures: int | None,
-) -> dict[str, str]:
-    """Return the risky changes that no option has confirmed, and which a script must thus skip.
-
-    Each key is the question to answer with "skip". Its value tells the operator how to confirm.
-    """
-    unconfirmed = {}
+) -> list[UnconfirmedChange]:
+    """Return the risky changes that no option has confirmed, and which a script must thus skip."""
+    if _is_terminal():
+        return []  # The operator confirms the whole preview instead.
+    unconfirmed = []
     departures = preview["counts"]["ended"]
     # If the file ends many memberships, `_confirm` refuses the whole file instead.
     if departures and departures != confirmed_departures and not preview["ends_many"]:
-        unconfirmed["departures"] = (
-            f"No membership is ended. To end {departures}, confirm with --ended {departures}."
-        )
+        advice = f"No membership is ended. To end {departures}, confirm with --ended {departures}."
+        unconfirmed.append(UnconfirmedChange("departures", advice))
     adds_roles = any(
         finding["key"] == "roles" and finding["answer"] == "add" for finding in findings
     )
     # Without single sign-on, an added officer cannot sign in until somebody invites them.
     if adds_roles and "roles" not in answers and has_single_sign_on(client):
-        unconfirmed["roles"] = (
-            "Single sign-on would open the roles at once. Confirm with --answer roles=add."
-        )
+        advice = "Single sign-on would open the roles at once. Confirm with --answer roles=add."
+        unconfirmed.append(UnconfirmedChange("roles", advice))
     return unconfirmed
 
 

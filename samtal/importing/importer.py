@@ -23,6 +23,9 @@ from services.membership.importing.spreadsheets.tables import Row, Table
 
 BATCH_SIZE = 1000
 
+RecordKey = tuple[str, str]
+"""What identifies a row's record: the field to name in an error, and a value to compare."""
+
 Progress = Callable[[int], object]
 """A callback that receives the number of the last processed row."""
 
@@ -78,14 +81,18 @@ class Importer:
         return summary
 
     def _items(self, table: Table, columns: Columns) -> Iterator[Item]:
-        first_rows: dict[tuple[str, str], int] = {}
+        first_rows: dict[RecordKey, int] = {}
         for row in table.rows():
+            if row.problem:  # The file's reader could not make sense of the row.
+                yield Item(row, body={}, error=row.problem)
+                continue
             try:
-                body = {} if row.problem else self._body(row, columns)
+                body = self._body(row, columns)
                 check_not_repeated(first_rows, row.number, body)
-                yield Item(row, body, row.problem)
             except Invalid as error:
-                yield Item(row, {}, describe_errors(error.detail, error.errors))
+                yield Item(row, body={}, error=describe_errors(error.detail, error.errors))
+            else:
+                yield Item(row, body)
 
     def _body(self, row: Row, columns: Columns) -> dict[str, Any]:
         cells = {name: text for name, text in fields_of_row(row, columns).items() if text}
@@ -95,11 +102,16 @@ class Importer:
         if unit := body.get("unit", self.unit):
             body["unit"] = self._code_of_unit(unit)
         if "member_number" in body:
-            member_id = self._id_of_member(body.pop("member_number"))
-            body.setdefault("member_id", member_id)
-            if body["member_id"].lower() != member_id:
-                raise invalid("member_number", "Another member than `member_id` has this number.")
+            self._replace_member_number(body)
         return body
+
+    def _replace_member_number(self, body: dict[str, Any]) -> None:
+        """Replace the member number with the id that the API needs. If a row has both, compare."""
+        member_id = self._id_of_member(body.pop("member_number"))
+        if "member_id" not in body:
+            body["member_id"] = member_id
+        elif body["member_id"].lower() != member_id:
+            raise invalid("member_number", "Another member than `member_id` has this number.")
 
     def _code_of_unit(self, text: str) -> str:
         # The service validates plain municipality codes itself, so they work without membership.
@@ -144,9 +156,12 @@ def build_body(
     """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
     body = {}
     errors = {}
-    for name in filter(cells.get, cells):
+    for name, text in cells.items():
+        if not text:
+            continue
         try:
-            body[name] = convert(restore(name, cells[name]), types[name], date_order)
+            # `restore` undoes a spreadsheet's damage, such as a unit code's lost leading zero.
+            body[name] = convert(restore(name, text), types[name], date_order)
         except ValueError as error:
             errors[name] = [str(error)]
     if errors:
@@ -155,14 +170,30 @@ def build_body(
 
 
 def check_not_repeated(
-    first_rows: dict[tuple[str, str], int], number: int, body: Mapping[str, Any]
+    first_rows: dict[RecordKey, int], number: int, body: Mapping[str, Any]
 ) -> None:
-    """Raise Invalid if an earlier row has the same record, which the service would not report."""
-    identities = [("id", body["id"].lower())] if "id" in body else []
-    if "member_id" in body:
+    """Add row `number` to `first_rows`, or raise Invalid if an earlier row has the same record.
+
+    The service would take the second row for a retry of the first, and not report the mistake.
+    """
+    keys = _record_keys(body)
+    for key in keys:
+        if key in first_rows:
+            field_name, _ = key
+            raise invalid(
+                field_name, f"Row {first_rows[key]} has the same value. Keep one of them."
+            )
+    for key in keys:
+        first_rows[key] = number
+
+
+def _record_keys(body: Mapping[str, Any]) -> list[RecordKey]:
+    """Identify a record by its id. A completion is also identified by member, session and day."""
+    keys = []
+    if "id" in body:
+        keys.append(("id", body["id"].lower()))
+    is_completion = "member_id" in body
+    if is_completion:
         completion = (body["member_id"], body.get("session_id"), body.get("completed_on"))
-        identities.append(("member_id", str(completion).lower()))
-    for name, value in identities:
-        if first := first_rows.get((name, value)):
-            raise invalid(name, f"Row {first} has the same value. Keep one of them.")
-    first_rows |= dict.fromkeys(identities, number)
+        keys.append(("member_id", str(completion).lower()))
+    return keys

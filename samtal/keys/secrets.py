@@ -97,17 +97,19 @@ class Seed:
 class Logins:
     """Builds the URL, with its password, by which a user reaches PostgreSQL or RabbitMQ.
 
-    `database` and `broker_nodes` are written as host:port. `tls` is an external database's
-    `sslmode=…`, and `api` an external broker's management API. Both are empty for Samtal's own
-    containers. Whoever uses a database URL replaces `{service}` in it with a service's name.
+    Whoever uses a database URL replaces `{service}` in it with a service's name.
     """
 
     seed: Seed
     database: str
+    """PostgreSQL's host:port."""
     broker_nodes: Sequence[str]
+    """Each RabbitMQ node's host:port."""
     is_demo: bool = False
     tls: str = ""
+    """An external database's `sslmode=…`. Samtal's own container needs no such option."""
     api: SplitResult | None = None
+    """An external broker's management API. Samtal's own container has it on port 15672."""
 
     def database_url(self, role: str, options: str = "") -> str:
         login = f"{role}:{self.seed.password('database', role)}"
@@ -150,6 +152,7 @@ def command(
     """
     try:
         _refuse_obsolete(folder)
+        # Each `admin` is the URL of an external server's administrator, or None for a container.
         database_admin = _checked_database(file, folder, demo)
         broker_admin, broker_nodes = _checked_broker(file, folder, broker)
         keys, server_seed = _prepare_keys(file, folder, rotate)
@@ -165,12 +168,11 @@ def command(
         for container, files in files_by_container.items():
             _write_folder(folder / container, files)
         if broker_admin:
-            definitions = json.loads(files_by_container["rabbitmq"]["definitions.json"])
-            servers.call_broker(broker_admin, "POST", "definitions", definitions)
-            _write(_record_of(servers.BROKER_ADMIN, file), servers.address(broker_admin), 0o444)
+            _set_up_broker(broker_admin, files_by_container["rabbitmq"]["definitions.json"])
+            _record_server(servers.BROKER_ADMIN, broker_admin, file)
         if database_admin:
             _set_up_database(database_admin, server_seed, demo)
-            _write(_record_of(servers.DATABASE_ADMIN, file), logins.database, 0o444)
+            _record_server(servers.DATABASE_ADMIN, database_admin, file)
     except OSError as error:
         raise ConfigError(
             f"The secrets cannot be written to {file} and {folder} ({error.strerror}): "
@@ -195,14 +197,17 @@ def _refuse_obsolete(folder: Path) -> None:
 def _checked_database(file: Path, folder: Path, is_demo: bool) -> SplitResult | None:
     """Check the external database, and return its administrator's URL, or None if there is none."""
     admin = servers.read_admin(servers.DATABASE_ADMIN, ("postgresql", "postgres"), servers.ROLES)
-    is_new = _is_new_server(admin, _record_of(servers.DATABASE_ADMIN, file), folder)
+    recorded = _read_recorded_server(servers.DATABASE_ADMIN, file, folder)
     if admin is None:
+        _refuse_removed_setting(servers.DATABASE_ADMIN, recorded, file)
         return None
+    is_new = recorded != servers.address(admin)
     # Replace the URL's options. Providers often suggest `require`, which accepts any certificate.
     tls = NO_TLS if NO_TLS in admin.query else "sslmode=verify-full"
     admin = admin._replace(query=tls)
-    # A dry run: create the roles with throwaway passwords, and roll that back.
-    create_roles, *_ = _database_statements(Seed(token_urlsafe(32)), is_demo)
+    # A dry run of the first statement, which checks the server and creates the roles.
+    throwaway_seed = Seed(token_urlsafe(32))
+    create_roles = _database_statements(throwaway_seed, is_demo)[0]
     checks = [servers.REQUIRE_UNUSED, create_roles] if is_new else [create_roles]
     servers.execute(admin, ["BEGIN", *checks, "ROLLBACK"])
     return admin
@@ -214,12 +219,14 @@ def _checked_broker(
     """Check any external broker. Return its administrator's URL or None, and the nodes to use."""
     ours = (users.operator().name, *SERVICES)
     admin = servers.read_admin(servers.BROKER_ADMIN, ("https", "http"), ours)
-    is_new = _is_new_server(admin, _record_of(servers.BROKER_ADMIN, file), folder)
-    if admin:
-        port = 5671 if admin.scheme == "https" else 5672
-        nodes = nodes or (f"{admin.hostname}:{port}",)
-        servers.check_broker(admin, nodes, is_new=is_new)
-    return admin, nodes or ("rabbitmq:5672",)
+    recorded = _read_recorded_server(servers.BROKER_ADMIN, file, folder)
+    if admin is None:
+        _refuse_removed_setting(servers.BROKER_ADMIN, recorded, file)
+        return None, nodes or ("rabbitmq:5672",)
+    port = 5671 if admin.scheme == "https" else 5672
+    nodes = nodes or (f"{admin.hostname}:{port}",)
+    servers.check_broker(admin, nodes, is_new=recorded != servers.address(admin))
+    return admin, nodes
 
 
 def _record_of(setting: str, key_file: Path) -> Path:
@@ -230,19 +237,31 @@ def _record_of(setting: str, key_file: Path) -> Path:
     return key_file.with_name(setting)
 
 
-def _is_new_server(admin: SplitResult | None, record: Path, folder: Path) -> bool:
-    """Whether this installation has yet to set up the server that `admin` names.
+def _record_server(setting: str, admin: SplitResult, key_file: Path) -> None:
+    _write(_record_of(setting, key_file), servers.address(admin), 0o444)
 
-    Raises ConfigError if an external server is recorded, but its setting has been removed.
-    """
-    if not (record.exists() and (folder / SERVER_SECRET_FILE).exists()):
-        return True
-    if not admin:
+
+def _read_recorded_server(setting: str, key_file: Path, folder: Path) -> str | None:
+    """Return the host:port of the external server that this installation has set up, if any."""
+    record = _record_of(setting, key_file)
+    # Without a server secret, the installation is new, and the record is from an earlier one.
+    if record.exists() and (folder / SERVER_SECRET_FILE).exists():
+        return record.read_text("utf-8").strip()
+    return None
+
+
+def _refuse_removed_setting(setting: str, recorded: str | None, key_file: Path) -> None:
+    """Raise ConfigError if `setting`, which is now missing, used to name an external server."""
+    if recorded is not None:
+        record = _record_of(setting, key_file)
         raise ConfigError(
-            f"{record.name} is missing, so Samtal would use a server with outdated data or none. "
+            f"{setting} is missing, so Samtal would use a server with outdated data or none. "
             f"Set it again, or delete {record} if you mean to leave the external server."
         )
-    return record.read_text("utf-8").strip() != servers.address(admin)
+
+
+def _set_up_broker(admin: SplitResult, definitions: str) -> None:
+    servers.call_broker(admin, "POST", "definitions", json.loads(definitions))
 
 
 def _set_up_database(admin: SplitResult, seed: Seed, is_demo: bool) -> None:

@@ -94,7 +94,7 @@ class WatcherJob:
         self._due_at = 0.0
         self._retry_seconds = 0.0
         self.failures: list[Finding] = []
-        """The error of the job's last attempt as a one-item list, or empty if it did not fail."""
+        """The findings to report: the error of the job's last attempt, if that failed."""
 
     def start_if_due(self) -> None:
         is_running = self._thread is not None and self._thread.is_alive()
@@ -114,6 +114,27 @@ class WatcherJob:
         self._due_at = time.monotonic() + max(self._pause_seconds, self._retry_seconds)
 
 
+class DetailedChecks:
+    """The doctor's slower checks, whose findings are reused for several rounds."""
+
+    def __init__(self) -> None:
+        self.findings: list[Finding] = []
+        self._due_at = time.monotonic()
+
+    @property
+    def are_due(self) -> bool:
+        return time.monotonic() >= self._due_at
+
+    def run(self, doctor_run: DoctorRun) -> None:
+        self.findings = list(doctor_run.check_details())
+        self._due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
+
+    def forget(self) -> None:
+        """Drop the findings, which an outage has made outdated, and make the checks due."""
+        self.findings = []
+        self._due_at = time.monotonic()
+
+
 class Watcher:
     def __init__(self, settings: Config, folder: Path | None) -> None:
         self._settings = settings
@@ -127,10 +148,9 @@ class Watcher:
             back_up = partial(back_up_if_due, settings, folder)
             self._backup = WatcherJob(NIGHTLY_BACKUP, "backup", back_up)
         self._verification = WatcherJob(VERIFICATION, "services", partial(verify_if_due, settings))
-        self._details: list[Finding] = []
-        """The result of the latest detailed checks, which is reused until they are due again."""
-        self._details_due_at = time.monotonic()
+        self._details = DetailedChecks()
         self._has_worked = False
+        """Whether Samtal has been seen working, after which a failure is no longer a slow start."""
         self._start_deadline = time.monotonic() + START_SECONDS
 
     def run_round(self) -> None:
@@ -156,33 +176,38 @@ class Watcher:
         doctor_run = DoctorRun(self._settings)
         findings = doctor_run.check_essentials()
         if doctor_run.essentials_work:
-            has_new_details = self._refresh_details(doctor_run)
+            self._check_details_and_counters(doctor_run)
             self._has_worked = True
-            # The verification starts with the detailed checks, but a retry does not wait for them.
-            if has_new_details or self._verification.failures:
-                self._verification.start_if_due()
             findings += self._verification.failures
         else:
-            # The details are outdated, and are checked again as soon as Samtal works.
-            self._details = []
-            self._details_due_at = time.monotonic()
+            self._details.forget()
+        findings += self._renew_certificate(findings)
+        findings += self._back_up(findings)
+        return findings + self._details.findings + self._mail.failures
+
+    def _check_details_and_counters(self, doctor_run: DoctorRun) -> None:
+        """Run the detailed checks if they are due, and start the job that verifies the counters."""
+        # The notifier mails a change that it sees twice, so it must not get a reused result.
+        if self._details.are_due or self._notifier.has_unreported_change:
+            self._details.run(doctor_run)
+            self._verification.start_if_due()
+        elif self._verification.failures:  # A retry does not wait for the detailed checks.
+            self._verification.start_if_due()
+
+    def _renew_certificate(self, findings: Sequence[Finding]) -> list[Finding]:
+        """Start the renewal if it is due, and return the failures to report."""
         self._renewal.start_if_due()
         # A failed renewal is retried for days, so report it only once the certificate check fails.
         if state_of("certificate", findings) == "failing":
-            findings += self._renewal.failures
-        if self._backup and state_of("database", findings) != "failing":
-            self._backup.start_if_due()
-            findings += self._backup.failures
-        return findings + self._details + self._mail.failures
+            return self._renewal.failures
+        return []
 
-    def _refresh_details(self, doctor_run: DoctorRun) -> bool:
-        """Run the detailed checks if they are due, and return whether they ran."""
-        # A change must be confirmed by new checks, and not by the reused result.
-        is_due = time.monotonic() >= self._details_due_at or self._notifier.has_unreported_change
-        if is_due:
-            self._details = list(doctor_run.check_details())
-            self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
-        return is_due
+    def _back_up(self, findings: Sequence[Finding]) -> list[Finding]:
+        """Start a backup if it is due and the database works, and return the failures to report."""
+        if self._backup is None or state_of("database", findings) == "failing":
+            return []
+        self._backup.start_if_due()
+        return self._backup.failures
 
 
 class Notifier:

@@ -67,7 +67,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import restore_consent, snapshot_consent
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
-from services.membership.welcome.onboarding import return_journey
+from services.membership.welcome.onboarding_events import return_journey
 
 
 def void_merge(

@@ -86,7 +86,7 @@ from services.membership.roles.willingness import (
 )
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
 from services.membership.welcome.mentorships import Mentorship, reassign_mentorships
-from services.membership.welcome.onboarding import merge_journeys
+from services.membership.welcome.onboarding_events import merge_journeys
 
 REFERENCES = {
     "held_roles": HeldRole.member_id,

@@ -39,15 +39,14 @@ from services.membership.welcome.calls import (
     void_call,
 )
 from services.membership.welcome.mentorships import Mentorship
-from services.membership.welcome.onboarding import (
+from services.membership.welcome.onboarding import JourneyResponse, describe_journey
+from services.membership.welcome.onboarding_events import (
     AttendedData,
     CompletedData,
-    JourneyResponse,
     ObligationData,
     apply_attendance,
     apply_completions,
     apply_obligations,
-    describe_journey,
 )
 from services.membership.welcome.people_to_call import FoundPeople, PersonToCall, describe_people
 from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path

@@ -1,33 +1,26 @@
-"""Tracks a new member's onboarding: welcome call, courses, first activity and voluntary task.
+"""Describes a new member's onboarding: welcome call, courses, first activity and voluntary task.
 
-The API calls this progress a "journey". Calls and tasks are in this service's own tables, but
-courses and attendance belong to other services, whose events keep three tables here current:
+The API calls this progress a "journey". Calls and tasks are in this service's own tables. Courses
+and attendance belong to other services, so `onboarding_events.py` copies them into three tables:
 
-- `OwedTraining` copies the training service's obligations, such as "offer Anna member education by
-  1 September". `ObligationData` is an obligation in an event, and `Obligation` is one in memory.
-- `CompletedTraining` counts each member's completed courses, and attended activities, per day.
+- `OwedTraining` has the party's obligations, such as "offer Anna member education by 1 September".
+- `CompletedTraining` counts each member's completed courses, and also attended activities, per day.
 - `Journey` has one row per member, with the earliest dates in those two tables.
-
-The counts are needed because events can be voided. For example, Anna attends activities on 3 May
-and 10 May, so her first activity is on 3 May. Voiding that attendance makes the day's count zero,
-and her first activity is then on 10 May.
 """
 
-from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import asdict, dataclass
 from datetime import date
-from typing import Annotated, Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select, update
+from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, increment_all, upsert_all
-from infra.events.event import Event
+from infra.database import Base
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
-from infra.validation.fields import Text, UnitCode, Version
+from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
@@ -53,22 +46,6 @@ NO_DUE_DAY = date(9999, 12, 31)
 
 SECONDS_PER_MONTH = 2_629_800
 """An average month. Both SQLite and PostgreSQL can compare dates as seconds."""
-
-
-class Obligation(NamedTuple):
-    """Training that the party must offer a member, as reported by the training service."""
-
-    member_id: UUID
-    kind: str
-    obligation_id: UUID
-    opened_on: date
-    version: int
-    due_on: date | None
-    offered_on: date | None
-
-    def order(self) -> tuple[date, str, int]:
-        """Return a sort key that is greater for newer obligations of the same kind."""
-        return self.opened_on, str(self.obligation_id), self.version
 
 
 class Journey(Base):
@@ -100,11 +77,28 @@ class OwedTraining(Base):
     offered_on: Mapped[date | None]
 
 
+class Obligation(NamedTuple):
+    """The values of an `OwedTraining` row, for comparing with an event before storing it."""
+
+    member_id: UUID
+    kind: str
+    obligation_id: UUID
+    opened_on: date
+    version: int
+    due_on: date | None
+    offered_on: date | None
+
+    def order(self) -> tuple[date, str, int]:
+        """Return a sort key that is greater for newer obligations of the same kind."""
+        return self.opened_on, str(self.obligation_id), self.version
+
+
 class CompletedTraining(Base):
     """The number of course completions per member, course kind and day.
 
     Attendance at activities has the kind "activity". Voided completions are subtracted.
-    `recorded_for` is the member whom the events named. A merge changes only `member_id`.
+    `recorded_for` is the member whom the events named. A merge changes only `member_id`, so that
+    undoing the merge can give the rows back.
     """
 
     __tablename__ = "journey_completion"
@@ -149,35 +143,6 @@ def unknown_past_condition() -> ColumnElement[bool]:
     seconds_as_member = extract("epoch", entered_on) - extract("epoch", Member.joined_on)
     long_before_condition = seconds_as_member > NEW_MEMBER_MONTHS * SECONDS_PER_MONTH
     return (Member.joined_precision == "unknown") | (imported_condition & long_before_condition)
-
-
-@dataclass(frozen=True, kw_only=True)
-class CourseData:
-    unit: UnitCode
-    kind: Annotated[str, Text(1, 40)]
-    completed_on: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class ObligationData:
-    obligation_id: UUID
-    member_id: UUID
-    kind: Annotated[str, Text(1, 40)]
-    opened_on: date
-    version: Version
-    due_on: date | None = None
-    offered_on: date | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class CompletedData(CourseData):
-    member_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class AttendedData:
-    member_id: UUID
-    held_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -263,19 +228,6 @@ def owed_training(
     return {(row.member_id, row.kind): Obligation(*row) for row in rows}
 
 
-def first_completions(session: Session, members: Collection[UUID], kind: str) -> dict[UUID, date]:
-    """Return the day on which each member first completed a course of this kind."""
-    if not members:
-        return {}
-    query = (
-        select(CompletedTraining.member_id, func.min(CompletedTraining.completed_on))
-        .where(CompletedTraining.member_id.in_(members), CompletedTraining.kind == kind)
-        .where(CompletedTraining.count > 0)
-        .group_by(CompletedTraining.member_id)
-    )
-    return dict(session.execute(query).all())
-
-
 def _welcome_call(session: Session, member: Member) -> WelcomeCall:
     calls = calls_since_joining(session, member)
     talks = [call for call in calls if call.answer in TALKED_ANSWERS]
@@ -298,124 +250,6 @@ def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | 
     return step if kind in PROGRAMME.obligations and has_any_date else None
 
 
-def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
-    """Copy the obligations that the training service has opened, met or reopened."""
-    obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
-    removed = _removed_members(session, {obligation.member_id for obligation in obligations})
-    store_owed_training(
-        session, [obligation for obligation in obligations if obligation.member_id not in removed]
-    )
-
-
-def apply_completions(
-    session: Session, events: Sequence[Event[CompletedData]], change: int = 1
-) -> None:
-    """Count course completions by day, and store each member's first completion.
-
-    Pass `change=-1` to undo completions. Events about a merged member count for the survivor.
-    """
-    completions = [event.data for event in events if event.data.kind in STEPS]
-    current_ids = _current_ids(session, {completion.member_id for completion in completions})
-    counts = Counter(
-        (completion.member_id, completion.kind, completion.completed_on)
-        for completion in completions
-    )
-    _count_completions(session, counts, current_ids, change)
-
-
-def _count_completions(
-    session: Session,
-    counts: Mapping[tuple[UUID, str, date], int],
-    current_ids: Mapping[UUID, UUID],
-    change: int,
-) -> None:
-    """Add `change` times each count, and then recompute the members' first days.
-
-    `counts` is keyed by the member id in the events, the kind and the day. `current_ids` maps that
-    id to the member who remains after any merges.
-    """
-    removed = _removed_members(session, set(current_ids.values()))
-    rows: list[dict[str, Any]] = []
-    for (recorded_for, kind, day), count in counts.items():
-        member_id = current_ids.get(recorded_for, recorded_for)
-        if member_id not in removed:
-            ids = {"member_id": member_id, "recorded_for": recorded_for}
-            rows.append({**ids, "kind": kind, "completed_on": day, "count": count * change})
-    _lock_journeys(session, {row["member_id"] for row in rows})
-    increment_all(session, CompletedTraining, rows, "count")
-    for kind in COMPLETION_COLUMNS:
-        members = {row["member_id"] for row in rows if row["kind"] == kind}
-        _store_first_days(session, members, kind)
-
-
-def _store_first_days(session: Session, members: Collection[UUID], kind: str) -> None:
-    column = COMPLETION_COLUMNS[kind].key
-    days = first_completions(session, members, kind)
-    first_days = [{"member_id": member_id, column: days.get(member_id)} for member_id in members]
-    upsert_all(session, Journey, first_days, overwrite=[column])
-
-
-def apply_attendance(
-    session: Session, events: Sequence[Event[AttendedData]], change: int = 1
-) -> None:
-    """Count attendance by day, and store the day of each member's first activity.
-
-    Pass `change=-1` to undo attendance. Unknown member ids are skipped. Events about a merged
-    member count for the surviving member.
-    """
-    current_ids = _current_ids(session, {event.data.member_id for event in events})
-    counts = Counter(
-        (event.data.member_id, ACTIVITY, event.data.held_on)
-        for event in events
-        if event.data.member_id in current_ids
-    )
-    _count_completions(session, counts, current_ids, change)
-
-
-def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Map member ids to their ids after merges, and block further merges until the commit."""
-    query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
-    # FOR KEY SHARE is the weakest row lock. A merge, which locks FOR UPDATE, must wait for it.
-    rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
-    targets = {row.merged_into for row in rows if row.merged_into}
-    survivors = _current_ids(session, targets) if targets else {}
-    return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
-
-
-def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
-    """Store each member's latest training obligation of each kind.
-
-    Events can arrive out of order, so an obligation replaces only an older one. This also updates
-    the member's next deadline for a training offer.
-    """
-    members = {obligation.member_id for obligation in obligations}
-    _lock_journeys(session, members)
-    owed = owed_training(session, members)
-    changed = {}
-    for obligation in obligations:
-        key = (obligation.member_id, obligation.kind)
-        if key not in owed or obligation.order() > owed[key].order():
-            owed[key] = obligation
-            changed[key] = obligation
-    rows = [obligation._asdict() for obligation in changed.values()]
-    columns = [name for name in Obligation._fields if name not in ("member_id", "kind")]
-    upsert_all(session, OwedTraining, rows, overwrite=columns)
-    _store_next_deadlines(session, owed.values())
-
-
-def _store_next_deadlines(session: Session, obligations: Collection[Obligation]) -> None:
-    """Store each member's earliest deadline for an offer, or None if every offer has been made."""
-    deadlines: dict[UUID, list[date]] = {obligation.member_id: [] for obligation in obligations}
-    for obligation in obligations:
-        if obligation.offered_on is None and obligation.due_on is not None:
-            deadlines[obligation.member_id].append(obligation.due_on)
-    rows = [
-        {"member_id": member_id, "next_due_on": min(days, default=None)}
-        for member_id, days in deadlines.items()
-    ]
-    upsert_all(session, Journey, rows, overwrite=["next_due_on"])
-
-
 def export_journey(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     steps = asdict(journey_steps(session, [member_id])[member_id])
     return [steps] if any(steps.values()) else []
@@ -432,47 +266,3 @@ def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> N
         OwedTraining.opened_on == opened_on
     )
     session.execute(delete(OwedTraining).where(same_membership_condition))
-
-
-def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Merge one member's onboarding progress into another's.
-
-    The earliest completion dates are kept. Training that is owed to the duplicate is dropped,
-    because the training service cancels it and credits any offers to the remaining member.
-    """
-    _move_completions(session, from_id, into_id)
-    erase_journey(session, from_id)
-
-
-def return_journey(
-    session: Session, member_id: UUID, into_id: UUID, own_ids: Collection[UUID]
-) -> None:
-    """Undo a merge's move of courses and attendance, from the survivor `into_id` to `member_id`.
-
-    `own_ids` has `member_id`, and the ids of the duplicates that remain merged into that member.
-    """
-    _move_completions(session, into_id, member_id, CompletedTraining.recorded_for.in_(own_ids))
-
-
-def _move_completions(
-    session: Session, from_id: UUID, to_id: UUID, *conditions: ColumnElement[bool]
-) -> None:
-    moved = update(CompletedTraining).where(CompletedTraining.member_id == from_id, *conditions)
-    kinds = session.scalars(moved.values(member_id=to_id).returning(CompletedTraining.kind)).all()
-    for kind in sorted(set(kinds)):
-        _store_first_days(session, [from_id, to_id], kind)
-
-
-def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
-    """Lock the members' onboarding progress rows until the commit, creating any missing rows."""
-    rows = [{"member_id": member} for member in members]
-    # Overwriting the key with itself changes nothing, but locks an existing row.
-    upsert_all(session, Journey, rows, overwrite=["member_id"])
-
-
-def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:
-    """Return the ids of the erased or merged members, so their events can be skipped."""
-    if not members:
-        return set()
-    removed_condition = Member.status.in_(("erased", "merged"))
-    return set(session.scalars(select(Member.id).where(Member.id.in_(members), removed_condition)))

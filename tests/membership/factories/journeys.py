@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 
 from infra.database import Database
 from infra.events.event import Event
-from services.membership.welcome.onboarding import (
+from services.membership.welcome.onboarding_events import (
     CompletedData,
     ObligationData,
     apply_completions,

@@ -28,7 +28,7 @@ from services.membership.organisation.support import (
 from services.membership.roles.held_roles import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
-from services.membership.welcome.onboarding import CompletedData
+from services.membership.welcome.onboarding_events import CompletedData
 from tests.conftest import System
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import STARTED, create_role, role_request

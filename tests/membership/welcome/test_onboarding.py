@@ -14,14 +14,16 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.merges import merge_members
 from services.membership.welcome.onboarding import (
-    AttendedData,
     Journey,
     OwedTraining,
-    apply_attendance,
     describe_journey,
     erase_journey,
     export_journey,
     journey_steps,
+)
+from services.membership.welcome.onboarding_events import (
+    AttendedData,
+    apply_attendance,
     merge_journeys,
 )
 from tests.membership.factories.changes import Changes

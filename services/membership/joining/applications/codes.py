@@ -10,7 +10,6 @@ form for Lund. A link confirms only the form that it names, after a preview of t
 """
 
 from datetime import timedelta
-from enum import Enum, auto
 from uuid import UUID
 
 from sqlalchemy import select, update
@@ -42,28 +41,6 @@ _MAILED_CONDITION = Application.mailbox_index.is_not(None)
 AWAITING_CODE_CONDITION = (Application.status == "unconfirmed") & _MAILED_CONDITION
 
 
-class BrowserForm(Enum):
-    """The state of the form that was sent from the browser in which a code is entered."""
-
-    AWAITS_CODE = auto()
-    ALREADY_CONFIRMED = auto()
-    CANNOT_BE_CONFIRMED = auto()
-
-
-def _state_of(form: Application, linked_id: UUID | None, email_index: bytes) -> BrowserForm:
-    is_link_to_other_form = linked_id is not None and linked_id != form.id
-    # A repeated confirmation needs no valid code, and its response has the form's status. That
-    # status can show whether the applicant was a member already. Somebody who found a proof on a
-    # shared device must not learn that, so the result of such a form is only told by mail.
-    if form.used_proof or is_link_to_other_form:
-        return BrowserForm.CANNOT_BE_CONFIRMED
-    if form.status != "unconfirmed":
-        return BrowserForm.ALREADY_CONFIRMED
-    if form.email_index != email_index:
-        return BrowserForm.CANNOT_BE_CONFIRMED
-    return BrowserForm.AWAITS_CODE
-
-
 def try_joining_code(
     session: Session, vault: Vault, request: ConfirmationRequest
 ) -> AcceptedCode | None:
@@ -75,11 +52,13 @@ def try_joining_code(
     same_browser_condition = Application.token_digest == digest(request.token)
     browser_form = session.scalar(select(Application).where(same_browser_condition))
     if browser_form:
-        state = _state_of(browser_form, request.form_id, email_index)
-        if state is BrowserForm.CANNOT_BE_CONFIRMED:
+        if not _may_answer_for(browser_form, request):
             return None
-        if state is BrowserForm.ALREADY_CONFIRMED:
+        if browser_form.status != "unconfirmed":
+            # The request is a repeat, which needs no valid code.
             return AcceptedCode.repeated(browser_form.id)
+        if browser_form.email_index != email_index:
+            return None
     awaiting_condition = AWAITING_CODE_CONDITION & (Application.email_index == email_index)
     if request.form_id:
         form_with_code = try_link(
@@ -101,12 +80,24 @@ def try_joining_code(
         )
     if form_with_code is None:
         return None
+    # In the example above, `browser_form` is Eva's, and `form_with_code` may be the stranger's.
     form = browser_form or form_with_code
     name = details_of(vault, form)["name"]
     # The two forms can spell the e-mail address differently, such as Eva@ and eva@. The proof is
     # for the spelling to which the code was mailed.
     email = details_of(vault, form_with_code)["email"]
     return AcceptedCode(form.id, create_proof(vault, name, email))
+
+
+def _may_answer_for(browser_form: Application, request: ConfirmationRequest) -> bool:
+    """Return whether the response to this request may be about the form that the browser sent."""
+    # A form that a proof has confirmed gets its result only by mail. Otherwise, whoever found Eva's
+    # proof on a shared device could join in her name, and then ask here for the form's status,
+    # which can show that she was a member already.
+    if browser_form.used_proof:
+        return False
+    is_link_to_other_form = request.form_id not in (None, browser_form.id)
+    return not is_link_to_other_form
 
 
 def preview_form(

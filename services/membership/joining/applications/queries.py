@@ -1,7 +1,6 @@
 """Reads applications for the mail service, for registrars and for a person's data export."""
 
 from collections.abc import Mapping
-from enum import Enum, auto
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -31,50 +30,27 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 
-class MailKind(Enum):
-    """Why an applicant is mailed."""
-
-    CODE = auto()
-    """The form awaits its code. Somebody who is a member already is told that instead."""
-    RESULT = auto()
-    """The form was confirmed by a proof instead of a code.
-
-    A proof can be left on a shared device, so the page does not show the result. The mail says
-    that the applicant was a member already, or must wait for a registrar.
-    """
-    DECLINED = auto()
-    """A registrar has declined the application."""
-
-
-def _mail_kind(session: Session, application: Application) -> MailKind:
-    """Return the mail that an application needs now. Raises NotFound if it needs none."""
+def _needs_mail(session: Session, application: Application) -> bool:
     if application.status == "unconfirmed":
         # A code is open until it expires, or has been guessed at too often.
         code_is_open = select(Application.open_condition()).where(Application.id == application.id)
-        if session.scalar(code_is_open):
-            return MailKind.CODE
-    elif application.used_proof:
-        return MailKind.RESULT
-    elif application.status == "declined":
-        return MailKind.DECLINED
-    raise NotFound("The application needs no mail any more.")
+        return bool(session.scalar(code_is_open))
+    return application.used_proof or application.status == "declined"
 
 
 def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> SpecialMail:
-    """Return an applicant's e-mail address, and their confirmation code or their form's result.
+    """Return what the mail service needs in order to mail an applicant.
 
-    The mail service decides about a joining mail by the first of these that fits:
+    An applicant is mailed in three cases:
 
-    - `has_joined`: this form has made them a member, so the mail is dropped.
-    - `code` is set: enter this code.
-    - `is_waiting`: a registrar will decide.
-    - Otherwise: you were a member already.
-
-    `is_shared` means that the register has the e-mail address under another name. The mail about
-    a declined application has its own text, and needs only the recipient.
+    - The form awaits its code. They get the code or, if they are a member already, are told so.
+    - A proof has confirmed the form. It may have been left on a shared device, so only the mail
+      tells whether the applicant was a member already, or must wait for a registrar.
+    - A registrar has declined the application. That mail needs only the recipient.
     """
     application = get_row(session, Application, application_id)
-    kind = _mail_kind(session, application)
+    if not _needs_mail(session, application):
+        raise NotFound("The application needs no mail any more.")
     details = details_of(vault, application)
     known = find_member(session, tree, vault, application, caller_unit())
     relation = known.relation if known else None
@@ -87,14 +63,16 @@ def mail_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) ->
         address_id=application.id,
         language=details["language"],
     )
-    has_code = kind is MailKind.CODE and relation != "member"
+    is_unconfirmed = application.status == "unconfirmed"
+    has_code = is_unconfirmed and relation != "member"
     return SpecialMail(
         recipient=recipient,
         code=application.code(vault.index) if has_code else None,
+        # The register has the e-mail address under another name.
         is_shared=relation == "same_address",
-        # A new member gets the id of their application.
+        # A new member has the id of their application, and gets a welcome instead of this mail.
         has_joined=session.get(Member, application.id) is not None,
-        is_waiting=kind is MailKind.RESULT and application.status != "joined",
+        is_waiting=application.used_proof and application.status not in ("unconfirmed", "joined"),
     )
 
 

@@ -15,7 +15,7 @@ again. Every mail has the signer's `link_token`, with which they can see or with
 import secrets
 from uuid import UUID
 
-from sqlalchemy import delete, func, select
+from sqlalchemy import and_, delete, func, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
@@ -78,10 +78,12 @@ def sign_petition(
     """
     has_proof = is_valid_proof(vault, request.proof, request.email)
     if has_proof:
+        # `confirm_form` needs this lock, which must be taken before the petition's.
         lock_identities(session)
     created = _store_form(session, tree, vault, request, client)
     form = created.value
-    if created.is_new and form.is_mailed:
+    is_within_mail_limit = form.is_mailed
+    if created.is_new and is_within_mail_limit:
         if has_proof:
             form = confirm_form(session, tree, vault, form.id, request.token)
         _mail_code_or_receipt(session, form)
@@ -187,9 +189,10 @@ def try_signature_code(
     if form_with_code is None:
         return None
     form = browser_form or form_with_code
-    if form_with_code.signer_index != form.signer_index:
-        # A code must work only once. `confirm_form` ends Eva's codes by deleting her other forms,
-        # but Bo's form remains, so end its code by using up its attempts.
+    is_other_signers_code = form_with_code.signer_index != form.signer_index
+    if is_other_signers_code:
+        # A code must work only once. `confirm_form` will delete Eva's forms with their codes, but
+        # not Bo's, so his code is invalidated here, by using up its attempts.
         form_with_code.attempts = MAX_ATTEMPTS
     name = vault.decrypt_as(SignerData, form.personal)["name"]
     # The proof is for the exact spelling of the e-mail address to which the code was mailed.
@@ -203,7 +206,7 @@ def _find_form_with_code(
     """Return the form for which the request's code was mailed, or None if the code is wrong."""
     linked_id = request.form_id
     code = request.code
-    if linked_id:
+    if linked_id:  # The signer followed the link in the mail.
         if browser_form and browser_form.id != linked_id:
             return None
         return try_link(
@@ -211,10 +214,11 @@ def _find_form_with_code(
         )
     if browser_form is None:
         return None
-    awaiting_condition = AWAITING_CODE_CONDITION & (
-        Signature.petition_id == browser_form.petition_id
+    awaiting_condition = and_(
+        AWAITING_CODE_CONDITION,
+        Signature.petition_id == browser_form.petition_id,
+        Signature.email_index == browser_form.email_index,
     )
-    awaiting_condition &= Signature.email_index == browser_form.email_index
     own_form_condition = Signature.id == browser_form.id
     return try_code(
         session,
@@ -263,23 +267,21 @@ def confirm_form(
     if signature is None:
         _turn_into_signature(session, petition, form)
         signature = form
-    # From now on, only the confirming browser's token finds the signature. A stranger may have sent
-    # the form in Eva's name, and must not learn from the old token that she followed the link.
+    # Replace the token of the browser that sent the form. If a stranger sent it in Eva's name, and
+    # she followed the link, the stranger's token would otherwise show that she has signed.
     signature.token_digest = digest(token)
     signature.email_index = form.email_index
     signature.personal = vault.encrypt(details)
     session.flush()
     session.execute(delete(Signature).where(same_signer_condition, ~SIGNED_CONDITION))
     if details["may_contact"]:
-        name = details["name"]
-        email = details["email"]
         register_confirmed_prospect(
             session,
             tree,
             vault,
             unit=petition.unit,
-            name=name,
-            email=email,
+            name=details["name"],
+            email=details["email"],
             via=via,
             notice_version=details["notice_version"],
             language=details["language"],

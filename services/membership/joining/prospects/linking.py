@@ -43,23 +43,23 @@ def lock_prospects(
     session: Session, ids: set[UUID | None], can_access: UnitAccessCheck
 ) -> ClaimedProspects:
     """Lock the prospects with these ids, and return those that the caller may access."""
-    # A new member inherits the mail choices that are stored under their prospect's id. Clients
-    # choose prospects' ids, so they could take Anna's choices by giving a prospect her member id.
-    # A prospect who has joined may have kept their id as a member, and must still be found.
+    # Ignore a prospect who has a member's id. A client could register a prospect with Anna's member
+    # id, and a new member who named that prospect would then inherit Anna's mail choices.
+    borrowed_id_condition = exists().where(Member.id == Prospect.id)
+    # The exception is a prospect who has joined, and may rightly have kept their id as a member.
     has_joined_condition = Prospect.joined_on.is_not(None)
-    members_id_condition = exists().where(Member.id == Prospect.id)
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on).where(
         Prospect.id.in_(ids - {None}),
         Prospect.status != WITHDRAWN,
-        has_joined_condition | ~members_id_condition,
+        has_joined_condition | ~borrowed_id_condition,
     )
     claimed: ClaimedProspects = {}
     # Lock in id order, to avoid a deadlock between two batches.
     for prospect in session.execute(query.order_by(Prospect.id).with_for_update()):
         if not can_access(prospect.unit):
             continue
-        # Erasing a member clears `member_id`. The prospect must still count as claimed, so its own
-        # id stands in for the member's.
+        # If Eva joined and was later erased, her prospect has lost its `member_id`. None would make
+        # the prospect free for another member to claim, so its own id is used as a placeholder.
         is_member_erased = prospect.joined_on is not None and prospect.member_id is None
         claimed[prospect.id] = prospect.id if is_member_erased else prospect.member_id
     return claimed

@@ -2,13 +2,6 @@
 
 A prospect starts as `registered`, is `asked` after the first call, and ends as `joined` or
 `declined`. Erasing a prospect clears the personal data, but keeps the row for the statistics.
-
-Two different things are called confirmed here:
-
-- `Prospect.confirmed`: a prospect from the interest form was also registered in another way, by an
-  officer or by a petition signature with a mailed code. Withdrawing the form then keeps them.
-- `InterestToken.confirmed_at`: the person followed the mailed link that confirms their wish for
-  mailings. That allows mailings, and changes nothing in the prospect's own row.
 """
 
 from datetime import date, datetime
@@ -69,24 +62,7 @@ PERSONAL_FIELDS = tuple(ProspectData.__annotations__)
 
 
 class Prospect(Base):
-    """A person who agreed to be contacted about membership.
-
-    `registered_on` is the date of the first consent. `asked_on` is the date the prospect was first
-    asked to join. `last_asked_on` and `answer` describe the latest contact. `heard_on` is the date
-    of the latest contact or consent, and starts the retention period.
-
-    `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
-
-    `wish` and `confirmed` apply only to prospects from the public form. `wish` is their strongest
-    choice on the form (see WISHES). `confirmed` is true if an officer also registered the person,
-    or they confirmed their e-mail. They are then kept even if their submissions are removed.
-
-    `has_unverified_email` is true while the only source of the e-mail address is the public form.
-    Such a prospect gets mailings only after confirming a request (see InterestToken).
-
-    `invited_by` is the member whose personal link they followed. `mailbox_index` is the same for
-    all spellings of one mailbox.
-    """
+    """A person who agreed to be contacted about membership."""
 
     __tablename__ = "prospect"
 
@@ -96,7 +72,9 @@ class Prospect(Base):
     """The prospect's original unit, if that unit has since been merged into `unit`."""
     status: Mapped[str] = mapped_column(String(10))
     source: Mapped[str] = mapped_column(String(20))
+    # The day of the first consent.
     registered_on: Mapped[date]
+    # The day of the latest consent or ask, from which the retention period runs.
     heard_on: Mapped[date]
     consent_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
@@ -106,16 +84,23 @@ class Prospect(Base):
     activity_id: Mapped[UUID | None]
     # How many times the prospect was asked to join, including calls that nobody answered.
     asks: Mapped[int]
+    # The days of the first and the latest ask, and the answer to the latest.
     asked_on: Mapped[date | None]
     last_asked_on: Mapped[date | None]
     answer: Mapped[str | None] = mapped_column(String(10))
     declined_on: Mapped[date | None]
     joined_on: Mapped[date | None]
     member_id: Mapped[UUID | None]
+    # The member whose personal link the prospect followed.
     invited_by: Mapped[str | None] = mapped_column(String(64))
+    # The strongest of the WISHES in the prospect's interest forms, or None if there is no form.
     wish: Mapped[str | None] = mapped_column(String(10))
+    # A prospect from the interest form was also registered by an officer, or by signing a petition.
+    # Withdrawing the form then keeps the prospect. This is unrelated to a form's `confirmed_at`.
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The e-mail address comes only from the interest form, so mailings need a confirmed form.
     has_unverified_email: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The encrypted ProspectData, until the prospect joins or is erased.
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     # A hash of the request that registered the prospect, by which a replay is recognised.
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
@@ -125,7 +110,7 @@ class Prospect(Base):
 
     @hybrid_property
     def from_public_form(self) -> bool:
-        """Whether the prospect has an interest form that is not withdrawn. Each form has a wish."""
+        """Whether the prospect has an interest form that is not withdrawn."""
         return self.wish is not None
 
     @from_public_form.inplace.expression

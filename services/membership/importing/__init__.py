@@ -8,5 +8,5 @@
    matches each row and then creates or updates its member. The preview rolls those changes back,
    records each row's result as an `ImportRow`, and counts the findings in `totals`.
 3. Apply. `applying` passes the recorded rows through the same pipeline, and commits. Afterwards,
-   `comparison` looks for what the register has and the file lacks.
+   `settling` checks which of our changes the file has, and `comparison` which members it lacks.
 """

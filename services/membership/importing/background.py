@@ -7,14 +7,14 @@ is no longer needed. A file is parsed by the reader, a subprocess that runs twic
 - For one that is "previewing", it sends messages with validated rows, which are previewed here.
 
 A job holds an unlocked `snapshot` of the import from when it began. Each step opens a `Chunk`,
-which has the current, locked import. If the status or the attempt is no longer the snapshot's, for
-example because the uploader has cancelled, there is no chunk, and the job stops.
+which is a transaction that has locked the current import. If that has changed since the snapshot,
+for example because the uploader has cancelled, opening the chunk raises `_ImportStopped`.
 """
 
 import time
 from base64 import b64decode
 from collections.abc import Callable, Generator, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import asdict, dataclass
 from typing import Any
 
@@ -33,12 +33,13 @@ from services.membership.importing.applying import apply_rows, create_units
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.reader import NO_TABLE, Describe, Task, Validate
 from services.membership.importing.files.reader_process import run_reader
+from services.membership.importing.leftovers import delete_leftovers
 from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece, PieceContent
 from services.membership.importing.preview import finish_preview, preview_rows
 from services.membership.importing.queries import chosen_columns, left_out_columns
 from services.membership.importing.recruiters import link_next_recruiters
-from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
+from services.membership.importing.use_cases import fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.organisation.units import lock_tree
@@ -52,12 +53,12 @@ RIGHTS_ENDED = "The uploader's role or token has ended. Upload the file again to
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
 
 
-@dataclass
-class _Progress:
-    """How many of the reader's rows have been handled, and how many to take in the next step."""
+Message = dict[str, Any] | None
+"""A message from the reader, or None if the reader is still busy."""
 
-    rows_received: int = 0
-    part_size: int = MIN_PREVIEW_ROWS
+
+class _ImportStopped(Exception):
+    """Raised to end a job whose import has been cancelled or restarted, or has failed."""
 
 
 @dataclass(frozen=True)
@@ -67,25 +68,27 @@ class ImportRunner:
     database: Database
     vaults: Vaults
     tree: VersionCache[Tree]
-    run_reader: Callable[[Task, Iterator[bytes]], Generator[dict[str, Any] | None, None, None]] = (
-        run_reader
-    )
+    run_reader: Callable[[Task, Iterator[bytes]], Generator[Message, None, None]] = run_reader
 
     def read_steps(self) -> Generator[bool, None, None]:
         """Read or preview the oldest waiting file, and yield True after each step."""
         if upload := self._find_oldest(Import.status.in_(("reading", "previewing"))):
-            with self._fail_on_error(upload):
+            with self._fail_on_error(upload), suppress(_ImportStopped):
                 yield from self._read(upload)
             yield True
 
     def apply_step(self) -> bool:
         """Apply the next batch of an import's rows. Returns False if no import is being applied."""
         if upload := self._find_oldest(Import.status == "applying"):
-            has_units = bool(upload.read_details(self._open_vault(upload)).get("new_units"))
-            with self._fail_on_error(upload), self._open_chunk(upload, has_units) as chunk:
-                if chunk and has_units:
+            has_new_units = bool(upload.read_details(self._open_vault(upload)).get("new_units"))
+            with (
+                self._fail_on_error(upload),
+                suppress(_ImportStopped),
+                self._open_chunk(upload, changes_tree=has_new_units) as chunk,
+            ):
+                if has_new_units:
                     create_units(chunk)
-                elif chunk:
+                else:
                     with on_behalf_of(chunk.session, "apply_import", chunk.upload):
                         apply_rows(chunk)
         return upload is not None
@@ -108,70 +111,49 @@ class ImportRunner:
         """Run the reader, and handle its messages. Yields after each transaction."""
         vault = self._open_vault(snapshot)
         task = self._build_task(vault, snapshot)
-        progress = _Progress()
         with closing(self.run_reader(task, self._read_pieces(vault, snapshot))) as messages:
-            for message in messages:
-                if message and message.get("rows"):
-                    is_running = yield from self._preview(snapshot, message["rows"], progress)
-                    if not is_running:
-                        return
-                elif self._handle_other_message(snapshot, message):
-                    yield True
-                else:
-                    return
-        # If the reader only described the table, or failed, the status has changed by now. The
-        # remaining steps then get no chunk, and do nothing.
-        while self._preview_recruiters(snapshot):
-            yield True
-        with self._open_chunk(snapshot) as chunk:
-            if chunk:
+            yield from self._handle_messages(snapshot, messages)
+        if snapshot.status == "previewing":
+            while self._link_recruiters(snapshot):
+                yield True
+            with self._open_chunk(snapshot) as chunk:
                 finish_preview(chunk)
 
-    def _handle_other_message(self, snapshot: Import, message: dict[str, Any] | None) -> bool:
-        """Store a table's description or an error. Returns False if the import has stopped.
+    def _handle_messages(self, snapshot: Import, messages: Iterator[Message]) -> Iterator[bool]:
+        rows_received = 0
+        part_size = MIN_PREVIEW_ROWS
+        for message in messages:
+            rows = message.get("rows") if message else None
+            if not rows:
+                # Open a chunk even while the reader is busy, so that a cancellation is noticed.
+                with self._open_chunk(snapshot) as chunk:
+                    if message:
+                        _store_table_or_problem(chunk, message)
+                yield True
+            while rows:
+                part = rows[:part_size]
+                rows = rows[part_size:]
+                # After a restart, the reader repeats the rows that are already stored.
+                is_stored = rows_received + len(part) <= snapshot.rows_done
+                if not is_stored:
+                    started = time.monotonic()
+                    self._preview_part(snapshot, part, rows_before=rows_received)
+                    rows_per_second = len(part) / (time.monotonic() - started)
+                    part_size = max(int(rows_per_second * PREVIEW_SECONDS), MIN_PREVIEW_ROWS)
+                rows_received += len(part)
+                yield True
 
-        A `message` of None means that the reader is still busy. The chunk is opened even then, so
-        that a cancellation is noticed.
-        """
+    def _preview_part(self, snapshot: Import, part: list[dict[str, Any]], rows_before: int) -> None:
         with self._open_chunk(snapshot) as chunk:
-            if chunk and message:
-                _store_message(chunk, message)
-            return chunk is not None
-
-    def _preview(
-        self, snapshot: Import, rows: list[dict[str, Any]], progress: _Progress
-    ) -> Generator[bool, None, bool]:
-        """Preview the rows in parts, and yield after each. Returns False if the import stopped."""
-        while rows:
-            part = rows[: progress.part_size]
-            rows = rows[progress.part_size :]
-            # After a restart, the reader repeats the rows that are already stored.
-            is_stored = progress.rows_received + len(part) <= snapshot.rows_done
-            if not is_stored:
-                started = time.monotonic()
-                if not self._preview_part(snapshot, part, progress.rows_received):
-                    return False
-                rows_per_second = len(part) / (time.monotonic() - started)
-                progress.part_size = max(int(rows_per_second * PREVIEW_SECONDS), MIN_PREVIEW_ROWS)
-            progress.rows_received += len(part)
-            yield True
-        return True
-
-    def _preview_part(self, snapshot: Import, part: list[dict[str, Any]], rows_before: int) -> bool:
-        """Preview the rows after the file's first `rows_before`. False if the import stopped."""
-        with self._open_chunk(snapshot) as chunk:
-            if chunk is None:
-                return False
             # If the part has rows 101 to 150, and another replica has stored 120, skip 20.
             already_stored = chunk.upload.rows_done - rows_before
             if new_rows := part[already_stored:]:
                 preview_rows(chunk, new_rows)
-            return True
 
-    def _preview_recruiters(self, snapshot: Import) -> bool:
+    def _link_recruiters(self, snapshot: Import) -> bool:
         """Look up a batch of the rows' recruiters. Returns False when there is no more to do."""
         with self._open_chunk(snapshot) as chunk:
-            return chunk is not None and link_next_recruiters(chunk)
+            return link_next_recruiters(chunk)
 
     def _build_task(self, vault: Vault, upload: Import) -> Task:
         """Tell the reader to describe the table or, once columns are chosen, to validate it."""
@@ -198,6 +180,7 @@ class ImportRunner:
         )
 
     def _read_pieces(self, vault: Vault, upload: Import) -> Iterator[bytes]:
+        """Yield the uploaded file's bytes, one stored piece at a time."""
         pieces = select(ImportPiece).filter_by(import_id=upload.id).order_by(ImportPiece.start)
         start = -1
         while True:
@@ -212,32 +195,28 @@ class ImportRunner:
         return self.vaults.open(self.database, f"{upload.who}@{upload.who_unit}")
 
     @contextmanager
-    def _open_chunk(self, snapshot: Import, changes_tree: bool = False) -> Iterator[Chunk | None]:
-        """Yield a Chunk in a transaction with the uploader's permissions.
-
-        Yields None if the import has changed since `snapshot` was read, or the uploader has lost
-        the right to run it.
-        """
+    def _open_chunk(self, snapshot: Import, *, changes_tree: bool = False) -> Iterator[Chunk]:
+        """Yield a Chunk with the uploader's permissions, or raise _ImportStopped."""
         vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
             tree = lock_tree(session) if changes_tree else self.tree.get(session, lock=True)
             lock_identities(session)
             upload = _lock_unchanged(session, snapshot)
-            if upload is None:
-                yield None
-            elif not self._has_rights(session, upload):
-                fail_import(session, vault, upload, "rights_ended", RIGHTS_ENDED)
-                yield None
-            else:
+            if upload and self._has_rights(session, upload):
                 caller = upload.uploader
                 uploader_context = context.current().of(
                     caller.name, caller.unit, caller.person, caller.scopes
                 )
                 with context.use_context(uploader_context):
                     yield Chunk(session, tree, vault, upload)
+                return
+            if upload:
+                fail_import(session, vault, upload, "rights_ended", RIGHTS_ENDED)
+        # Raise this after the commit, so that the failure above is stored.
+        raise _ImportStopped
 
     def _has_rights(self, session: Session, upload: Import) -> bool:
-        """Return whether an officer still holds their role. Other systems are not checked."""
+        """Return whether an officer still holds their role. An operator's token has no role."""
         caller = upload.uploader
         try:
             if caller.person is not None:
@@ -268,8 +247,7 @@ def _lock_unchanged(session: Session, snapshot: Import) -> Import | None:
     return session.scalar(unchanged.with_for_update())
 
 
-def _store_message(chunk: Chunk, message: dict[str, Any]) -> None:
-    """Store a message from the file-reading process: the file's layout, or an error."""
+def _store_table_or_problem(chunk: Chunk, message: dict[str, Any]) -> None:
     upload = chunk.upload
     if upload.status == "reading":
         # The reader sends a copy of the file if it has removed people with protected details.

@@ -1,5 +1,8 @@
 """Runs a chunk of an import's rows through the pipeline, and records their results.
 
+The pipeline (`import_rows`) matches each row, and creates or updates its member. It serves both the
+preview, which rolls the changes back, and applying.
+
 A chunk commits together with the import's progress, so a restart neither skips nor repeats a row.
 """
 
@@ -16,10 +19,10 @@ from infra.core.errors import describe_errors
 from infra.database.queries import among_condition
 from infra.programme.tree import Tree
 from services.membership.importing.files.meanings import MEANING_FIELDS
-from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.findings import SKIP, Finding, Rejected
 from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
 from services.membership.importing.queries import chosen_columns
+from services.membership.importing.register_row import restore_row
 from services.membership.importing.rows.pipeline import import_rows
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.importing.totals import id_of
@@ -92,13 +95,18 @@ def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[Worki
 
 
 def _doubt_about_new_members(chunk: Chunk) -> Finding | None:
-    """Return the question to ask before adding anybody, if the file may be a mailing list."""
+    """Return the question to ask before adding anybody, if the file may be a mailing list.
+
+    For example, a file with only "Name", "Email" and "Unsubscribed" may list a newsletter's
+    subscribers, who need not be members.
+    """
     fields = set(chosen_columns(chunk.details).values())
-    if "email" not in fields or not fields.isdisjoint(REGISTER_FIELDS):
+    may_be_mailing_list = "email" in fields and fields.isdisjoint(REGISTER_FIELDS)
+    if not may_be_mailing_list:
         return None
     # If the unit already has members, and the file has opt-outs or statuses, it was probably
     # uploaded to update those. Adding its other subscribers as members then needs an answer.
-    has_statuses = not fields.isdisjoint(MEANING_FIELDS)
+    has_statuses = any(field in MEANING_FIELDS for field in fields)
     needs_answer = chunk.upload.members > 0 and has_statuses
     return Finding("subscribers", "email", choices=["add", SKIP], is_open=needs_answer)
 
@@ -119,16 +127,15 @@ def _find_earlier_rows(chunk: Chunk, before: int, member_ids: set[UUID]) -> dict
 
 
 def with_result(content: RowContent, row: WorkingRow) -> RowContent:
-    """Return the content to store for a row that has been through the pipeline."""
+    """Return the content to store for a row that has been through the pipeline.
+
+    `content` comes from reading the cells. The pipeline's own findings become `later_findings`.
+    """
     if content["problem"]:
-        return content
-    # Parsed values are kept only for the later steps that read them: applying the row, looking up
-    # its recruiter, and checking which unsent changes the fee system has recorded.
-    is_checked_later = row.has_unsent_changes or row.values.recruiter_number
-    needs_values = row.status in WRITING_STATUSES or (is_checked_later and not row.problem)
+        return content  # The reader has rejected the row, so the pipeline skipped it.
     return RowContent(
         texts=[] if isinstance(row.problem, Erased) else content["texts"],
-        values=content["values"] if needs_values else {},
+        values=content["values"] if _needs_values(row) else {},
         fields=row.fields,
         problem=describe_errors(row.problem.detail, row.problem.errors) if row.problem else None,
         findings=[finding for finding in content["findings"] if _still_matters(finding, row)],
@@ -138,11 +145,21 @@ def with_result(content: RowContent, row: WorkingRow) -> RowContent:
     )
 
 
+def _needs_values(row: WorkingRow) -> bool:
+    """Return whether a later step reads the row's parsed values. Otherwise they are not stored."""
+    if row.status in WRITING_STATUSES:
+        return True
+    if row.problem:
+        return False
+    # An unchanged row is read again to settle its member's unsent changes, or to find a recruiter.
+    return bool(row.has_unsent_changes or row.values.recruiter_number)
+
+
 def _still_matters(finding: dict[str, Any], row: WorkingRow) -> bool:
     """Return whether to show a finding from reading the cells, now that the result is known."""
     if row.status == "rejected":
-        # Another answer about a unit's name or a cell's word may get the row accepted. Such
-        # questions have that name or word as their subject. An answer about a role cannot help.
+        # Keep the questions whose answer may get the row accepted, such as which unit "Lundd" is.
+        # They have the doubtful text as their subject. An answer about a role cannot help.
         return bool(finding["subject"]) and finding["field"] != "roles"
     if row.status == "unchanged" and finding["cause"] in SPELLING_QUESTIONS:
         # The register agrees with the reading, so there is nothing to ask. But if the cell was

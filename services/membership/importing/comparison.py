@@ -1,24 +1,17 @@
-"""Compares the register with a whole imported file, which shows what the fee system knows.
+"""Finds the members whom an imported file lacks, and records whom the fee system knows.
 
-A member is absent if the file has no row for them, and missing if it should have had one. The
-preview counts both. After the rows are applied, `compare_next` records what the file has shown:
+A member is *absent* if the file has no row for them, and *missing* if it should have had one. For
+example, Ada joined in Samtal yesterday, and Bo has paid for years. If the file lacks both, both are
+absent, but only Bo is missing, because the fee system has not heard of Ada yet.
 
-- `_settle_rows` updates the changes that wait to be entered in the fee system.
-- `_mark_members` sets and clears the members' `filed_on` and `missing_since`.
-
-For example, Ada gets a new phone number in Samtal. That `UnsentChange` is "new", and becomes "sent"
-when an officer downloads it for the fee system. The next file that has Ada settles it:
-
-    the file has          the change
-    the new number        is deleted, because it has arrived
-    the old number        remains "sent", so officers still see it
-    no phone column       is "assumed" to have arrived, and is hidden from officers
+The preview counts both kinds. After the rows are applied, `compare_next` stores the result in the
+members' `filed_on` and `missing_since`.
 """
 
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import ColumnElement, CompoundSelect, case, exists, func, select, union, update
+from sqlalchemy import ColumnElement, CompoundSelect, exists, func, select, union, update
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.changes import UNWATCHED
@@ -26,26 +19,19 @@ from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from services.membership.importing.chunks import Chunk
-from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.findings import SKIP
 from services.membership.importing.models import Import, ImportRow
 from services.membership.importing.queries import chosen_columns
-from services.membership.importing.register_row import RegisterRow
-from services.membership.importing.rows.changes import differences
+from services.membership.importing.settling import settle_next_rows
 from services.membership.member_details.fee_status import payment_recorded_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import select_merge_targets
-from services.membership.member_details.vault import PersonalData
 from services.membership.register.fee_system.changes import (
-    FORMER_IDENTITY,
     UnsentChange,
-    delete_changes,
-    details_of,
 )
 from services.membership.register.fee_system.outgoing import joiner_condition
 
 MARK_BATCH_SIZE = 2000
-SETTLE_BATCH_SIZE = 200
 
 
 def _matched_condition(upload: Import, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
@@ -85,7 +71,7 @@ def absent_condition(upload: Import) -> ColumnElement[bool]:
     return ~_matched_condition(upload) & Member.id.not_in(named)
 
 
-def _expected_condition(upload: Import) -> ColumnElement[bool]:
+def _known_to_fee_system_condition(upload: Import) -> ColumnElement[bool]:
     """SQL condition: the fee system knows that the member belongs to the file's unit.
 
     It does not if it has never heard of them, or if their return or transfer has not reached it.
@@ -96,10 +82,12 @@ def _expected_condition(upload: Import) -> ColumnElement[bool]:
         UnsentChange.field.in_(fields),
         UnsentChange.status != "assumed",
     )
-    return ~joiner_condition() & ~pending_change_condition
+    unheard_of_condition = joiner_condition()
+    return ~unheard_of_condition & ~pending_change_condition
 
 
-def _absent_member_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
+def _absent_in_unit_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    """SQL condition: a current member of the import's unit is absent from the file."""
     counted_condition = Member.current_condition() & ~Member.has_code_name
     return (
         subtree_condition(Member.unit, tree, upload.unit)
@@ -110,10 +98,9 @@ def _absent_member_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
 
 def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int]:
     """Count the unit's members who are not in the file, and those of them who should be."""
-    query = select(func.count(), func.count().filter(_expected_condition(upload))).select_from(
-        Member
-    )
-    absent, missing = session.execute(query.where(_absent_member_condition(tree, upload))).one()
+    missing_count = func.count().filter(_known_to_fee_system_condition(upload))
+    query = select(func.count(), missing_count).select_from(Member)
+    absent, missing = session.execute(query.where(_absent_in_unit_condition(tree, upload))).one()
     return absent, missing
 
 
@@ -123,8 +110,10 @@ def compare_next(chunk: Chunk) -> bool:
     Each call does one batch. Returns False when nothing is left.
     """
     fields = _fields_in_file(chunk)
-    if _settle_rows(chunk, fields):
+    if settle_next_rows(chunk, fields):
         return True
+    if chunk.upload.is_complete:
+        _assume_departures(chunk)
     return _mark_members(chunk, fields)
 
 
@@ -146,6 +135,7 @@ def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
     upload = chunk.upload
     today = clock.today()
     has_fees = "paid_until" in fields
+    # Each update is a condition that selects members, and the values to give them.
     updates: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
     if has_fees:
         updates.append((_first_filed_condition(upload), {"filed_on": today}))
@@ -154,7 +144,6 @@ def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
     # Only a file that is meant to list all of the unit's members shows that somebody is missing.
     if upload.is_complete:
         updates.append((_newly_missing_condition(chunk.tree, upload), {"missing_since": today}))
-        _assume_departures(chunk)
     for condition, values in updates:
         query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
         ids = chunk.session.scalars(query.with_for_update()).all()
@@ -181,12 +170,14 @@ def _found_again_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
 
 
 def _newly_missing_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    missing_condition = _expected_condition(upload) & _absent_member_condition(tree, upload)
+    missing_condition = _known_to_fee_system_condition(upload) & _absent_in_unit_condition(
+        tree, upload
+    )
     return Member.missing_since.is_(None) & missing_condition
 
 
 def _assume_departures(chunk: Chunk) -> None:
-    """Assume that the fee system recorded a departure we sent, if its file omits the member."""
+    """Hide the sent changes of former members whom the file omits: the departure has arrived."""
     in_unit_condition = subtree_condition(Member.unit, chunk.tree, chunk.upload.unit)
     gone = select(Member.id).where(
         in_unit_condition, Member.status == "left", absent_condition(chunk.upload)
@@ -196,65 +187,3 @@ def _assume_departures(chunk: Chunk) -> None:
         .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))
         .values(status="assumed")
     )
-
-
-def _settle_rows(chunk: Chunk, fields: Collection[str]) -> bool:
-    """Settle the unsent changes of the members in the next rows. Returns True if more remain."""
-    upload = chunk.upload
-    query = (
-        select(ImportRow, Member)
-        .join(Member, Member.id == ImportRow.member_id)
-        .where(
-            upload.current_row_condition(),
-            ImportRow.position > upload.rows_settled,
-            Member.status != "merged",
-            ImportRow.member_id.in_(select(UnsentChange.member_id)),
-        )
-    )
-    rows = chunk.session.execute(query.order_by(ImportRow.position).limit(SETTLE_BATCH_SIZE)).all()
-    for row, member in rows:
-        if values := row.read_content(chunk.vault)["values"]:
-            _settle(chunk, member, restore_row(values), fields)
-        upload.rows_settled = row.position
-    return len(rows) == SETTLE_BATCH_SIZE
-
-
-def _settle(chunk: Chunk, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
-    """Delete the member's unsent changes that the row shows have arrived, and update the others."""
-    personal = chunk.vault.decrypt(member.personal)
-    if chunk.upload.is_fees_only:
-        shown_fields = {"paid_until", "member_number"}.intersection(fields)
-    else:
-        # Even without a column for it, a row shows whether the person counts as a member.
-        shown_fields = {*fields, *row.member_fields, "left_on"}
-    arrived_fields = shown_fields & _agreeing_fields(chunk.tree, member, personal, row)
-    if personal.get("member_number"):
-        # The old name and e-mail address were kept only to find a member who had no number.
-        arrived_fields.add(FORMER_IDENTITY)
-    delete_changes(chunk.session, member.id, arrived_fields)
-
-    # Of the downloaded changes that remain, those that the file contradicts are still "sent". The
-    # joining day never counts, as a fee system may keep its own, such as that of the first payment.
-    contradicted_condition = UnsentChange.field.in_(shown_fields - {"joined_on"})
-    status = case((contradicted_condition, "sent"), else_="assumed")
-    sent = update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
-    chunk.session.execute(sent.values(status=status))
-
-
-def _agreeing_fields(
-    tree: Tree, member: Member, personal: PersonalData, row: RegisterRow
-) -> set[str]:
-    """Return the fields in which the row and the register agree, including by both being empty."""
-    agreeing = row.member_fields.keys() - set(differences(member, personal, row))
-    stored = details_of(member, personal) | {"left_on": member.left_on}
-    agreeing |= {name for name, value in stored.items() if not value and not getattr(row, name)}
-    # A row that names the branch agrees with a member of one of its associations.
-    if row.unit and tree.within(member.unit, row.unit):
-        agreeing.add("unit")
-    # A row that says that the person has left agrees with a departure on any day.
-    if row.has_left or row.reason:
-        if member.left_on:
-            agreeing.add("left_on")
-        else:
-            agreeing.discard("left_on")
-    return agreeing

@@ -91,40 +91,34 @@ class RowContent(TypedDict):
 
 
 class Import(ActorMixin, Replayable):
-    """An uploaded file of members, and the progress of importing it.
-
-    `rights` holds the uploader's permissions, with which the background job runs. `attempt`
-    increases each time the file is read again, so that a job can detect that its work is obsolete.
-
-    Only the first `rows_listed` rows are shown and counted, and a job deletes the others. A file
-    from the party's fee system is also checked to see which of Samtal's changes that system has
-    recorded, and `rows_settled` is the last row checked. `rows_linked` is the last row whose
-    recruiter has been looked up.
-
-    Of the unit's `members`, `absent` have no row in the file. Of those, `missing` were expected to
-    have one, because the fee system knows them.
-    """
+    """An uploaded file of members, and the progress of importing it."""
 
     __tablename__ = "member_import"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
+    # The uploader's permissions, with which the background job runs.
     rights: Mapped[dict[str, Any]] = mapped_column(JSON)
     size: Mapped[int]
     details: Mapped[bytes] = mapped_column(LargeBinary)
     status: Mapped[Status] = mapped_column(String(10))
+    # Rises each time the file is read again, so that a job can tell that its work is obsolete.
     attempt: Mapped[int]
     rows: Mapped[int]  # The number of rows in the file.
     rows_done: Mapped[int]  # The progress of the preview, and then, from 0 again, of applying it.
+    # Only this many rows are shown. If applying stops, a job deletes the rows after them.
     rows_listed: Mapped[int]
     # The number of rows with each status, such as "created", and of the members who are "mailed".
     counts: Mapped[dict[str, int]] = mapped_column(JSON)
+    # Of the unit's `members`, `absent` have no row in the file. Of those, `missing` were expected
+    # to have one, because the fee system knows them.
     members: Mapped[int]
     missing: Mapped[int] = mapped_column(default=0)
     absent: Mapped[int] = mapped_column(default=0)
     # The number of rows whose fee is older than the register's, or years ahead.
     wrong_fees: Mapped[int] = mapped_column(default=0)
     open_questions: Mapped[int] = mapped_column(default=0)
+    # The last rows that `settling.py` and `recruiters.py` have handled, where they continue.
     rows_settled: Mapped[int] = mapped_column(default=0)
     rows_linked: Mapped[int] = mapped_column(default=0)
     is_fees_only: Mapped[bool] = mapped_column(default=False)
@@ -187,12 +181,14 @@ class Import(ActorMixin, Replayable):
     def needs_file(self) -> bool:
         """Whether the file may still be read. Otherwise it is deleted, and no new attempt starts.
 
-        Applying uses the stored rows, and not the file. A file that `is_file_erased` is kept only
-        until the preview is finished or has failed.
+        Applying uses the stored rows, and not the file. `is_file_erased` only marks the file for
+        deletion, which waits until the preview is finished or has failed.
         """
         if self.applied_at is not None or self.status == "cancelled":
             return False
-        return not (self.is_file_erased and self.status in ("previewed", "failed"))
+        if self.is_file_erased:
+            return self.status not in ("previewed", "failed")
+        return True
 
     @property
     def uploader(self) -> Caller:
@@ -254,7 +250,8 @@ class Import(ActorMixin, Replayable):
     def erase_file(self, *, may_stop: bool) -> None:
         """Mark the uploaded file for deletion, because a member who may be in it was erased.
 
-        An import without a finished preview fails if `may_stop`, and else expires within a day.
+        A finished preview can still be applied, since that needs no file. Any other import fails if
+        `may_stop`, and otherwise gets one more day in which to finish.
         """
         if not self.needs_file:
             return

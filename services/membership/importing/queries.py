@@ -1,7 +1,8 @@
 """Builds the responses about an import: its progress, its table, its findings and its rows."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import cast, get_args
+from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -254,3 +255,23 @@ def _read_rows(
     ids = {row.member_id for row in rows if row.member_id}
     log_access(session, who=caller.subject, members=ids, purpose=purpose, what="list")
     return [(row, row.read_content(vault)) for row in rows]
+
+
+def export_import_rows(
+    session: Session, vault: Vault, member_id: UUID
+) -> list[Mapping[str, object]]:
+    """Return the imported rows that concern a member, for the member's personal data export.
+
+    A rejected row's cells are left out, because a wrong number may have matched another person.
+    """
+    query = (
+        select(ImportRow, Import.created_at).join(Import).where(ImportRow.member_id == member_id)
+    )
+    return [
+        {
+            "at": at,
+            "status": row.status,
+            "cells": [] if row.status == "rejected" else row.read_content(vault)["texts"],
+        }
+        for row, at in session.execute(query.order_by(ImportRow.id))
+    ]

@@ -1,8 +1,9 @@
 """The validated values of an imported row, which `files` produces and `rows` imports."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from typing import Annotated, Any, Literal, cast
 from uuid import UUID
 
@@ -12,13 +13,13 @@ from infra.programme.tree import ROOT
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
-from infra.validation.schema import provided_fields, schema_of
+from infra.validation.schema import load, provided_fields, schema_of
 from services.membership.importing.findings import Rejected
 from services.membership.importing.spreadsheets.fields import types_of
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import normalise_address
 from services.membership.member_details.member import SIDE_ORGANISATIONS
-from services.membership.member_details.schemas import MemberPatch, MemberRequest
+from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
 from services.membership.member_details.vault import PersonalData
 
 OWN_FIELDS = (
@@ -161,3 +162,25 @@ FIELD_TYPES = {
 
 FEE_FIELDS = ("id", "member_number", "paid_until", "name", "unit", "joined_on")
 """The fields that are read from a treasurer's file, which only updates fees."""
+
+DATE_FIELDS = [name for name, kind in FIELD_TYPES.items() if kind == "date"]
+
+
+def _parse_date(text: str) -> PartialDate:
+    """Parse a whole date. A year or a month, such as "1998-05", remains a text."""
+    return date.fromisoformat(text) if len(text) > len("YYYY-MM") else text
+
+
+PARSERS: dict[str, Callable[[Any], Any]] = {
+    **dict.fromkeys(DATE_FIELDS, _parse_date),
+    "id": UUID,
+    "union": partial(load, UnionRequest),
+    "roles": lambda roles: [RowRole(**role) for role in roles],
+}
+"""Functions that convert a field's JSON value back to its Python type, such as a date."""
+
+
+def restore_row(values: Mapping[str, Any]) -> RegisterRow:
+    """Rebuild a RegisterRow from JSON values that `MemberRows` has already validated."""
+    parsed = {name: PARSERS[name](values[name]) for name in values.keys() & PARSERS.keys()}
+    return RegisterRow(**{**values, **parsed})

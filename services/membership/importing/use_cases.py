@@ -8,7 +8,7 @@ which are encrypted separately.
 
 from base64 import b64decode, b64encode
 from collections.abc import Iterable, Mapping
-from uuid import UUID, uuid5
+from uuid import uuid5
 
 from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
@@ -24,7 +24,6 @@ from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
-from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
     Details,
@@ -38,13 +37,11 @@ from services.membership.importing.queries import chosen_columns
 from services.membership.importing.register_row import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES, Status
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.totals import without_personal_data
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 PIECE_BYTES = PART_BYTES // 20
-DELETE_BATCH_SIZE = 2000
 
 REREADABLE = ("reading", "read", "previewing", "previewed", "failed")
 
@@ -126,7 +123,8 @@ def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:
     except ValueError:
         raise invalid("content", "Not Base64. Encode the bytes without line breaks.") from None
     expected = min(PART_BYTES, upload.size - part.offset)
-    if size != expected or len(part.content) != (expected + 2) // 3 * 4:
+    expected_characters = (expected + 2) // 3 * 4
+    if size != expected or len(part.content) != expected_characters:
         raise invalid("content", f"The part has the wrong size. Send {expected} bytes.")
 
 
@@ -234,9 +232,11 @@ def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
     """
     details = upload.read_details(vault)
     proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
-    corrected = dict(chosen_columns(details).items() - proposed.items())
+    chosen = chosen_columns(details)
+    corrected = {header: field for header, field in chosen.items() if field != proposed[header]}
     answers = (details["choices"] or {})["answers"]
-    asked = {key: answers[key] for key in answers.keys() & details["findings"].keys()}
+    # Keep only the answers to questions that this file raised.
+    asked = {key: answer for key, answer in answers.items() if key in details["findings"]}
     remember(session, vault, upload.memory_key, corrected, asked)
 
 
@@ -275,71 +275,9 @@ def stop_import(session: Session, upload: Import, status: Status) -> None:
     if upload.applied_at is None:
         upload.discard_attempt(status)
         return
+    # Applying has begun, so keep and count the rows that it has reached.
     upload.status = status
     upload.rows_listed = upload.rows_done
     upload.has_leftovers = True
     counts = select(ImportRow.status, func.count()).where(upload.listed_row_condition())
     upload.counts = dict(session.execute(counts.group_by(ImportRow.status)).all())
-
-
-def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
-    """Delete a batch of an import's unneeded data. An expired import is itself deleted last."""
-    is_expired = upload.expires_at <= clock.now()
-    if is_expired:
-        # Whatever its status was, this stops any job, and makes the file and all rows leftovers.
-        upload.status = "cancelled"
-        upload.rows_listed = 0
-        upload.counts = {}
-    if not upload.needs_file:
-        _delete_examples(vault, upload)
-        pieces = select(ImportPiece.id).filter_by(import_id=upload.id).limit(100)
-        if ids := session.scalars(pieces).all():
-            session.execute(delete(ImportPiece).where(ImportPiece.id.in_(ids)))
-            return
-    earlier_attempt_condition = (ImportRow.import_id == upload.id) & (
-        ImportRow.attempt < upload.attempt
-    )
-    for leftover_condition in (
-        earlier_attempt_condition,
-        upload.current_row_condition() & (ImportRow.position > upload.rows_listed),
-    ):
-        rows = select(ImportRow.id).where(leftover_condition).limit(DELETE_BATCH_SIZE)
-        if row_ids := session.scalars(rows).all():
-            session.execute(delete(ImportRow).where(ImportRow.id.in_(row_ids)))
-            return
-    upload.has_leftovers = False
-    if is_expired:
-        session.delete(upload)
-
-
-def _delete_examples(vault: Vault, upload: Import) -> None:
-    """Delete the cell values quoted in the preview, which erasing a member would not find."""
-    details = upload.read_details(vault)
-    table = details.get("table")
-    upload.update_details(vault, findings=without_personal_data(details.get("findings", {})))
-    if table and upload.status in ("failed", "cancelled") and upload.applied_at is None:
-        # Delete the headers too, since a wrongly chosen header row holds personal data.
-        upload.update_details(vault, table=NO_TABLE, choices=None, findings={}, new_units={})
-    elif table and any(column["examples"] for column in table["columns"]):
-        columns = [column | {"examples": []} for column in table["columns"]]
-        upload.update_details(vault, table=table | {"columns": columns})
-
-
-def export_import_rows(
-    session: Session, vault: Vault, member_id: UUID
-) -> list[Mapping[str, object]]:
-    """Return the imported rows that concern a member, for the member's personal data export.
-
-    A rejected row's cells are left out, because a wrong number may have matched another person.
-    """
-    query = (
-        select(ImportRow, Import.created_at).join(Import).where(ImportRow.member_id == member_id)
-    )
-    return [
-        {
-            "at": at,
-            "status": row.status,
-            "cells": [] if row.status == "rejected" else row.read_content(vault)["texts"],
-        }
-        for row, at in session.execute(query.order_by(ImportRow.id))
-    ]

@@ -23,7 +23,7 @@ from infra.database import Base
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from services.membership.importing.use_cases import export_import_rows
+from services.membership.importing.queries import export_import_rows
 from services.membership.joining.applications.queries import export_applications
 from services.membership.joining.petitions.signers import export_signatures
 from services.membership.joining.prospects.asks import RecruitmentContact

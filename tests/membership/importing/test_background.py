@@ -24,9 +24,8 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.membership.importing import applying, chunks, queries, schemas, use_cases
 from services.membership.importing.files import reader
-from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
-from services.membership.importing.register_row import RegisterRow
+from services.membership.importing.register_row import RegisterRow, restore_row
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
@@ -277,7 +276,7 @@ def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     Upload(database, vault, line("1", name="Bo Berg")).preview()
     with database.read_only() as session:
-        (row,) = use_cases.export_import_rows(session, vault, member_id)
+        (row,) = queries.export_import_rows(session, vault, member_id)
     assert row["status"] == "rejected"
     assert row["cells"] == []
 
@@ -331,7 +330,7 @@ def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     upload = Upload(database, vault, line("1", paid="2030-01-01")).preview()
     with database.transaction() as session:
-        assert "Åsa Ek" in use_cases.export_import_rows(session, vault, member_id)[0]["cells"]
+        assert "Åsa Ek" in queries.export_import_rows(session, vault, member_id)[0]["cells"]
     erase(database, vault, member_id)
     (row,) = upload.apply().rows
     assert row.status == "rejected"

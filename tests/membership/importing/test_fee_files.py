@@ -11,7 +11,7 @@ from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.localisation import clock
 from infra.security.caller import Caller
-from services.membership.importing import comparison
+from services.membership.importing import comparison, settling
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import read_retired_numbers
 from tests.membership.factories.changes import LEFT, Changes
@@ -218,7 +218,7 @@ def test_complete_file_lists_the_missing_and_ends_nobody(
     any_database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(comparison, "MARK_BATCH_SIZE", 1)
-    monkeypatch.setattr(comparison, "SETTLE_BATCH_SIZE", 1)
+    monkeypatch.setattr(settling, "BATCH_SIZE", 1)
     do = Changes(any_database, vault)
     ids = [add(do, n) for n in range(10)]
     do.join(name="Joiner Ny")

@@ -13,7 +13,7 @@ from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.membership.importing import queries, schemas
 from services.membership.importing.models import ImportRow
-from services.membership.importing.use_cases import export_import_rows
+from services.membership.importing.queries import export_import_rows
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.roles.models import HeldRole

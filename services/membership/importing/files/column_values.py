@@ -91,7 +91,10 @@ MARKED_FIELDS = (
 """The fields in which a value such as "yes", "x" or "1" makes sense."""
 
 DECISIVE_FIELDS = ("has_bounced", "paid_until", "refuses_calls", "refuses_mail", "reason")
-"""The fields of decisive columns. A header that is about several of them gets the first."""
+"""The fields of decisive columns. A header that is about several of them gets the first.
+
+`reason` is the reason for leaving, to which any column of membership statuses is mapped.
+"""
 
 
 class Decisive(NamedTuple):
@@ -101,13 +104,15 @@ class Decisive(NamedTuple):
     is_proposed: bool
 
 
-def judge_columns(
-    samples: Samples, fields: Collection[str], remembered: Columns
-) -> tuple[Columns, Columns]:
-    """Return the proposed field of each column, and the likely field of each decisive column.
+class Judgement(NamedTuple):
+    proposed: Columns
+    """The field to propose for each column that seems to have one."""
+    decisive: Columns
+    """The field that each decisive column seems to hold, whether or not it is proposed."""
 
-    `remembered` has the uploader's choices from earlier imports, which are kept if the values fit.
-    """
+
+def judge_columns(samples: Samples, fields: Collection[str], remembered: Columns) -> Judgement:
+    """Propose fields. The choices `remembered` from earlier imports are kept if the values fit."""
     fits = partial(_values_fit, samples, fields)
     still_fitting = {
         header: field
@@ -128,7 +133,7 @@ def judge_columns(
             decisive[header] = guess.field
             if guess.is_proposed and _is_own(header):
                 proposed.setdefault(header, guess.field)
-    return proposed, decisive
+    return Judgement(proposed, decisive)
 
 
 def _values_fit(
@@ -136,14 +141,14 @@ def _values_fit(
 ) -> bool:
     """Return whether the column's values allow `field`.
 
-    `is_known` is false if the header only resembles one of the field's headers. Such a resemblance
-    never takes a decisive column for an ordinary field: "Do Not Email" must not become `email`.
+    `is_known` is true for a known header such as "Email", and false for one that only resembles it.
+    "Do Not Email" resembles it, but is a decisive column, so it must not become the field `email`.
     """
     is_ordinary_field = field not in (*DECISIVE_FIELDS, "left_on")
     if not is_known and is_ordinary_field and _guess_decisive(header, samples[header], fields):
         return False
-    # Among phone numbers, a "no" is only a placeholder, and is ignored. But a column that has
-    # nothing else is a column of yes and no, so then the "no" is judged.
+    # Among phone numbers, a "no" is only a placeholder, and is ignored. But a column "Phone" that
+    # has nothing but "no" holds no phone numbers, so those cells are then tested, and fail.
     values = [text for text in samples[header] if _is_filled(text)]
     if not values:
         values = [text for text in samples[header] if _is_mark(text)]
@@ -155,8 +160,8 @@ def _values_fit(
 def _add_second_guesses(
     proposed: dict[str, str], samples: Samples, fields: Collection[str]
 ) -> None:
-    """Give each field in SECOND_GUESSES that lacks a column the first unused column that fits."""
-    for field, header_test, value_test in SECOND_GUESSES:
+    """Give a field that lacks a column the first unused column that passes its two tests."""
+    for field, header_test, value_test in _second_guesses():
         is_wanted = field in with_name_parts(fields) and field not in proposed.values()
         if not (is_wanted and is_free(field, proposed)):
             continue
@@ -165,6 +170,18 @@ def _add_second_guesses(
             if is_candidate and _at_least_half(values, value_test):
                 proposed[header] = field
                 break
+
+
+def _second_guesses() -> tuple[tuple[str, Test, Test], ...]:
+    """Return the fields that may have a vague header, with a test of the header and of a value."""
+    return (
+        ("email", _is_own, FITS["email"]),
+        ("personal_number", _is_own, PERSONAL_NUMBERS.is_in),
+        ("first_name", WORDS["some_name"].fullmatch, lambda text: " " not in text),
+        ("member_number", WORDS["some_number"].fullmatch, re.compile(r"^\D{0,4}\d{1,12}$").search),
+        ("unit", WORDS["some_unit"].fullmatch, lambda text: stem_of(text) in _branch_stems()),
+        ("association", WORDS["some_unit"].fullmatch, names_association),
+    )
 
 
 def _guess_decisive(header: str, values: Sequence[str], fields: Collection[str]) -> Decisive | None:
@@ -184,23 +201,25 @@ def _guess_decisive(header: str, values: Sequence[str], fields: Collection[str])
 
 
 def _judge_fee_column(header_words: str, values: Sequence[str]) -> Decisive | None:
-    """Propose a column about fees only if a wrong guess cannot pass unnoticed.
+    """Propose a column about fees only if a wrong guess would lead to a question.
 
-    When the cells are read, a day of payment or a "yes" raises a question for the uploader. Under a
-    header that has an end or a year, such as "Expires", a cell can be stored without any question,
-    and so can an amount.
+    "Payment: 2026-03-01" is proposed, because the uploader is later asked what that date means.
+    "Expires: 2026-03-01" and "Paid 2026: 300" would be stored as paid fees without any question, so
+    those columns are left for the uploader to map.
     """
     if not any(map(FITS["paid_until"], values)):
         return None
-    names_end = WORDS["until"].search(header_words) or re.search(r"\d", header_words)
+    names_end_or_year = WORDS["until"].search(header_words) or re.search(r"\d", header_words)
     amounts = [text for text in values if re.fullmatch(r"[\d ,.]{2,7}", text)]
     is_mostly_amounts = len(amounts) * 2 > len(values)
-    return Decisive("paid_until", is_proposed=not (names_end or is_mostly_amounts))
+    return Decisive("paid_until", is_proposed=not (names_end_or_year or is_mostly_amounts))
 
 
 def _judge_status_column(field: str, header: str, values: Sequence[str]) -> Decisive | None:
     """Judge a column whose header is about the membership, mail, calls or bounces."""
     _, polarity = read_header(field, header)
+    # The polarity is SAME if a mark is a refusal or a departure, as under "Unsubscribed". It is
+    # OPPOSITE under a header such as "Newsletter", and otherwise UNCLEAR.
     is_header_clear = polarity is not Polarity.UNCLEAR
     if _at_least_half(values, WORDS["date"].fullmatch):
         # Dates decide something under "Unsubscribed", but not under "Last e-mail".
@@ -253,14 +272,3 @@ def _branch_stems() -> set[str]:
 def _is_own(header: str) -> bool:
     """Return whether the header is about the member, rather than about another person."""
     return not OTHER_PERSON.search(header)
-
-
-SECOND_GUESSES: tuple[tuple[str, Test, Test], ...] = (
-    ("email", _is_own, FITS["email"]),
-    ("personal_number", _is_own, PERSONAL_NUMBERS.is_in),
-    ("first_name", WORDS["some_name"].fullmatch, lambda text: " " not in text),
-    ("member_number", WORDS["some_number"].fullmatch, re.compile(r"^\D{0,4}\d{1,12}$").search),
-    ("unit", WORDS["some_unit"].fullmatch, lambda text: stem_of(text) in _branch_stems()),
-    ("association", WORDS["some_unit"].fullmatch, names_association),
-)
-"""For a field that no header names: tests of a vaguer header, and of the column's values."""

@@ -19,7 +19,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import Enum, auto
-from typing import Any
+from typing import Any, Literal
 
 from infra.localisation import clock
 from services.membership.importing.files.days import Days
@@ -105,13 +105,28 @@ def _is_debt_column(header: str) -> bool:
     return bool(WORDS["unpaid_header"].search(fold_header(header)))
 
 
+def _paid_or_unpaid(text: str, header: str) -> Literal["paid", "unpaid", "unknown"]:
+    """Return what a cell says about the fee, leaving aside for which period."""
+    is_no_or_zero = WORDS["fee_not_paid"].fullmatch(text)  # Such as "no", "0", "-" or "unpaid".
+    if _is_debt_column(header):
+        # Under "Unpaid", a "no" denies the debt, but the word "unpaid" confirms it.
+        denies_debt = is_no_or_zero and not WORDS["unpaid"].fullmatch(text)
+        return "paid" if denies_debt else "unpaid"
+    if is_no_or_zero:
+        # A word such as "no" states a debt. A dash or a zero may only fill an empty cell.
+        return "unpaid" if text[0].isalpha() else "unknown"
+    if WORDS["money"].fullmatch(text) and not _is_positive(text):
+        return "unknown"
+    return "paid"
+
+
 @dataclass
 class FeeCells:
     """Reads one row's cells about fees into the row's `values` and `findings`.
 
-    Call `read` and `note_debt` for the cells, and `ask_if_owed` last. Columns such as "Paid until"
-    must be read first, because they overrule vaguer ones. `ask` records a question in `findings`,
-    and returns the uploader's answer, or the first choice until there is one.
+    Call `read` for each fee column, then `read_balance`, and `ask_if_owed` last. `ask` records a
+    question, and returns the uploader's answer, or until then the first choice. The methods that
+    work out a day return None if that answer is to skip the cell.
     """
 
     days: Days
@@ -121,72 +136,48 @@ class FeeCells:
     _unpaid_years: set[str] = field(default_factory=set)
     """The years for which a cell shows a debt, such as "2026" or UNNAMED_YEAR."""
     _has_period_end: bool = False
-    """Whether a PERIOD_END cell has been stored."""
+    """Whether a column such as "Paid until" has given a day. Such columns must be read first."""
     _has_amount: bool = False
-    """Whether an amount has been taken for a payment."""
+    """Whether an amount, such as 300, has been taken for the payment of a year's fee."""
 
     def read(self, text: str, header: str) -> None:
         """Parse a cell in a fee column into `paid_until`. With several cells, the latest wins."""
-        if _is_debt_column(header):
-            self._read_debt_cell(text, header)
-        elif WORDS["fee_not_paid"].fullmatch(text):
-            # A word such as "no" states a debt. A dash or a zero may only fill an empty cell.
-            is_word = text[0].isalpha()
-            if is_word:
+        match _paid_or_unpaid(text, header):
+            case "paid":
+                self._store_payment(text, header)
+            case "unpaid":
                 self.add_debt(_year_in(header))
-        else:
-            self._read_payment_cell(text, header)
 
     def add_debt(self, year: str = UNNAMED_YEAR) -> None:
         self._unpaid_years.add(year)
 
-    def _read_debt_cell(self, text: str, header: str) -> None:
-        """Read a cell under a header such as "Unpaid", where "no" or 0 means that it is paid."""
-        # WORDS["fee_not_paid"] has "no", "0" and "-", but also "unpaid", which confirms the debt.
-        denies_debt = WORDS["fee_not_paid"].fullmatch(text) and not WORDS["unpaid"].fullmatch(text)
-        if not denies_debt:
-            self.add_debt(_year_in(header))
-            return
+    def _store_payment(self, text: str, header: str) -> None:
         kind = _kind_of_fee_cell(text, header)
-        if self._is_overruled(kind):
-            return
-        if WORDS["money"].fullmatch(text):
-            day = self._read_amount(text, header, must_ask=True)
-        else:
-            day = self._end_of_paid_year(text, header)
-        self._extend_to(day, kind)
-
-    def _read_payment_cell(self, text: str, header: str) -> None:
-        """Read a short year such as "26", an amount, a word such as "yes", or else a date."""
-        if WORDS["money"].fullmatch(text) and not _is_positive(text):
-            return
-        kind = _kind_of_fee_cell(text, header)
-        if self._is_overruled(kind):
-            return
-        if _year_in(header) == UNNAMED_YEAR and _is_short_year(text):
-            day = self._confirm_year(f"20{text}", 2000 + int(text), header, may_be_amount=True)
-        elif _is_amount(text, kind):
-            # Under "Paid", 300 is a payment. Under "Fee", it may be only what was invoiced.
-            header_says_paid = WORDS["paid_header"].search(fold_header(header))
-            day = self._read_amount(text, header, must_ask=not header_says_paid)
-        elif WORDS["fee_paid"].fullmatch(text):
-            day = self._end_of_paid_year(text, header)
-        else:
-            day = self._read_fee_date(_latest_in(text, kind), header, kind)
-        self._extend_to(day, kind)
-
-    def _is_overruled(self, kind: CellKind) -> bool:
-        """Return whether to ignore a vague cell, since another has said when the period ends."""
-        return self._has_period_end and kind is CellKind.UNSPECIFIED
-
-    def _extend_to(self, day: date | None, kind: CellKind) -> None:
-        """Store `day` unless a later day is stored. It is None if the uploader skips the cell."""
+        if self._has_period_end and kind is CellKind.UNSPECIFIED:
+            return  # After "Paid until: 2026-06-30", a vague "Paid: yes" adds nothing.
+        day = self._find_paid_until(text, header, kind)
         if day is None:
             return
         check_paid_until(day)
         if kind is CellKind.PERIOD_END:
             self._has_period_end = True
         self.values["paid_until"] = max(day, self.values.get("paid_until", day))
+
+    def _find_paid_until(self, text: str, header: str, kind: CellKind) -> date | None:
+        """Read a denied debt, a short year such as "26", an amount, a "yes", or else a date."""
+        if _is_debt_column(header):
+            if WORDS["money"].fullmatch(text):
+                return self._read_amount(text, header, must_ask=True)
+            return self._end_of_paid_year(text, header)
+        if _year_in(header) == UNNAMED_YEAR and _is_short_year(text):
+            return self._confirm_year(f"20{text}", 2000 + int(text), header, may_be_amount=True)
+        if _is_amount(text, kind):
+            # Under "Paid", 300 is a payment. Under "Fee", it may be only what was invoiced.
+            header_says_paid = WORDS["paid_header"].search(fold_header(header))
+            return self._read_amount(text, header, must_ask=not header_says_paid)
+        if WORDS["fee_paid"].fullmatch(text):
+            return self._end_of_paid_year(text, header)
+        return self._read_fee_date(_latest_in(text, kind), header, kind)
 
     def _read_amount(self, text: str, header: str, *, must_ask: bool) -> date | None:
         """Take an amount for a year's fee, if `must_ask` only after the uploader has agreed."""
@@ -217,13 +208,14 @@ class FeeCells:
         return None if self.ask(question) == SKIP else date(year, 12, 31)
 
     def _read_fee_date(self, text: str, header: str, kind: CellKind) -> date | None:
-        """Return the last day that is paid, or None if the uploader says to skip the cell."""
+        """Return the last day that is paid, for a cell that has a date, a month or a year."""
         header_decides = kind is CellKind.PAYMENT_FOR_YEAR
         day = self.days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=not header_decides)
         end = date(int(_year_in(header)), 12, 31) if header_decides else day.last
         if day.precision == "year":
             # "2000" under "Fee 2026" is not the header's year, so it may be an amount.
-            return self._confirm_year(text, end.year, header, may_be_amount=end != day.last)
+            is_other_year = end.year != day.last.year
+            return self._confirm_year(text, end.year, header, may_be_amount=is_other_year)
         if kind is CellKind.UNSPECIFIED:
             return self._ask_about_day(end, header)
         return end
@@ -246,7 +238,7 @@ class FeeCells:
             self.values.setdefault("left_on", day)
         return last_paid_day(day, answer) if answer in DATE_READINGS else None
 
-    def note_debt(self, text: str, header: str) -> None:
+    def read_balance(self, text: str, header: str) -> None:
         """Note an amount that is still owed, or a payment of nothing, even in a left-out column.
 
         For example, 300 under "Balance" is a debt, and so is 0 or an empty cell under "Paid".

@@ -113,16 +113,14 @@ def read_header(field: str, header: str) -> tuple[str, Polarity]:
         is_member = WORDS["still_member"].fullmatch(words) or WORDS["is_member"].fullmatch(words)
         return meaning, Polarity.OPPOSITE if is_member else Polarity.UNCLEAR
     if field == "has_bounced":
-        return meaning, Polarity.SAME if WORDS["about_has_bounced"].search(
-            words
-        ) else Polarity.UNCLEAR
+        is_about_bounces = WORDS["about_has_bounced"].search(words)
+        return meaning, Polarity.SAME if is_about_bounces else Polarity.UNCLEAR
     if WORDS["any_contact"].search(words):
         meaning = "no_contact"
     if WORDS["refusal_header"].search(words):
         return meaning, Polarity.SAME
-    return meaning, Polarity.OPPOSITE if WORDS["consent_header"].fullmatch(
-        words
-    ) else Polarity.UNCLEAR
+    is_consent = WORDS["consent_header"].fullmatch(words)
+    return meaning, Polarity.OPPOSITE if is_consent else Polarity.UNCLEAR
 
 
 @lru_cache(maxsize=4096)

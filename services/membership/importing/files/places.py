@@ -51,8 +51,8 @@ FEW_ASSOCIATIONS = 20
 class Place(NamedTuple):
     """The unit that an imported row was resolved to.
 
-    `is_guess` means that a misspelt unit name was corrected. `is_lost` means that the row names a
-    unit which could not be identified, so that name was ignored.
+    `is_guess` means that a misspelt name was corrected, so the row's roles become doubtful.
+    `is_lost` means that a name could not be identified and was ignored, so its roles are dropped.
     """
 
     unit: str | None
@@ -92,6 +92,7 @@ class Places:
     def plan(self, row_counts: Counter[tuple[str, str]]) -> None:
         """Find the place of each pair of unit and association cells that occurs in the file."""
         names = {association for _, association in row_counts}
+        # If most rows have an association of their own, the column probably holds something else.
         is_wrong_column = len(names) > max(FEW_ASSOCIATIONS, row_counts.total() / 2)
         if is_wrong_column:
             self._creation_choices = [SKIP, CREATE]
@@ -121,24 +122,29 @@ class Places:
         association = _name_in(association)
         # A branch's own file may have "Limhamns S-förening" in its only column about units. If no
         # such unit exists, treat the cell as an association, so that it can be created.
-        if not association and self.branch_of(self._default) and names_association(unit):
+        is_local_file = self.branch_of(self._default) is not None
+        if is_local_file and not association and names_association(unit):
             with suppress(ValueError):
-                return Place(self._find(unit, self._top, "unit"))
+                return Place(self._find_home(unit, self._top, "unit"))
             association = unit
             unit = ""
-        base = self._look_up(unit, self._top, "unit") if unit else Place(self._default)
-        if not association or base.is_lost:
-            return base
-        branch = self.branch_of(base.unit)
+        unit_place = self._find_or_ask(unit, self._top, "unit") if unit else Place(self._default)
+        if not association or unit_place.is_lost:
+            return unit_place
+        branch = self.branch_of(unit_place.unit)
         if branch is None:
-            return self._look_up(association, self._top, "association")
-        local = self._look_up_local(association, branch)
-        findings = base.findings + local.findings
+            # Without a branch to create it in, the association must exist already.
+            return self._find_or_ask(association, self._top, "association")
+        local_place = self._find_or_plan_association(association, branch)
         return Place(
-            local.unit or base.unit, findings, base.is_guess or local.is_guess, local.is_lost
+            unit=local_place.unit or unit_place.unit,
+            findings=unit_place.findings + local_place.findings,
+            is_guess=unit_place.is_guess or local_place.is_guess,
+            is_lost=local_place.is_lost,
         )
 
-    def _find(self, text: str, top: str | None, field: str) -> str:
+    def _find_home(self, text: str, top: str | None, field: str) -> str:
+        """Return the code of the named unit, if members can belong to it. Else raise ValueError."""
         try:
             code = self.names.code_of(text, top)
         except OtherUnit as error:
@@ -147,18 +153,19 @@ class Places:
             raise ValueError("no home for members")
         return code
 
-    def _look_up(self, text: str, top: str | None, field: str) -> Place:
+    def _find_or_ask(self, text: str, top: str | None, field: str) -> Place:
         """Find an existing unit below `top`, or ask the uploader to choose among similar ones."""
         with suppress(ValueError):
-            return Place(self._find(text, top, field))
+            return Place(self._find_home(text, top, field))
         likely, others = self.names.similar(text, top)
         choices = [likely, *others, SKIP] if likely else [SKIP, *others]
         if self._default and self._default not in choices:
             choices.append(self._default)
         cause = "similar_unit" if likely else "unknown_unit"
-        return self._choose(Finding(cause, field, subject=text, choices=choices))
+        question = ask(self._answers, Finding(cause, field, subject=text, choices=choices))
+        return _chosen_place(question)
 
-    def _look_up_local(self, text: str, branch: str) -> Place:
+    def _find_or_plan_association(self, text: str, branch: str) -> Place:
         """Find the branch's association or club with this name, or plan a new association."""
         if ERROR_VALUE.fullmatch(text):
             return UNUSABLE_ASSOCIATION
@@ -187,22 +194,15 @@ class Places:
         choices = list(dict.fromkeys([*alike, *create, *related, SKIP]))
         cause = "similar_unit" if alike else "related_unit"
         subject = f"{text}, {self.names.name_of(branch)}"
-        chosen = self._choose(Finding(cause, "association", subject=subject, choices=choices))
-        answer = chosen.unit
-        if answer == CREATE:
-            place = self._propose_association(text, branch)
-        elif answer in self.new:
-            place = self._ask_to_create(answer)._replace(is_guess=True)
-        else:
-            return chosen
-        return place._replace(findings=chosen.findings + place.findings)
-
-    def _choose(self, question: Finding) -> Place:
-        """Ask the question, and return a place whose `unit` is the answer, unless that is SKIP."""
+        question = Finding(cause, "association", subject=subject, choices=choices)
         question = ask(self._answers, question)
-        if question.answer == SKIP:
-            return Place(None, (question,), is_lost=True)
-        return Place(question.answer, (question,), is_guess=True)
+        if question.answer == CREATE:
+            place = self._propose_association(text, branch)
+        elif question.answer in self.new:
+            place = self._ask_to_create(question.answer)._replace(is_guess=True)
+        else:
+            return _chosen_place(question)
+        return place._replace(findings=(question, *place.findings))
 
     def _propose_association(self, name: str, branch: str) -> Place:
         """Plan a new association in the branch, and ask whether to create it."""
@@ -226,6 +226,13 @@ class Places:
         if question.answer == CREATE:
             return Place(code, (question,))
         return Place(None, (question,), is_lost=True)
+
+
+def _chosen_place(question: Finding) -> Place:
+    """Return the place for a question that is answered with an existing unit's code, or SKIP."""
+    if question.answer == SKIP:
+        return Place(None, (question,), is_lost=True)
+    return Place(question.answer, (question,), is_guess=True)
 
 
 def _name_in(cell: str) -> str:

@@ -74,7 +74,15 @@ def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
 
 
 def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
-    """Yield the numbers of the rows to remove. Raises TableError if one of them may be a header."""
+    """Yield the numbers of the rows to remove. Raises TableError if one of them may be a header.
+
+    Each row is either a possible header, which is searched for columns such as "Protected", or a
+    person, who is removed if they have a mark in such a column or a phrase in any cell.
+
+    If no row has enough known column names, the header is only a guess. Row 1 may be "Members;Lund"
+    and be taken for the header, although row 2 is "Who;Protected". So until a protection column has
+    been found, every row without digits counts as a possible header.
+    """
     header = find_header(sheet, is_header, None)
     is_header_guessed = header.known_columns < MIN_KNOWN_COLUMNS
     protection_columns = set[int]()
@@ -83,29 +91,28 @@ def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
     for number, cells in enumerate(sheet.read_rows(), start=1):
         texts = [clean(cell).lower() for cell in cells]
         line = ";".join(texts)
-        has_phrase = PROTECTION_PHRASE.search(line)
-        # A guessed header row may be too high up. Until a protection column is found, any row
-        # without digits may therefore be the real header.
-        may_be_real_header = (
-            is_header_guessed and not protection_columns and not re.search(r"\d", line)
-        )
-        if number <= header.row or may_be_real_header:
-            is_title = sum(map(bool, texts)) <= 1
-            if is_title:
-                continue
-            # The phrase is a column's name in a sure header row. Elsewhere it may mark a person.
+        is_still_searching = is_header_guessed and not protection_columns
+        may_be_header = number <= header.row or (is_still_searching and not re.search(r"\d", line))
+        if may_be_header:
             is_sure_header = number == header.row and not is_header_guessed
-            if has_phrase and not is_sure_header:
-                raise TableError("protected", UNCLEAR.format(row=number))
-            protection_columns |= {
-                column for column, text in enumerate(texts) if PROTECTION_HEADER.search(text)
-            }
-        elif has_phrase or _has_mark(texts, protection_columns):
+            protection_columns |= _find_protection_columns(number, texts, is_sure=is_sure_header)
+        elif PROTECTION_PHRASE.search(line) or _has_mark(texts, protection_columns):
             yield number
         elif protection_columns:
             extra_cells = len(texts) - usual_width()
             if _has_shifted_mark(texts, protection_columns, extra_cells):
                 yield number
+
+
+def _find_protection_columns(number: int, texts: list[str], *, is_sure: bool) -> set[int]:
+    """Return the positions of the cells that mention protection, in a row that may be a header."""
+    is_title = sum(map(bool, texts)) <= 1
+    if is_title:
+        return set()
+    # "Protected identity" names a column in a sure header. In any other row, it may mark a person.
+    if not is_sure and PROTECTION_PHRASE.search(";".join(texts)):
+        raise TableError("protected", UNCLEAR.format(row=number))
+    return {column for column, text in enumerate(texts) if PROTECTION_HEADER.search(text)}
 
 
 def _has_mark(texts: list[str], columns: set[int]) -> bool:

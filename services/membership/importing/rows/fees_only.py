@@ -5,6 +5,8 @@ those. Former members and other units' members are rejected like unknown people,
 does not reveal their membership. The exception is a late payment by somebody ended as unpaid.
 """
 
+from uuid import UUID
+
 from sqlalchemy import select
 from sqlalchemy.orm import undefer
 
@@ -28,17 +30,18 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
         .options(undefer(Member.member_number_index))
         .where(Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids))
     )
-    members: dict[object, Member] = {}
-    # With the same number, a current member replaces a former one, who replaces a merged one.
+    by_id: dict[UUID | None, Member] = {}
+    by_number: dict[bytes | None, Member] = {}
+    # Several records can have one number. Merged records sort first and current members last, and
+    # the last one remains in `by_number`.
     query = query.order_by(Member.current_condition(), Member.status != "merged")
     for candidate in run.session.scalars(query).all():
         if run.can_access(remaining_record(run.session, candidate).unit):
-            members[candidate.id] = candidate
-            members[candidate.member_number_index] = candidate
+            by_id[candidate.id] = candidate
+            by_number[candidate.member_number_index] = candidate
     for row, blind_index in zip(rows, blind_indexes, strict=True):
         values = row.values
-        member = members.get(blind_index) or (values.id and members.get(values.id))
-        member = member or _find_by_name(run, values)
+        member = by_number.get(blind_index) or by_id.get(values.id) or _find_by_name(run, values)
         if member is None or not _may_pay(remaining_record(run.session, member), values):
             text = "No current member matches this row. Ask a registrar to import it."
             row.reject(Rejected("no_current_member", "member_number", text))
@@ -49,16 +52,18 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
 
 
 def _may_pay(member: Member, row: RegisterRow) -> bool:
+    """Accept a current member, or one who was ended as unpaid if the row has a payment."""
     if member.has_code_name or not member.may_pay:
         return False
-    return bool(row.paid_until) or member.left_on is None
+    is_current = member.left_on is None
+    return is_current or bool(row.paid_until)
 
 
 def _find_by_name(run: Run, row: RegisterRow) -> Member | None:
     """Return the member with the row's name, if they lack a member number.
 
-    The row's unit must match too, or else its joining date. Returns None if the row could mean
-    several members, because anybody can join under a paying member's name.
+    The row's unit must match too or, if it has none, its joining date. Returns None if the row
+    could mean several members, because anybody can join under a paying member's name.
     """
     if not row.name:
         return None
@@ -72,16 +77,18 @@ def _find_by_name(run: Run, row: RegisterRow) -> Member | None:
         member
         for member in run.session.scalars(query)
         if run.can_access(member.unit)
-        and (
-            run.tree.within(member.unit, row.unit)
-            if row.unit
-            else row.joined_on and member.joined == row.joined_on
-        )
+        and _has_same_unit_or_start(run, member, row)
         and fold_name(run.vault.decrypt(member.personal)["name"]) == fold_name(row.name)
     ]
     if len(namesakes) != 1 or namesakes[0].member_number_index is not None:
         return None
     return namesakes[0]
+
+
+def _has_same_unit_or_start(run: Run, member: Member, row: RegisterRow) -> bool:
+    if row.unit:
+        return run.tree.within(member.unit, row.unit)
+    return bool(row.joined_on) and member.joined == row.joined_on
 
 
 def _keep_only_fee(run: Run, row: WorkingRow) -> None:

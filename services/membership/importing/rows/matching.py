@@ -87,6 +87,7 @@ def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
 def _link_unless_ambiguous(row: WorkingRow, best: list[Match]) -> None:
     member_ids = {member.id for _, member in best}
     if len(member_ids) > 1:
+        # ERROR_TEXTS has a field's name and a message for each index.
         fields = [ERROR_TEXTS[index][0] for index, _ in best]
         _reject_as_ambiguous(row, fields, member_ids)
     else:
@@ -112,13 +113,13 @@ def _reject_as_ambiguous(row: WorkingRow, fields: list[str], member_ids: set[UUI
 
 
 def _id_of(run: Run, row: RegisterRow) -> UUID | None:
-    """Return the row's own id, or a derived id if nothing but the name identifies the person."""
+    """Return the row's own id, if any, or derive one if it has no number, e-mail or phone."""
     if row.has_key:
         return row.id
     derive = partial(_derive_id, run.tree)
     # A derived id depends on the data key, so a member may have one from before a key rotation.
-    ids_by_position = find_earlier_ids(run.session, run.vault, [row], derive)
-    return ids_by_position.get(0) or derive(run.vault, row)
+    earlier_ids = find_earlier_ids(run.session, run.vault, [row], derive)
+    return earlier_ids[0] if earlier_ids else derive(run.vault, row)
 
 
 def _derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
@@ -175,8 +176,8 @@ def _match_of_merged_duplicate(run: Run, row: RegisterRow, matches: list[Match])
     merged = [(index, member) for index, member in matches if member.status == "merged"]
     unmerged_members = {member for _, member in matches if member.status != "merged"}
     unmerged_indexes = {index for index, member in matches if member.status != "merged"}
-    # A duplicate counts on the same terms as other records, but above all if the row also matches
-    # the record that it was merged into, as in the example.
+    # First try a duplicate whose remaining record the row also matches, as in the example. Then try
+    # the duplicates that are trusted, and last those whose joining date agrees with the row's.
     corroborated = [
         (index, member)
         for index, member in merged
@@ -186,7 +187,8 @@ def _match_of_merged_duplicate(run: Run, row: RegisterRow, matches: list[Match])
     for index, member in candidates:
         # A number that an unmerged record also has, such as Ada's personal number, proves nothing.
         is_own_number = index in NUMBER_INDEXES and index not in unmerged_indexes
-        if is_own_number or not unmerged_members:
+        matches_only_duplicates = not unmerged_members
+        if is_own_number or matches_only_duplicates:
             return index, member
     return None
 

@@ -18,9 +18,9 @@ def outcome(header: str, text: str, *others: str) -> str:
     if field := proposed.get(header):
         cells.read(field, text, header)
     elif header in decisive:
-        cells.read_left_out(decisive[header], text, header)
+        cells.statuses.read_left_out(decisive[header], text, header)
     else:
-        cells.read_free_text(text, header)
+        cells.statuses.read_free_text(text, header)
     cells.combine()
     return "asked" if any(finding.is_open for finding in cells.findings) else " ".join(cells.values)
 

@@ -1,0 +1,95 @@
+"""Checks which of the changes made in Samtal have reached the fee system, by its imported file.
+
+For example, Ada gets a new phone number in Samtal. That `UnsentChange` is "new", and becomes "sent"
+when an officer downloads it for the fee system. The next file that has Ada settles it:
+
+    the file has          the change
+    the new number        is deleted, because it has arrived
+    the old number        remains "sent", so officers still see it
+    no phone column       is "assumed" to have arrived, and is hidden from officers
+"""
+
+from collections.abc import Collection
+
+from sqlalchemy import case, select, update
+
+from infra.programme.tree import Tree
+from services.membership.importing.chunks import Chunk
+from services.membership.importing.models import ImportRow
+from services.membership.importing.register_row import RegisterRow, restore_row
+from services.membership.importing.rows.changes import differences
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData
+from services.membership.register.fee_system.changes import (
+    FORMER_IDENTITY,
+    UnsentChange,
+    delete_changes,
+    details_of,
+)
+
+BATCH_SIZE = 200
+
+
+def settle_next_rows(chunk: Chunk, fields: Collection[str]) -> bool:
+    """Settle a batch of members' changes by the file's `fields`. Returns True if more remain."""
+    upload = chunk.upload
+    query = (
+        select(ImportRow, Member)
+        .join(Member, Member.id == ImportRow.member_id)
+        .where(
+            upload.current_row_condition(),
+            ImportRow.position > upload.rows_settled,
+            Member.status != "merged",
+            ImportRow.member_id.in_(select(UnsentChange.member_id)),
+        )
+    )
+    rows = chunk.session.execute(query.order_by(ImportRow.position).limit(BATCH_SIZE)).all()
+    for row, member in rows:
+        if values := row.read_content(chunk.vault)["values"]:
+            _settle(chunk, member, restore_row(values), fields)
+        upload.rows_settled = row.position
+    return len(rows) == BATCH_SIZE
+
+
+def _settle(chunk: Chunk, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
+    """Delete the member's unsent changes that the row shows have arrived, and update the others."""
+    personal = chunk.vault.decrypt(member.personal)
+    if chunk.upload.is_fees_only:
+        shown_fields = {"paid_until", "member_number"}.intersection(fields)
+    else:
+        # Even without a column for it, a row shows whether the person counts as a member.
+        shown_fields = {*fields, *row.member_fields, "left_on"}
+    arrived_fields = shown_fields & _agreeing_fields(chunk.tree, member, personal, row)
+    if personal.get("member_number"):
+        # The old name and e-mail address were kept only to find a member who had no number.
+        arrived_fields.add(FORMER_IDENTITY)
+    delete_changes(chunk.session, member.id, arrived_fields)
+
+    # A downloaded change that remains is "sent" if the file shows another value, even if an earlier
+    # file made it "assumed". The joining day is not compared, because a fee system may keep its
+    # own, such as the day of the first payment.
+    contradicted_condition = UnsentChange.field.in_(shown_fields - {"joined_on"})
+    status = case((contradicted_condition, "sent"), else_="assumed")
+    downloaded = (
+        update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
+    )
+    chunk.session.execute(downloaded.values(status=status))
+
+
+def _agreeing_fields(
+    tree: Tree, member: Member, personal: PersonalData, row: RegisterRow
+) -> set[str]:
+    """Return the fields in which the row and the register agree, including by both being empty."""
+    agreeing = row.member_fields.keys() - set(differences(member, personal, row))
+    stored = details_of(member, personal) | {"left_on": member.left_on}
+    agreeing |= {name for name, value in stored.items() if not value and not getattr(row, name)}
+    # A row that names the branch agrees with a member of one of its associations.
+    if row.unit and tree.within(member.unit, row.unit):
+        agreeing.add("unit")
+    # A row that says that the person has left agrees with a departure on any day.
+    if row.has_left or row.reason:
+        if member.left_on:
+            agreeing.add("left_on")
+        else:
+            agreeing.discard("left_on")
+    return agreeing

@@ -17,9 +17,9 @@ from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.importing import column_mappings, queries, sample, schemas, use_cases
 from services.membership.importing.background import ImportRunner
-from services.membership.importing.models import Import
+from services.membership.importing.models import REGISTER_SCOPES, Import
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
-from services.membership.member_details.permissions import PERSONAL_SCOPE, RequiredPurpose
+from services.membership.member_details.permissions import RequiredPurpose
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.fees import FEES_SCOPE
 
@@ -34,8 +34,8 @@ def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
 
 
 def require_register_scopes(caller: Caller) -> None:
-    caller.require(PERSONAL_SCOPE)
-    caller.require("membership:write")
+    for scope in REGISTER_SCOPES:
+        caller.require(scope)
 
 
 VisibleImport = Annotated[Import, check_visible]

@@ -32,6 +32,9 @@ from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 
+REGISTER_SCOPES = (PERSONAL_SCOPE, "membership:write")
+"""The scopes needed for any import but one's own file of fees."""
+
 SHORT_RETENTION = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10
@@ -136,14 +139,14 @@ class Import(ActorMixin, Replayable):
     def visible_condition(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
         """SQL condition: the caller may see the import.
 
-        The uploader may, and so may those who can read personal data in the uploader's unit. Higher
+        The uploader may, and so may those who could import members in the uploader's unit. Higher
         units may not, because a file can hold more data than the register.
         """
         reached_condition = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(
             caller.unit == ROOT
         )
         uploader_condition = (cls.who == caller.subject) & reached_condition
-        if PERSONAL_SCOPE not in caller.scopes:
+        if not caller.scopes.issuperset(REGISTER_SCOPES):
             return uploader_condition & cls.is_fees_only
         return (cls.who_unit == caller.unit) | uploader_condition
 

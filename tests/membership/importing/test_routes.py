@@ -18,7 +18,9 @@ from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing import sample
 from services.membership.importing.schemas import FilePartRequest, ImportRequest
+from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
+from services.membership.register.lists.fees import FEES_SCOPE
 from services.membership.service import MembershipService
 from tests.membership.client import Client
 from tests.membership.importing.spreadsheets.spreadsheets import SAVED
@@ -67,6 +69,14 @@ def test_import_is_hidden_from_units_above(membership: Client) -> None:
     path = f"/imports/{import_id}"
     assert membership.send("POST", f"{path}/apply", {}, colleague).status_code == 403
     assert membership.send("POST", f"{path}/cancel", {}, colleague).ok
+
+
+def test_listing_imports_needs_the_scopes_for_reading_one(membership: Client) -> None:
+    import_id = Uploader(membership, membership.token(unit="1282")).announce(b"x", "1282")
+    reader = membership.token(f"{FEES_SCOPE} {PERSONAL_SCOPE}", unit="1282", subject="reader")
+
+    assert membership.with_purpose(f"/imports/{import_id}", token=reader).status_code == 403
+    assert membership.with_purpose("/imports", token=reader).json()["items"] == []
 
 
 def test_file_of_200_mb_is_refused_before_its_upload(membership: Client) -> None:

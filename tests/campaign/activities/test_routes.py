@@ -217,6 +217,15 @@ def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> Non
     assert campaign.post(f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
 
 
+def test_only_the_organisers_manage_a_prospects_signup(campaign: Client) -> None:
+    signups = f"{create_planned_activity(campaign)}/signups"
+    neighbour = campaign.token(unit="1281")
+    _, signup = campaign.post(signups, {"prospect_id": str(uuid4())})
+
+    assert campaign.post(signups, {"prospect_id": str(uuid4())}, token=neighbour)[0] == 403
+    assert campaign.post(f"{signups}/{signup['id']}/cancel", {}, token=neighbour)[0] == 403
+
+
 def test_other_units_do_not_get_the_link_to_an_open_meeting(campaign: Client) -> None:
     link = "https://meet.example.org/malmo"
     path = create_planned_activity(campaign, mode="remote", link=link)

@@ -17,6 +17,8 @@ from infra.database import Database
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.completions.queries import get_completion, list_completions
+from services.training.completions.schemas import CompletionRequest
+from services.training.completions.use_cases import complete_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.use_cases import (
@@ -130,6 +132,20 @@ def test_completing_course_fulfils_obligation_without_prior_offer(
     assert obligation_statuses(session) == {INTRODUCTION: "open", EDUCATION: "met"}
     assert get_obligation(session, EDUCATION).offered_on == ENDS
     assert [name for name, _ in published(session)][-2:] == ["course_completed", "obligation_met"]
+
+
+def test_other_unit_cannot_learn_that_member_completed_course(
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
+) -> None:
+    record_completion(session, booked_session, MEMBER, ENDS)
+    in_lund = plan_day(session, tree, basic_course, STARTS)
+    in_lund.unit = "1281"
+    session.flush()
+    request = CompletionRequest(member_id=MEMBER, completed_on=ENDS)
+
+    # A Conflict would tell Lund that the member has completed the course this year.
+    with pytest.raises(Invalid):
+        complete_course(session, lambda unit: unit == "1281", in_lund, request)
 
 
 def test_obligation_shows_unit_where_course_was_completed(

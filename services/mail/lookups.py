@@ -54,10 +54,14 @@ class Lookups:
     def debtor_page(self, request: AudienceRequest) -> recipients.DebtorPage:
         return self.ask(recipients.LIST_DEBTORS, request)
 
-    def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        """Return which of `ids` still match an audience's units, role, board, prospects or debtors.
+    def still_in_audience(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
+        """Return those of `ids` who still belong to a message's stored `audience`.
 
-        Other filters are ignored. Each id maps to whether the person has a working e-mail address.
+        For example, a mailing to Malmö's board was for Anna, Bo and Eva. Eva has since left the
+        board, and Bo has no working e-mail address. The result is {Anna: True, Bo: False}.
+
+        This checks units, role, and being a board member, prospect or debtor. Other filters, such
+        as a member's competence, apply only when the recipients are first listed.
         """
         request = AudienceRequest(units=audience["units"], role=audience.get("role"))
         if audience.get("member_list") == "board":
@@ -91,7 +95,10 @@ class Lookups:
         return {mail.recipient.person_id: mail for mail in mails}
 
     def authors(self, proposal_ids: Sequence[UUID]) -> dict[UUID, Recipient]:
-        """Return the proposals' authors who can get mail, by proposal id. This is not logged."""
+        """Return the proposals' authors who can get mail, by proposal id.
+
+        The read is left out of the authors' access logs, where it would reveal who they are.
+        """
         request = AuthorsRequest(proposal_ids=[*proposal_ids])
         ids = self.ask(recipients.GET_AUTHORS, request).member_ids
         if not ids:
@@ -109,6 +116,8 @@ class Lookups:
     def answer_paths(self, source: str, question_id: UUID, ids: Sequence[UUID]) -> dict[UUID, str]:
         """Map member ids to new personal URL paths for answering a consultation or a survey."""
         request = AnswerLinksRequest(question_id=question_id, member_ids=[*ids])
+        # A consultation belongs to campaign, but access issues its links. Membership issues the
+        # links to its own survey.
         service = "access" if source == "campaign" else source
         response = self.ask(recipients.CREATE_ANSWER_LINKS[service], request)
         return {link.member_id: link.path for link in response.links}

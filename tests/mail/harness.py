@@ -105,7 +105,7 @@ class FakeLookups:
         due_on = dict.fromkeys(map(str, page.ids), self.reminder_due_on)
         return DebtorPage(**vars(page), due_on=due_on, stale=0, to_end=page.ids, fee=Fee())
 
-    def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
+    def still_in_audience(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
         units = {self.merged_into.get(unit, unit) for unit in audience["units"]}
         moved = {e.person_id for e in self.people.values() if units.isdisjoint(TREE.path(e.unit))}
         return {

@@ -68,20 +68,6 @@ class FeeReminderPreview:
     lapsed_reminded_on: date | None = None
 
 
-@dataclass
-class _Debtors:
-    """Counts debtors by what a reminder would do now. The fields are as in FeeReminderPreview."""
-
-    recipients: int = 0
-    letters: int = 0
-    unsubscribed: int = 0
-    reminded: int = 0
-    stale: int = 0
-    is_due: bool = False
-    lapsed_unreminded: int = 0
-    lapsed_reminded_on: date | None = None
-
-
 SEVERAL_PAGES = 0
 """The count of a suggestion if the debtors fill several pages, and were not all counted."""
 
@@ -94,13 +80,11 @@ def preview_reminder(
         template = template_for(session, FEE_REMINDER.name, DEFAULT_LANGUAGE)
         subject, text = render(template, vars(pages[0].fee) | {"unit": unit_name})
         text = with_payment_link(text, pages[0].fee.payment_link, DEFAULT_LANGUAGE)
-        debtors = _Debtors()
-        unwarned = 0
+        preview = FeeReminderPreview(subject=subject, text=text)
         for page in pages:
-            _count_debtors(session, debtors, page)
-            _count_lapsed(session, debtors, page)
-            unwarned += count_unwarned(session, page)
-    return FeeReminderPreview(subject=subject, text=text, lapsed_unwarned=unwarned, **vars(debtors))
+            _add_debtors(session, preview, page)
+            _add_lapsed(session, preview, page)
+    return preview
 
 
 def suggest_reminder(
@@ -112,14 +96,13 @@ def suggest_reminder(
     have no officer of their own to send reminders.
     """
     page = next(debtor_pages(lookups, [*branches] or [unit]))
-    debtors = _Debtors()
+    preview = FeeReminderPreview(subject="", text="")  # Only its counts are needed.
     with database.read_only() as session:
         # A reminder that has just been ordered has no deliveries yet, so would still seem due.
         if not _is_being_prepared(session, [unit, *branches]):
-            _count_debtors(session, debtors, page)
-            _count_lapsed(session, debtors, page)
-    if debtors.is_due:
-        count = SEVERAL_PAGES if page.next else debtors.recipients + debtors.letters
+            _add_debtors(session, preview, page)
+    if preview.is_due:
+        count = SEVERAL_PAGES if page.next else preview.recipients + preview.letters
         return [Thing(kind="remind_of_fee", count=count, branches=[*branches])]
     if page.stale:
         # These debtors may well have paid, so they cannot be reminded until fees are recorded.
@@ -132,35 +115,37 @@ def _is_being_prepared(session: Session, units: Sequence[str]) -> bool:
     return session.scalar(unprepared.where(Message.unit.in_(units))) is not None
 
 
-def _count_debtors(session: Session, debtors: _Debtors, page: DebtorPage) -> None:
+def _add_debtors(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
+    """Count each debtor on the page by what a reminder would do for them now."""
     last_times = last_reminded(session, page.ids)
     reachable = set(page.reachable)
     opted_out = unsubscribed(session, FEE_REMINDER.choice, reachable)
-    debtors.stale += page.stale
+    preview.stale += page.stale
     for member_id in page.ids:
         reminded_at = last_times.get(member_id)
         if reminded_at and reminded_at + INTERVAL > clock.now():
-            debtors.reminded += 1
+            preview.reminded += 1
             continue
         if member_id in opted_out:
-            debtors.unsubscribed += 1
+            preview.unsubscribed += 1
             continue
         if member_id in reachable:
-            debtors.recipients += 1
+            preview.recipients += 1
         else:
-            debtors.letters += 1
+            preview.letters += 1
         if reminded_at is None or clock.day_of(reminded_at) < page.due_on[str(member_id)]:
-            debtors.is_due = True
+            preview.is_due = True
 
 
-def _count_lapsed(session: Session, debtors: _Debtors, page: DebtorPage) -> None:
+def _add_lapsed(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
     lapsed_ids = page.to_end  # The lapsed members whose memberships an officer can end.
     mailed_at = last_reminded(session, lapsed_ids, Delivery.state == "sent")
-    debtors.lapsed_unreminded += len(lapsed_ids) - len(mailed_at)
+    preview.lapsed_unreminded += len(lapsed_ids) - len(mailed_at)
     days = [clock.day_of(time) for time in mailed_at.values()]
-    if debtors.lapsed_reminded_on:
-        days.append(debtors.lapsed_reminded_on)
-    debtors.lapsed_reminded_on = max(days, default=None)
+    if preview.lapsed_reminded_on:
+        days.append(preview.lapsed_reminded_on)
+    preview.lapsed_reminded_on = max(days, default=None)
+    preview.lapsed_unwarned += count_unwarned(session, page)
 
 
 def new_reminder(request: FeeReminderRequest, preview: FeeReminderPreview) -> Message:

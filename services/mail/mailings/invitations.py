@@ -20,13 +20,23 @@ from services.mail.messages.models import Message, morning_of, new_message
 from services.mail.texts.kinds import KINDS
 
 
-class Details(NamedTuple):
+class Terms(NamedTuple):
+    """What the activity, course or consultation decides about an invitation to it."""
+
     title: str
     units: list[str]
+    """The units whose members are invited."""
     deadline: datetime | None
+    """When the occasion starts or the consultation closes. The invitation must be sent before."""
     only_confirmed: bool
-    confirmed_by: datetime | None = None  # The time by which a member must have been confirmed.
+    """Whether unconfirmed members are left out."""
+    opens_at: datetime | None = None
+    """Only for a consultation, which asks the members who were confirmed when it opened.
+
+    They are invited even if they have moved to another unit since.
+    """
     is_formal: bool = False
+    """Whether it is a decision meeting. Members cannot opt out of a summons to one."""
 
 
 def new_invitation(
@@ -36,17 +46,19 @@ def new_invitation(
     tree.check_active_on(request.unit, clock.today())
     kind = KINDS[request.kind]
     topic = not_none(kind.topic)
-    read = _check_consultation if kind.asks_question else _check_occasion
     try:
-        details = read(lookups, tree, caller, request)
+        if kind.asks_question:
+            terms = _consultation_terms(lookups, tree, caller, request)
+        else:
+            terms = _occasion_terms(lookups, tree, caller, request)
     except NotFound:
         raise invalid("about_id", f"It is unknown. Use an id from GET {topic.list_path}.") from None
     audience = replace(
         audience_of(request),
-        units=details.units,
-        only_confirmed=details.only_confirmed,
-        confirmed_by=details.confirmed_by,
-        in_units_since=clock.day_of(details.confirmed_by) if details.confirmed_by else None,
+        units=terms.units,
+        only_confirmed=terms.only_confirmed,
+        confirmed_by=terms.opens_at,
+        in_units_since=clock.day_of(terms.opens_at) if terms.opens_at else None,
     )
     check_audience(lookups, audience)
     return new_message(
@@ -56,17 +68,18 @@ def new_invitation(
         source=topic.source,
         about_id=request.about_id,
         unit=request.unit,
-        subject=" ".join(details.title.split())[:MAX_LINE_LENGTH],
+        subject=" ".join(terms.title.split())[:MAX_LINE_LENGTH],
         text=request.text,
-        is_summons=details.is_formal and request.member_list != "prospects",
+        is_summons=terms.is_formal and request.member_list != "prospects",
         digest=digest(request),
-        **extra_columns(request, details.deadline),
+        **extra_columns(request, terms.deadline),
     )
 
 
-def _check_occasion(
+def _occasion_terms(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
-) -> Details:
+) -> Terms:
+    """Fetch the activity or course session, and refuse an invitation that it does not allow."""
     topic = not_none(KINDS[request.kind].topic)
     occasion = lookups.occasion(topic.source, request.about_id)
     if occasion.board_only and occasion.unit not in boards_of_caller(caller):
@@ -83,31 +96,40 @@ def _check_occasion(
         )
     is_for_all = occasion.open or topic.admits_unconfirmed
     start = occasion.starts_at or (morning_of(occasion.starts_on) if occasion.starts_on else None)
-    return Details(
-        occasion.title,
-        [request.unit],
+    return Terms(
+        title=occasion.title,
+        units=[request.unit],
         deadline=start,
         only_confirmed=not is_for_all,
         is_formal=occasion.is_formal,
     )
 
 
-def _check_consultation(
+def _consultation_terms(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
-) -> Details:
+) -> Terms:
+    """Fetch the consultation, and refuse an invitation that it does not allow."""
     question = lookups.question("campaign", request.about_id)
     caller.require_access(tree, question.unit)
     if question.is_over:
         raise Conflict("occasion_over", "The consultation is over. Choose another one.")
-    units = [unit for unit in question.units if tree.within(unit, request.unit)]
-    if any(tree.within(request.unit, unit) for unit in question.units):
-        units = [request.unit]
+    units = _overlap(tree, request.unit, question.units)
     if not units:
         raise invalid("unit", "The consultation does not ask this unit. Use one that it asks.")
-    return Details(
-        question.title,
-        units,
-        question.closes_at,
+    return Terms(
+        title=question.title,
+        units=units,
+        deadline=question.closes_at,
         only_confirmed=True,
-        confirmed_by=question.opens_at,
+        opens_at=question.opens_at,
     )
+
+
+def _overlap(tree: Tree, sending_unit: str, asked_units: list[str]) -> list[str]:
+    """Return the units that are both asked by a consultation and within the sending unit.
+
+    If all of Skåne is asked, Malmö invites Malmö. If only Malmö is asked, Skåne invites only Malmö.
+    """
+    if any(tree.within(sending_unit, asked) for asked in asked_units):
+        return [sending_unit]
+    return [asked for asked in asked_units if tree.within(asked, sending_unit)]

@@ -77,7 +77,7 @@ def list_missed(
     by_id = {
         delivery.addressee_id: delivery for delivery in deliveries.items if delivery.addressee_id
     }
-    still_in_audience = lookups.remaining(message.audience, by_id)
+    still_in_audience = lookups.still_in_audience(message.audience, by_id)
     members = [
         MissedMember(id=member_id, state=delivery.state, reason=delivery.reason)
         for member_id, delivery in by_id.items()
@@ -98,7 +98,7 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         missed_ids = _person_ids(session, _missed_condition(message))
         bounced_condition = _missed_condition(message) & (Delivery.state == "bounced")
         bounced_ids = set(_person_ids(session, bounced_condition))
-    still_in_audience = lookups.remaining(message.audience, missed_ids)
+    still_in_audience = lookups.still_in_audience(message.audience, missed_ids)
     reachable_ids = [
         member_id for member_id, has_working_email in still_in_audience.items() if has_working_email
     ]
@@ -192,7 +192,7 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
             return None
         is_formal = occasion.is_formal
         details = _format_for_letter(lookups, occasion)
-    still_in_audience = lookups.remaining(message.audience, unreached_ids)
+    still_in_audience = lookups.still_in_audience(message.audience, unreached_ids)
     return PaperCopy(
         unit=message.unit,
         board_only=message.board_only,

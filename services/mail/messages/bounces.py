@@ -73,18 +73,29 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
     run = _find_run(session, delivery)
     if len(run) < BOUNCES_TO_FLAG_ADDRESS:
         return
-    occasions: list[datetime] = []
-    for message_id, at in run:
-        is_separate = not occasions or occasions[-1] - at >= MIN_BOUNCE_INTERVAL
-        if is_separate and not _has_mostly_returned(session, message_id):
-            occasions.append(at)
-    if len(occasions) >= BOUNCES_TO_FLAG_ADDRESS:
+    counted_times = _counted_times(session, run)
+    if len(counted_times) >= BOUNCES_TO_FLAG_ADDRESS:
+        latest_times = counted_times[:BOUNCES_TO_FLAG_ADDRESS]
         bounced = AddressBounced(
             person_id=delivery.addressee_id,
             address_id=delivery.address_id,
-            since=occasions[BOUNCES_TO_FLAG_ADDRESS - 1],
+            since=min(latest_times),
         )
         outbox.append(session, bounced)
+
+
+def _counted_times(session: Session, run: list[tuple[UUID, datetime]]) -> list[datetime]:
+    """Return the times of the bounces that count against the e-mail address, newest first.
+
+    For example, two bounces on Monday morning and one on Friday count as two. A message that
+    bounced for most of its recipients does not count, because that points to the SMTP relay.
+    """
+    times: list[datetime] = []
+    for message_id, at in run:
+        is_a_day_apart = not times or times[-1] - at >= MIN_BOUNCE_INTERVAL
+        if is_a_day_apart and not _has_mostly_returned(session, message_id):
+            times.append(at)
+    return times
 
 
 def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
@@ -106,7 +117,7 @@ def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime
     addresses of all of a provider's users.
     """
     session.flush()
-    # A delivery that the relay refused was never sent.
+    # A delivery that the relay refused has no `sent_at`.
     tried_at = func.coalesce(Delivery.sent_at, Delivery.due_at)
     query = select(Delivery.message_id, Delivery.state, Delivery.reason, tried_at).where(
         Delivery.addressee_id == delivery.addressee_id,
@@ -115,13 +126,15 @@ def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime
         tried_at > clock.now() - EVIDENCE_RETENTION,
     )
     run: list[tuple[UUID, datetime]] = []
-    has_reached_delivery = False
+    run_has_delivery = False
     for message_id, state, reason, at in session.execute(query.order_by(tried_at.desc())):
-        has_reached_delivery |= message_id == delivery.message_id
-        if state == "sent" and has_reached_delivery:
-            break
-        if state == "sent":
-            run.clear()
-        elif reason != "blocked":
-            run.append((message_id, at))
+        if message_id == delivery.message_id:
+            run_has_delivery = True
+        if state == "bounced":
+            if reason != "blocked":
+                run.append((message_id, at))
+        elif run_has_delivery:
+            break  # This mail arrived, so the series began after it.
+        else:
+            run.clear()  # This mail arrived, so the newer bounces are another series.
     return run

@@ -13,22 +13,31 @@ from typing import Literal, NamedTuple
 MAX_PARTS = 30
 MAX_TEXT_LENGTH = 20_000
 
+# The line between two MIME parts, whatever its boundary is.
 DELIMITER = re.compile(rb"\n--\S[^\n]*\n")
-RETURNED_TYPES = ("message/rfc822", "message/global", "text/rfc822-headers")
-RETURNED_HEADER = re.compile(
+
+# A bounce usually ends by quoting our own mail, whose words must not be taken for the bounce's. The
+# quotation is either a MIME part of its own, or plain text that begins with our mail's headers.
+QUOTATION_TYPES = ("message/rfc822", "message/global", "text/rfc822-headers")
+QUOTATION_START = re.compile(
     r"^(Received|Return-Path|Message-ID|DKIM-Signature):", re.IGNORECASE | re.MULTILINE
 )
 
+# A status code such as 5.1.1, but not a part of an IP address such as 10.5.1.1.
 STATUS = re.compile(r"(?<![\d.])[45]\.\d{1,3}\.\d{1,3}(?!\.?\d)")
 BLOCKLIST = re.compile(
     r"(black|block) ?list|spamhaus|spamcop|\b(dns|r)bl\b|reputation", re.IGNORECASE
 )
+
+# A standard delivery report has a line such as "Action: failed".
 ACTION = re.compile(r"^Action:[ \t]*(\w+)", re.IGNORECASE | re.MULTILINE)
 HARMLESS_ACTIONS = {"delayed", "delivered", "deliverable", "relayed", "expanded"}
 
+# The recipient marked our mail as spam. Outlook reports that with a header of its own.
 COMPLAINT = re.compile(r"^Feedback-Type:[ \t]*(abuse|fraud|opt-out)", re.IGNORECASE | re.MULTILINE)
 OUTLOOK_COMPLAINT = re.compile(rb"^X-HmXmrOriginalRecipient:", re.IGNORECASE | re.MULTILINE)
 
+# The rest recognise notices that follow no standard, by their sender, headers and wording.
 MAIL_SYSTEM = re.compile(r"daemon|post_?master|mail.deliver|<>", re.IGNORECASE)
 REPLY_HEADERS = ("X-Auto-Response-Suppress", "X-Autoreply", "X-Autorespond", "In-Reply-To")
 REPLY_SUBJECT = re.compile(r"^\W*(auto|re:|out of )", re.IGNORECASE)
@@ -57,13 +66,15 @@ def parse_headers(raw: bytes) -> Message:
 def read_bounce_notice(raw: bytes) -> BounceNotice:
     """Classify a standard notice (RFC 3464, RFC 5965) by its fields, and others by wording."""
     parts = list(_own_parts(raw))
-    text = RETURNED_HEADER.split("\n".join(text for _, text in parts), maxsplit=1)[0]
+    whole_text = "\n".join(part_text for _, part_text in parts)
+    text = QUOTATION_START.split(whole_text, maxsplit=1)[0]
     for content_type, fields in parts:
         if content_type == "message/feedback-report":
             return BounceNotice("complaint" if COMPLAINT.search(fields) else "other")
         if content_type.endswith("disposition-notification"):
-            return BounceNotice("other")
-        if content_type.endswith("delivery-status") and (actions := ACTION.findall(fields)):
+            return BounceNotice("other")  # A read receipt.
+        actions = ACTION.findall(fields) if content_type.endswith("delivery-status") else []
+        if actions:
             is_harmless = {action.lower() for action in actions} <= HARMLESS_ACTIONS
             return BounceNotice("other") if is_harmless else _failure(f"{fields}\n{text}")
     if OUTLOOK_COMPLAINT.search(raw):
@@ -77,7 +88,7 @@ def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
     """Yield the type and text of each MIME part of a bounce, stopping at the quoted original."""
     for chunk in DELIMITER.split(raw, MAX_PARTS):
         part = parse_headers(chunk)
-        if part.get_content_type() in RETURNED_TYPES:
+        if part.get_content_type() in QUOTATION_TYPES:
             return
         body = part.get_payload(decode=True)
         if isinstance(body, bytes):
@@ -90,7 +101,8 @@ def _failure(text: str) -> BounceNotice:
     A text that has no such code but names a blocklist gets 5.7.1, which blames the sender.
     """
     statuses = (status for status in STATUS.findall(text) if not status.endswith(".0.0"))
-    return BounceNotice("failure", next(statuses, "5.7.1" if BLOCKLIST.search(text) else None))
+    fallback = "5.7.1" if BLOCKLIST.search(text) else None
+    return BounceNotice("failure", next(statuses, fallback))
 
 
 def _is_reply(message: Message) -> bool:

@@ -1,13 +1,18 @@
-"""Creates a Delivery row for each recipient of a message, one page of recipients at a time."""
+"""Creates a Delivery row for each recipient of a message, one page of recipients at a time.
+
+Each run of the job adds one page to each due message, and stores in `audience["after"]` where the
+next page begins. After the last page, the message `is_prepared`.
+"""
 
 from collections.abc import Sequence
 from contextlib import suppress
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import AudiencePage, AudienceRequest
+from infra.contracts.recipients import AudiencePage, AudienceRequest, Question
 from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
 from infra.database.job_records import not_skipped_condition, skip_failed_records
@@ -31,7 +36,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
         messages = find_due_messages(session)
     has_progressed = False
     for message in skip_failed_records(messages, Message.id, lambda message: message.id):
-        with suppress(Unavailable):
+        with suppress(Unavailable):  # A service is down. The next run tries this message again.
             if pause_if_unauthorised(database, lookups, message):
                 continue
             if KINDS[message.kind].asks_question and _postpone(database, lookups, message):
@@ -42,6 +47,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
 
 
 def find_due_messages(session: Session) -> Sequence[Message]:
+    """Return the newest unprepared messages, so that old ones that are stuck hold up no others."""
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
     query = query.where(not_skipped_condition(Message.id))
     return session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
@@ -49,32 +55,51 @@ def find_due_messages(session: Session) -> Sequence[Message]:
 
 def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:
     """Postpone an invitation to a consultation or survey until it opens. Returns whether it did."""
-    with suppress(NotFound):
-        if message.source and message.about_id:
-            question = lookups.question(message.source, message.about_id)
-            if question.opens_at > clock.now():
-                morning = morning_of(clock.day_of(question.opens_at))
-                is_open_then = question.opens_at < morning < question.closes_at
-                due_at = morning if is_open_then else question.opens_at
-                with database.transaction() as session:
-                    session.get_one(Message, message.id).due_at = due_at
-                return True
-    return False
+    if not message.source or not message.about_id:
+        return False
+    try:
+        question = lookups.question(message.source, message.about_id)
+    except NotFound:
+        return False  # It has been deleted, so the sender will drop the deliveries.
+    if question.opens_at <= clock.now():
+        return False
+    with database.transaction() as session:
+        session.get_one(Message, message.id).due_at = _invitation_time(question)
+    return True
+
+
+def _invitation_time(question: Question) -> datetime:
+    """Return when the question opens, or 09:00 if it opens earlier that day and is still open."""
+    morning = morning_of(clock.day_of(question.opens_at))
+    return morning if question.opens_at < morning < question.closes_at else question.opens_at
 
 
 def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
-    people: list[UUID] = []
-    with suppress(NotFound):
-        if message.audience and message.is_to_debtors:
+    """Fetch the next page of the message's audience, or without one, all its participants."""
+    if message.audience is None:
+        return _only_page(_find_participants(lookups, message))
+    try:
+        if message.is_to_debtors:
             request = {name: message.audience.get(name) for name in ("units", "after")}
             return lookups.debtor_page(load(AudienceRequest, request))
-        if message.audience is not None:
-            return lookups.audience_page(load(AudienceRequest, message.audience))
+        return lookups.audience_page(load(AudienceRequest, message.audience))
+    except NotFound:
+        return _only_page([])
+
+
+def _find_participants(lookups: Lookups, message: Message) -> list[UUID]:
+    people: list[UUID] = []
+    with suppress(NotFound):  # The activity or course session has been deleted.
         for occasion_id in message.occasion_ids:
             participants = lookups.participants(message.source or "", occasion_id)
             people += participants.seated
             if not KINDS[message.kind].skips_waiting_list:
                 people += participants.waiting
+    return people
+
+
+def _only_page(people: list[UUID]) -> AudiencePage:
+    """Treat everybody as reachable. The sender finds those who are not, just before sending."""
     return AudiencePage(reachable=people, no_address=[], bounced_before=[], next=None)
 
 
@@ -110,9 +135,6 @@ def _supersede(session: Session, message: Message) -> None:
     covered = set(message.occasion_ids)
     same_topic_condition = Message.about_id.in_(covered) & (Message.kind == message.kind)
     others = session.scalars(select(Message).where(same_topic_condition, Message.id != message.id))
-    if ids := [
-        other_message.id
-        for other_message in others
-        if covered.issuperset(other_message.occasion_ids)
-    ]:
+    ids = [other.id for other in others if covered.issuperset(other.occasion_ids)]
+    if ids:
         settle_waiting(session, Delivery.message_id.in_(ids), "suppressed", "outdated")

@@ -34,11 +34,14 @@ from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import CODE, OTHER_SECRET, VISITOR_PRIORITIES
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
-SUSPICIOUS_REFUSAL_STREAK = 5
+SUSPICIOUS_RUN = 5
 """After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
-LONG_REFUSAL_STREAK = 12
-"""After this many refused recipients in a row, even "no such address" is blamed on the relay."""
+LONG_RUN = 12
+"""After this many refused recipients in a row, even "no such address" is blamed on the relay.
+
+A run with more refusals than this also changes the choice of probes, and ends with a restart.
+"""
 
 MAX_RESTARTS = 2
 """How many times a refused delivery gets a fresh set of attempts when the SMTP relay recovers.
@@ -59,9 +62,12 @@ TRIED_DURING_PAUSE = (CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
 
 
 class SmtpRelay(Base):
-    """A single row that records the SMTP relay's refusals since it last accepted a message.
+    """The current run. The table has this one row during a run, and is otherwise empty.
 
-    `paused_until` is set while the SMTP relay is at fault. One delivery at a time is then tried.
+    `paused_until` is set for as long as the relay is at fault, and is the time of the next probe.
+    When that time passes, the pause therefore goes on: it only allows one more probe.
+
+    `reply` is the latest refusal's text, and `tried_at` the time of the latest refusal or probe.
     """
 
     __tablename__ = "smtp_relay"
@@ -73,6 +79,10 @@ class SmtpRelay(Base):
     started_at: Mapped[datetime] = mapped_column(UtcDateTime)
     tried_at: Mapped[datetime] = mapped_column(UtcDateTime)
     paused_until: Mapped[datetime | None] = mapped_column(UtcDateTime)
+
+    @property
+    def is_paused(self) -> bool:
+        return self.paused_until is not None
 
     def in_run_condition(self) -> ColumnElement[bool]:
         """Match the run's deliveries that are still to be sent, or that can be queued again."""
@@ -87,6 +97,7 @@ def _requeueable_condition() -> ColumnElement[bool]:
 
     Sign-in codes and invitations, which have `expires_at`, cannot: failing deletes their secret.
     """
+    # "returned" with a `sent_at` is a bounce that came back later, after the relay had accepted it.
     refused_condition = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
     return refused_condition & Delivery.expires_at.is_(None)
 
@@ -94,7 +105,7 @@ def _requeueable_condition() -> ColumnElement[bool]:
 def find_paused_relay(session: Session) -> SmtpRelay | None:
     """Return the SMTP relay's state if sending is paused, and refused mail still waits."""
     relay = read_relay(session)
-    if relay and relay.paused_until and _count_recipients(session, relay):
+    if relay and relay.is_paused and _count_recipients(session, relay):
         return relay
     return None
 
@@ -112,16 +123,16 @@ def lock_relay(session: Session) -> SmtpRelay | None:
 def sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
     """Match the deliveries that may be sent now.
 
-    While sending is paused, these are only codes, links, and untried mail that became due after the
-    last attempt to send.
+    Between two probes, only codes, links and new mail may go. Mail is new if it is untried and
+    became due after the latest probe. It is tried in case the relay refuses only older mail.
     """
-    if relay and _is_pause_running(relay):
+    if relay and _awaits_next_probe(relay):
         newly_due_condition = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
         return Delivery.priority.in_(TRIED_DURING_PAUSE) | newly_due_condition
     return true()
 
 
-def _is_pause_running(relay: SmtpRelay) -> bool:
+def _awaits_next_probe(relay: SmtpRelay) -> bool:
     # If the clock is set back an hour, `tried_at` lies in the future. Treat the pause as over then,
     # or it would last for that hour too.
     return relay.paused_until is not None and relay.tried_at <= clock.now() < relay.paused_until
@@ -132,7 +143,7 @@ def claim_probe(session: Session, relay: SmtpRelay, priorities: Collection[int])
     # Normally probe with the least tried delivery, since the refused ones may have dead addresses.
     # But a greylisting server refuses every first attempt, and accepts only a retry. In a long run,
     # every other probe is therefore the most tried delivery.
-    is_turn_of_retry = relay.refusals > LONG_REFUSAL_STREAK and relay.refusals % 2 == 1
+    is_turn_of_retry = relay.refusals > LONG_RUN and relay.refusals % 2 == 1
     by_attempts = Delivery.attempts.desc() if is_turn_of_retry else Delivery.attempts.asc()
     order = (by_attempts, Delivery.due_at.desc())
     claimed = deliveries.claim(session, priorities, 1, sendable_condition(relay), order=order)
@@ -147,16 +158,17 @@ def record_refusal(
     session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> bool:
     """Defer or fail a refused delivery (locked by the caller). Returns True if sending pauses."""
-    if delivery.priority == CODE:
+    if delivery.priority == CODE:  # A sign-in code is retried until it expires.
         deliveries.settle(session, delivery, "waiting", "deferred")
         return False
     # The delivery is no longer being sent. The queries about the run see it in this state.
     delivery.state = "waiting"
     if _may_be_relays_fault(relay, delivery, refusal):
         relay = _add_to_run(session, relay, delivery, refusal)
+        relay.paused_until = None  # Each refusal decides anew whether to pause.
         if _is_relay_at_fault(session, relay, refusal):
             _pause(session, relay)
-    is_paused = relay is not None and relay.paused_until is not None
+    is_paused = relay is not None and relay.is_paused
     max_retries = RETRIES_OF_DEAD_ADDRESS if refusal.blames_address else RETRIES_OF_OTHER_REFUSAL
     if refusal.is_permanent and delivery.attempts >= max_retries and not is_paused:
         _give_up(session, delivery, refusal)
@@ -175,7 +187,7 @@ def _may_be_relays_fault(relay: SmtpRelay | None, delivery: Delivery, refusal: R
     # since it first refused this one. That points to the address, unless sending is paused anyway.
     if relay is None:
         return False
-    return relay.paused_until is not None or str(delivery.id) in relay.run
+    return relay.is_paused or str(delivery.id) in relay.run
 
 
 def record_acceptance(session: Session, message_id: UUID) -> None:
@@ -183,7 +195,7 @@ def record_acceptance(session: Session, message_id: UUID) -> None:
     relay = lock_relay(session)
     if relay is None:
         return
-    if relay.paused_until and relay.refusals > LONG_REFUSAL_STREAK:
+    if relay.is_paused and relay.refusals > LONG_RUN:
         _restart_run(session, relay, message_id)
     session.delete(relay)
 
@@ -203,7 +215,7 @@ def _restart_run(session: Session, relay: SmtpRelay, accepted_message_id: UUID) 
 def _add_to_run(
     session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> SmtpRelay:
-    """Count a refusal, and clear any pause so that the caller can decide on it anew.
+    """Add a refused delivery to the run, and count the refusal.
 
     Deliveries that have since ended in other ways, for example by expiring, are dropped from the
     run. If none remains, a new run begins.
@@ -221,7 +233,6 @@ def _add_to_run(
     relay.refusals += 1
     relay.reply = refusal.reply
     relay.tried_at = now
-    relay.paused_until = None
     session.add(relay)
     return relay
 
@@ -229,8 +240,8 @@ def _add_to_run(
 def _is_relay_at_fault(session: Session, relay: SmtpRelay, refusal: Refusal) -> bool:
     if refusal.is_of_sender:  # The relay refused our own address, so no recipient is to blame.
         return True
-    pausing_streak = LONG_REFUSAL_STREAK if refusal.blames_address else SUSPICIOUS_REFUSAL_STREAK
-    return _count_recipients(session, relay) >= pausing_streak
+    pausing_length = LONG_RUN if refusal.blames_address else SUSPICIOUS_RUN
+    return _count_recipients(session, relay) >= pausing_length
 
 
 def _pause(session: Session, relay: SmtpRelay) -> None:

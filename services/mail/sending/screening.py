@@ -1,4 +1,9 @@
-"""Decides, just before sending, who still gets a message and what it says."""
+"""Decides, just before sending, who still gets a message and what it says.
+
+Mail can wait for days, so everything is fetched now. For example, an invitation to Malmö's members
+is queued for Anna and Bo, and Bo then moves to Lund. The `Screening` has Anna's e-mail address and
+content in `mails`, and Bo in `dropped`, as "suppressed" for the reason "left_unit".
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -41,6 +46,7 @@ class Screening:
         self.dropped[Outcome("suppressed", reason)].append(addressee_id)
 
     def suppress_repeats(self, already_mailed: set[UUID]) -> None:
+        """Leave out those who have already got the message under a merged duplicate's id."""
         for person_id in already_mailed & self.mails.keys():
             del self.mails[person_id]
             self.suppress(person_id, "outdated")
@@ -111,24 +117,35 @@ def _screen_people(
     person_ids: Sequence[UUID],
     unsubscribed: set[UUID],
 ) -> Screening:
+    """Narrow the people down step by step, and note the reason for each who is left out."""
     screening = Screening()
+    # 1. Who wants this kind of mail?
     for person_id in unsubscribed:
         screening.suppress(person_id, "unsubscribed")
-    recipients = []
     subscribed = [person_id for person_id in person_ids if person_id not in unsubscribed]
+
+    # 2. Who still needs it? Nobody does if, for example, its activity is over.
     concerned = kind.find_concerned(reader, message, subscribed) if subscribed else []
     for person_id in set(subscribed) - set(concerned):
         screening.suppress(person_id, "outdated")
-    if concerned:
-        response = _find_recipients(reader.lookups, kind, message, concerned)
-        for unreachable in response.unreachable:
-            screening.suppress(unreachable.person_id, unreachable.obstacle)
-        in_audience = _find_in_audience(reader, message, response.recipients)
-        for recipient in response.recipients:
-            if recipient.person_id in in_audience:
-                recipients.append(recipient)
-            else:
-                screening.suppress(recipient.person_id, "left_unit")
+    if not concerned:
+        return screening
+
+    # 3. Who has a working e-mail address?
+    response = _find_recipients(reader.lookups, kind, message, concerned)
+    for unreachable in response.unreachable:
+        screening.suppress(unreachable.person_id, unreachable.obstacle)
+
+    # 4. Who is still in the audience?
+    in_audience = _find_in_audience(reader, message, response.recipients)
+    recipients = []
+    for recipient in response.recipients:
+        if recipient.person_id in in_audience:
+            recipients.append(recipient)
+        else:
+            screening.suppress(recipient.person_id, "left_unit")
+
+    # 5. What does it say to each? Nothing, for example, to somebody who has given up their seat.
     contents = _read_contents(reader, kind, message, recipients)
     for recipient in recipients:
         if content := contents.get(recipient.person_id):
@@ -178,18 +195,23 @@ def screen_secret(
     if isinstance(kind, CodeKind):
         return _screen_code(reader, kind, person_id, stored)
     screening = screen(reader, message, [person_id], set())
-    if mail := screening.mails.pop(person_id, None):
-        recipient, content = mail
-        if stored["address_id"] == str(recipient.address_id):
-            screening.mails[person_id] = recipient, content.with_values(secret=stored["secret"])
-        else:
-            screening.suppress(person_id, "outdated")
+    if person_id not in screening.mails:
+        return screening
+    recipient, content = screening.mails[person_id]
+    if stored["address_id"] == str(recipient.address_id):
+        screening.mails[person_id] = recipient, content.with_values(secret=stored["secret"])
+    else:
+        # The member's e-mail address has changed. An invitation to create a passkey goes only to
+        # the address for which it was issued.
+        del screening.mails[person_id]
+        screening.suppress(person_id, "outdated")
     return screening
 
 
 def _screen_code(
     reader: ContentReader, kind: CodeKind, person_id: UUID, stored: StoredSecret
 ) -> Screening:
+    """Address a sign-in code to the e-mail address stored with it, without reading the register."""
     if stored["email"] is None:  # The code was requested for an address that is no member's.
         return Screening(dropped={Outcome("suppressed", "not_member"): [person_id]})
     recipient = Recipient(
@@ -197,7 +219,7 @@ def _screen_code(
         unit=ROOT,
         first_name=None,
         email=stored["email"],
-        address_id=person_id,
+        address_id=person_id,  # A placeholder: bounces of a code count against no address.
         language=known_language(stored["language"]),
     )
     content = _with_common_values(reader, recipient, kind.read(reader, stored["secret"]))
@@ -232,11 +254,13 @@ def _find_in_audience(
     """Return the recipients who still belong to the units, role or list that the mail is for."""
     audience = message.audience
     ids = {recipient.person_id for recipient in recipients}
+    # Mail about a consultation is also for those who have moved away since it opened.
     includes_those_who_left = audience and audience.get("in_units_since")
     if audience is None or includes_those_who_left:
         return ids
     if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
-        return reader.lookups.remaining(audience, ids)
+        return reader.lookups.still_in_audience(audience, ids)
+    # For ordinary members the unit decides, and that can be checked without another call.
     inside = {
         recipient.person_id
         for recipient in recipients
@@ -245,4 +269,4 @@ def _find_in_audience(
         )
     }
     # The others may have been moved by a merge of units that this service has not yet heard of.
-    return inside.union(reader.lookups.remaining(audience, ids - inside))
+    return inside.union(reader.lookups.still_in_audience(audience, ids - inside))

@@ -18,7 +18,7 @@ from infra.core.concurrency import time_limit
 from services.mail.sending.refusals import Refusal, redact
 
 TIMEOUT_SECONDS = 60.0
-START_CONTENT = 354
+START_CONTENT = 354  # The reply to DATA that asks for the content.
 LOGIN_REQUIRED = 530
 
 
@@ -101,7 +101,7 @@ class Maildir:
 class _Client(smtplib.SMTP):
     """Disconnects if a reply is not valid SMTP, or times out."""
 
-    last_code = 0
+    last_code = 0  # Tells how far a mail had come when the connection was lost.
 
     def getreply(self) -> tuple[int, bytes]:
         with time_limit(self.timeout, TimeoutError("timed out")):
@@ -118,8 +118,13 @@ class _TlsClient(_Client, smtplib.SMTP_SSL):
 
 
 class Smtp:
+    """One connection, over which each mail takes three commands, any of which can be refused.
+
+    MAIL names the sender, RCPT names the recipient, and DATA hands over the content.
+    """
+
     def __init__(self, server: MailServer, own_name: str, timeout: float) -> None:
-        self._is_used = False
+        self._is_first_mail = True
         with _as_server_down():
             self._client = _connect(server, own_name, timeout)
         try:
@@ -139,31 +144,46 @@ class Smtp:
         self._client.close()
 
     def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | Refusal | None:
-        is_ascii = envelope.recipient.isascii()
-        if not is_ascii and not self._client.has_extn("smtputf8"):
+        if not envelope.recipient.isascii() and not self._client.has_extn("smtputf8"):
             return Outcome("failed", "unsupported_address")
-        with _as_server_down(ConnectionExhausted if self._is_used else ServerDown):
-            code, reply = self._client.mail(envelope.sender, [] if is_ascii else ["SMTPUTF8"])
-            if code == LOGIN_REQUIRED or (code != 250 and self._is_used):
-                # Blame the connection, and not this e-mail. `_as_server_down` converts the error.
-                raise smtplib.SMTPSenderRefused(code, reply, "")
-        self._is_used = True
+        refusal = self._name_sender(envelope) or self._name_recipient(envelope)
+        if refusal:
+            return refusal
+        if not begin():
+            self._reset()
+            return None
+        return self._send_content(envelope)
+
+    def _name_sender(self, envelope: Envelope) -> Refusal | None:
+        """Send MAIL. Only for a connection's first mail is a failure a refusal of the sender.
+
+        Servers limit the mails per connection. A later failure therefore raises
+        ConnectionExhausted, and the mail is tried again over a new connection.
+        """
+        options = [] if envelope.recipient.isascii() else ["SMTPUTF8"]
+        down = ServerDown if self._is_first_mail else ConnectionExhausted
+        with _as_server_down(down):
+            code, reply = self._client.mail(envelope.sender, options)
+        if code == LOGIN_REQUIRED or (code != 250 and not self._is_first_mail):
+            raise down(f"The server refused the sender with {code}.")
+        self._is_first_mail = False
         if code != 250:
             return Refusal(redact(code, reply, envelope.recipient), is_of_sender=True)
+        return None
+
+    def _name_recipient(self, envelope: Envelope) -> Refusal | None:
         try:
             code, reply = self._client.rcpt(envelope.recipient)
         except OSError:
-            # Treat it as a refusal, because an outage would keep this recipient first in the queue.
+            # A refusal defers this delivery. After ServerDown, it would be first in the queue
+            # again, and an address that makes the server hang up would block all mail.
             return CONNECTION_LOST
         if code == LOGIN_REQUIRED:
             raise ServerDown(f"The server answered {code}.")
         if code not in (250, 251):
             self._reset()
             return Refusal(redact(code, reply, envelope.recipient))
-        if not begin():
-            self._reset()
-            return None
-        return self._send_content(envelope)
+        return None
 
     def _send_content(self, envelope: Envelope) -> Outcome | Refusal:
         try:
@@ -174,12 +194,13 @@ class Smtp:
             text = error.smtp_error if isinstance(error.smtp_error, bytes) else b""
             return Refusal(redact(error.smtp_code, text, envelope.recipient), is_of_content=True)
         except OSError:
+            # If the server had asked for the content, it may have got it all and sent the mail.
             may_be_sent = self._client.last_code == START_CONTENT
             self._client.close()
             return Outcome("unknown", "interrupted") if may_be_sent else CONNECTION_LOST
         if code == 250:
             return RELAYED
-        if code < 400:
+        if code < 400:  # Neither an acceptance nor a refusal, so the mail may have been sent.
             self._client.close()
             return Outcome("unknown", "interrupted")
         self._reset()
@@ -210,8 +231,6 @@ def _as_server_down(down: type[ServerDown] = ServerDown) -> Iterator[None]:
         yield
     except smtplib.SMTPAuthenticationError as error:
         raise down(f"The server refused the login with {error.smtp_code}.") from None
-    except smtplib.SMTPSenderRefused as error:
-        raise down(f"The server refused the sender with {error.smtp_code}.") from None
     except smtplib.SMTPResponseException as error:
         raise down(f"The server answered {error.smtp_code}.") from None
     except smtplib.SMTPNotSupportedError:

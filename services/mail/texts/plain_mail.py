@@ -73,7 +73,7 @@ def read_fee_reminders(
 ) -> Contents:
     """Leave out the members who have paid since the reminder was ordered."""
     ids = [recipient.person_id for recipient in recipients]
-    debtor_ids = reader.lookups.remaining(message.audience, ids)
+    debtor_ids = reader.lookups.still_in_audience(message.audience, ids)
     return dict.fromkeys(debtor_ids, Content({"unit": reader.unit_name(message.unit)}))
 
 

@@ -156,8 +156,16 @@ MIN_WEEKS_TO_CATCH_UP = 4
 """Catching up on a goal is suggested only if at least this many weeks of the year remain."""
 
 CALLS: Collection[Kind] = ("call_newcomers", "call_prospects", "call_members")
-CHORES: Collection[Kind] = (*CALLS, "decide_applications", "reinstate_members", "remind_of_fee")
-"""The chores that are listed whenever somebody is waiting."""
+PLAIN_CHORES: Collection[Kind] = (
+    *CALLS,
+    "decide_applications",
+    "reinstate_members",
+    "remind_of_fee",
+)
+"""The chores that are listed whenever somebody is waiting.
+
+The chores `end_lapses` and `offer_course` have further conditions, and a function each.
+"""
 
 REMEDY_OF_KIND: Mapping[Kind, Remedy] = {"plan_activity": "plan", "plan_course": "teach"}
 """The kinds that ask for the same work as a remedy."""
@@ -208,7 +216,7 @@ class Facts:
     """The activities that have ended without a report."""
     unreported_sessions: UnreportedSessions | None = None
     waiting: Mapping[str, int] = field(default_factory=dict)
-    """Counts by kind that are listed as they are, such as {"merge_duplicates": 3}."""
+    """The things that have only a count, and so are never overdue: {"merge_duplicates": 3}."""
     passed_up: Mapping[str, list[str]] = field(default_factory=dict)
     """By kind of chore, the branches that have no officer for it, so that this unit must do it."""
     is_too_early_to_end: bool = False
@@ -269,8 +277,10 @@ def end_lapses(facts: Facts) -> Thing | None:
 def offer_course(facts: Facts) -> Thing | None:
     """Suggest offering member education to the new members who are owed an offer.
 
-    A local unit is asked to invite them if a nearby session has room. Otherwise nothing is
-    suggested until the first deadline is near. A local unit is then asked to plan a session.
+    - `invite_to_course`: a session near a local unit has room.
+    - `plan_course`: no such session has room, and the first deadline is within 60 days.
+    - `offer_course`: the deadline is within 60 days, but nothing is known of nearby sessions. That
+      is so for a district or the party, and when the training service is down.
     """
     owed = chore(facts, "offer_course")
     if not owed or not owed.day:
@@ -281,8 +291,7 @@ def offer_course(facts: Facts) -> Thing | None:
         return replace(owed, kind="invite_to_course", seats=facts.nearest.seats)
     if deadline > facts.today + COURSE_NOTICE:
         return None
-    is_local_unit = facts.nearest is not None
-    return replace(owed, kind="plan_course") if is_local_unit else owed
+    return replace(owed, kind="plan_course") if facts.nearest else owed
 
 
 def fill_role(facts: Facts) -> Thing | None:
@@ -388,7 +397,7 @@ def things_to_do(facts: Facts) -> list[Thing]:
     on its first application.
     """
     results = [] if facts.not_started else [rule(facts) for rule in RULES]
-    results += [chore(facts, kind) for kind in CHORES]
+    results += [chore(facts, kind) for kind in PLAIN_CHORES]
     results.append(end_lapses(facts))
     things = [thing for thing in results if thing]
     waiting_kinds = [kind for kind in get_args(Kind) if facts.waiting.get(kind)]

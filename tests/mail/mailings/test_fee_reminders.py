@@ -84,7 +84,7 @@ def test_waiting_reminder_is_dropped_after_a_payment(
 ) -> None:
     member = mail_harness.person()
     order_reminder(mail_harness)
-    monkeypatch.setattr(mail_harness.lookups, "remaining", lambda *_: {})
+    monkeypatch.setattr(mail_harness.lookups, "still_in_audience", lambda *_: {})
     mail_harness.send()
     assert mail_harness.state_of(member) == Outcome("suppressed", "outdated")
 

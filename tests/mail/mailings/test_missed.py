@@ -108,7 +108,7 @@ def test_letters_need_address_fault_and_coming_activity(mail_harness: MailHarnes
 def test_board_message_skips_member_who_left_the_role(mail_harness: MailHarness) -> None:
     leaver = mail_harness.person(unit="1281")
     stayer = mail_harness.person(unit="1281")
-    mail_harness.lookups.remaining = lambda audience, ids: {stayer.person_id: True}
+    mail_harness.lookups.still_in_audience = lambda audience, ids: {stayer.person_id: True}
     with mail_harness.database.transaction() as session:
         audience = {"units": ["1280"], "member_list": "board"}
         message = stored_message(session, unit="1280", subject="A", text="B", audience=audience)

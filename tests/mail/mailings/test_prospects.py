@@ -80,7 +80,7 @@ def test_prospect_who_left_the_list_gets_nothing(
 ) -> None:
     prospect = mail_harness.person(first_name=None)
     invite(mail_harness)
-    monkeypatch.setattr(mail_harness.lookups, "remaining", lambda *_: {})
+    monkeypatch.setattr(mail_harness.lookups, "still_in_audience", lambda *_: {})
     mail_harness.send()
     assert mail_harness.state_of(prospect) == Outcome("suppressed", "left_unit")
 

@@ -210,3 +210,25 @@ def test_times_are_stockholms_on_every_day(screen: Page) -> None:
     assert [datetime.fromisoformat(instant) for instant in instants] == expected
     shown = screen.evaluate("all => all.map((one) => `${dayOf(one)} ${timeOf(one)}`)", instants)
     assert shown == [f"{instant.astimezone(zone):%F %H:%M}" for instant in expected]
+
+
+def test_form_forgets_an_unanswered_attempt_once_it_has_saved(screen: Page) -> None:
+    """A later conflict is somebody else's change, and must not be taken for the user's own."""
+    screen.evaluate("""() => {
+      const save = () => post("/saved", { body: {}, token: null }).then(() => ({ done: "Klart." }));
+      const form = new Form({ fields: () => "", save });
+      show(publicFrame(() => page({ title: "Test" }, form.view())));
+    }""")
+    save = screen.get_by_role("button", name="Spara")
+    problem = screen.locator(".ds-error-summary")
+    screen.route("/saved", lambda route: route.abort())
+    save.click()
+    expect(problem).to_be_visible()
+    screen.route("/saved", lambda route: route.fulfill(json={}))
+    save.click()
+    expect_notice(screen, "Klart.")
+    conflict = {"type": "stale_revision", "status": 409}
+    screen.route("/saved", lambda route: route.fulfill(status=409, json=conflict))
+    save.click()
+    expect(problem).to_be_visible()
+    expect(problem).not_to_contain_text("första försök")

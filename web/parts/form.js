@@ -91,6 +91,7 @@ export class Form {
       checkFields(form);
       this.#clearErrors();
       const outcome = await this.options.save(new Values(form));
+      this.#wasUnanswered = false;
       setUnsaved(form, false);
       await close?.();
       // This also reloads the screen's data.

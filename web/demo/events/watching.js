@@ -1,4 +1,9 @@
-/** Follows the three feeds and the counters. Each has its own loop, so a slow service delays none of the others. */
+/**
+ * Follows the three feeds and the counters. Each has its own loop, so a slow service delays none of the others.
+ *
+ * A lane is one of the three core events, with its service. A trace follows one event: it is "published" when the feed
+ * shows it, and "counted" when metrics has handled it. The page shows the steps of one trace, `state.selected`.
+ */
 
 /** @import { Lane, Published } from "./state.js" */
 import { get } from "../../api/client.js";
@@ -14,6 +19,7 @@ const FIRST_POLL_MS = 25;
 /** While the demo is being filled, the pauses are this many times longer, because every request slows the filling. */
 const FILLING_FACTOR = 3;
 const LISTED_EVENTS = 9;
+const OLD_EVENTS_PER_LANE = LISTED_EVENTS / LANES.length;
 /** A newly opened page looks this far back in each feed. */
 const HISTORY_POSITIONS = 1000;
 
@@ -45,7 +51,7 @@ async function poll(name, read, longestPauseMs = POLL_MS) {
   }
 }
 
-/** Notes whether a service answers. @type {(service: string, reading: Promise<unknown>) => Promise<void>} */
+/** Keeps the service in `state.away` while it does not answer. @type {(service: string, reading: Promise<unknown>) => Promise<void>} */
 async function noteOutage(service, reading) {
   try {
     await reading;
@@ -66,6 +72,7 @@ export function watch() {
 /** Keeps the token fresh, and looks up the names of the units in the list. */
 async function readAccess() {
   await refreshToken().catch((error) => {
+    // Only a local demo hands out tokens. Anywhere else, this stops all loops.
     if (hasCode(error, "not_found")) state.isLocal = false;
     throw error;
   });
@@ -87,6 +94,7 @@ export const readEvents = (lane, after) =>
 async function readFeed(lane) {
   let cursor = cursors.get(lane);
   if (!cursor) {
+    // Reading past the end returns no events, but tells the last position.
     const { head, epoch } = await readEvents(lane, Number.MAX_SAFE_INTEGER);
     cursor = { after: Math.max(0, head - HISTORY_POSITIONS), epoch, start: head };
     cursors.set(lane, cursor);
@@ -96,16 +104,25 @@ async function readFeed(lane) {
   if (page.epoch !== cursor.epoch) return location.reload();
   cursor.after = page.next;
   for (const event of page.items) addEvent(lane, event, event.position > cursor.start);
+  trimList(lane, cursor.start);
+}
+
+/**
+ * Keeps the newest events, but only a few of those that the lane had before the page opened. The demo is filled one
+ * kind of event at a time, so its last kind would otherwise fill the whole list.
+ * @param {Lane} lane
+ * @param {number} start The feed's last position when the page opened.
+ */
+function trimList(lane, start) {
   state.latest.sort((first, second) => Date.parse(second.event.time) - Date.parse(first.event.time));
-  // The demo is filled one kind of event at a time, so its last kind would fill the whole list.
-  const { start } = cursor;
-  const history = state.latest.filter((trace) => trace.lane === lane && trace.event.position <= start);
-  const surplus = history.slice(LISTED_EVENTS / LANES.length);
+  const old = state.latest.filter((trace) => trace.lane === lane && trace.event.position <= start);
+  const surplus = old.slice(OLD_EVENTS_PER_LANE);
   state.latest = state.latest.filter((trace) => !surplus.includes(trace)).slice(0, LISTED_EVENTS);
 }
 
 /** @type {(lane: Lane, event: Campaign["FeedEvent"], isNew: boolean) => void} */
 function addEvent(lane, event, isNew) {
+  // If this page caused the event, it has had a trace since the click.
   const own = state.expected.get(event.data[lane.idField]);
   state.expected.delete(own?.id);
   const step = /** @type {const} */ ("published");
@@ -113,13 +130,15 @@ function addEvent(lane, event, isNew) {
   state.latest.unshift(trace);
   // The demo's own flood of events must neither take over the page, nor make it ask so often that the demo slows down.
   if (!own && demo.progress < 1) return;
-  const isAwaitingOwn = state.selected?.id && !["counted", "failed"].includes(state.selected.step);
-  if (isNew && !own && !state.paused && !isAwaitingOwn) {
+  if (isNew && !own && !state.paused && !isAwaitingOwn()) {
     state.selected = trace;
     state.boardsBefore = confirmedBoards;
   }
   wake("lag");
 }
+
+/** Whether the visitor is watching a request of their own that is still on its way. Only such traces have an id. */
+const isAwaitingOwn = () => state.selected?.id && !["counted", "failed"].includes(state.selected.step);
 
 let boardsAskedAt = 0;
 /**
@@ -168,5 +187,7 @@ async function confirmCounted() {
 function isHandled({ lane, event, publishedAt }, lag, askedAt) {
   const source = lag.sources.find((sourceLag) => sourceLag.source === lane.service);
   if (lag.dead_letters || !source?.position || source.position < event.position) return false;
-  return (source.behind_seconds ?? Infinity) * 1000 <= askedAt - publishedAt;
+  const oldestUnhandledMs = (source.behind_seconds ?? Infinity) * 1000;
+  const eventAgeMs = askedAt - publishedAt;
+  return oldestUnhandledMs <= eventAgeMs;
 }

@@ -34,6 +34,7 @@ const UNKNOWNS = /** @type {const} */ (["gender_unknown", "age_unknown"]);
 export default function nominations(context) {
   const { session, unit, query } = context;
   const canAppoint = session.scopes.includes("membership:appoint");
+  // The tab with the board is only for those who can appoint. Others, such as the nominating committee, see it here.
   const board = canAppoint ? () => nothing : boardCard(unit);
   const summary = load(() => get("/membership/nominations", { query: { unit: unit.code, limit: 1 } }));
   const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
@@ -75,6 +76,7 @@ function boardCard(unit) {
 function holderFacts({ holders }) {
   /** @type {[string, string | null][]} */
   const shares = GROUPS.filter(isInUse).map((group) => {
+    // The share is null if the group is small enough to reveal a person.
     const share = holders[group];
     const key = group === "union" ? "nominations.at_least" : "nominations.of_known";
     return [t(`nominations.share.${group}`), share === null ? null : t(key, { share: formatShare(share) })];
@@ -89,7 +91,7 @@ function holderFacts({ holders }) {
     ${shares.some(([, share]) => share === null) ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
 }
 
-/** @param {Mandate} mandate */
+/** The two lists have the name in different fields, and only a ListedRole has `started_on`. @param {Mandate} mandate */
 const nameOf = (mandate) => ("started_on" in mandate ? mandate.contact?.name : mandate.name);
 
 /** @type {(unit: Place, canEnd: boolean) => Column<Mandate>[]} */
@@ -98,6 +100,7 @@ const mandateColumns = (unit, canEnd) => [
   { label: t("roles.role"), cell: (mandate) => withUnit(titleOf(mandate), mandate.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
   { label: t("nominations.until"), cell: (mandate) => dayCell(mandate.mandate_until) },
+  // Only an elected office has a title. The programme's roles are not ended here.
   { cell: (mandate) => canEnd && mandate.title && endMenu(mandate, nameOf(mandate)) },
 ];
 
@@ -120,6 +123,7 @@ function electedOffices(unit, canEnd) {
 }
 
 /**
+ * The members who are willing to stand for an office, with links that filter them by competence.
  * @param {Place} unit
  * @param {string | null} competence
  * @param {Resource<Summary>} summary
@@ -128,13 +132,15 @@ function electedOffices(unit, canEnd) {
  */
 function candidates(unit, competence, summary, canChange) {
   const columns = willingColumns(unit);
+  const dataColumns = columns.filter(({ label }) => label);
+  const buttonColumns = canChange ? columns.filter(({ label }) => !label) : [];
   const contact = { label: t("nominees.contact"), cell: contactCell };
   const words = load(() => readWords("competence"));
   const filter = { unit: unit.code, offices: true, competence: competence ?? undefined };
   const list = pagedList(
     "candidates",
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
-    [...columns.filter(({ label }) => label), contact, ...columns.filter(({ label }) => !label && canChange)],
+    [...dataColumns, contact, ...buttonColumns],
   );
   /** @type {(word: string | null, label: string, count: number) => unknown} */
   const link = (word, label, count) =>

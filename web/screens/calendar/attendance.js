@@ -1,4 +1,9 @@
-/** The dialog that ticks who came, and corrects that afterwards. */
+/**
+ * The dialog that ticks who came, and corrects that afterwards.
+ *
+ * The service counts prospects among the guests, but the dialog ticks them by name. So an activity with five guests, of
+ * whom two are prospects, shows two ticks and 3 in the field for guests.
+ */
 
 /** @import { Fields, Values } from "../../parts/fields.js" */
 /** @import { Activity } from "../../subjects/activities/activity_form.js" */
@@ -22,7 +27,16 @@ const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 8;
 const MAX_GUESTS = 100_000;
 
-/** @typedef {{id: string, isMember: boolean, name: string, about: string, came: boolean, isTicked: boolean, isRegular?: boolean}} Row */
+/**
+ * @typedef {object} Row
+ * @property {string} id
+ * @property {boolean} isMember False for a prospect.
+ * @property {string} name
+ * @property {string} about
+ * @property {boolean} came What the service has recorded so far.
+ * @property {boolean} isTicked What the dialog shows now.
+ * @property {boolean} [isRegular] Whether this is a member who usually comes, but has not signed up.
+ */
 
 class Sheet {
   /** @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}} */
@@ -36,25 +50,26 @@ class Sheet {
    */
   constructor(activity, people, regulars) {
     this.activity = activity;
-    this.isHeld = activity.status === "held";
+    this.isCorrection = activity.status === "held";
     /** @type {Row[]} */
     this.rows = people.map(({ signup, ...person }) => {
       const status = signup?.status;
       const place = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
       const about = [place, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
-      return { ...person, about, isTicked: this.isHeld ? person.came : person.isMember && status === "signed_up" };
+      const isExpected = person.isMember && status === "signed_up";
+      return { ...person, about, isTicked: this.isCorrection ? person.came : isExpected };
     });
     for (const regular of regulars.filter(({ id }) => !people.some((person) => person.id === id)))
       this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
     const recorded = idsOf(people.filter((person) => person.came));
     /** Members who came, and have been erased since. */
     this.erased = activity.members - recorded.member_ids.length;
-    this.guests = Math.max(0, activity.guests - recorded.prospect_ids.length);
+    this.unnamedGuests = Math.max(0, activity.guests - recorded.prospect_ids.length);
     this.form = new Form({ fields: (fields) => this.#fields(fields), save: (values) => this.#save(values) });
   }
 
   get #count() {
-    return this.erased + this.rows.filter((row) => row.isTicked).length + this.guests;
+    return this.erased + this.rows.filter((row) => row.isTicked).length + this.unnamedGuests;
   }
 
   /** @param {() => Promise<unknown>} close */
@@ -128,14 +143,14 @@ class Sheet {
   /** @param {Fields} fields */
   #fields(fields) {
     const onChange = (/** @type {string} */ value) => {
-      this.guests = Math.max(0, Math.floor(Number(value)));
+      this.unnamedGuests = Math.max(0, Math.floor(Number(value)));
       redraw();
     };
     /** @type {(label: string, icon: "plus" | "minus", change: number) => unknown} */
     const step = (label, icon, change) => {
       const onClick = () => {
         const input = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("guests")));
-        input.value = String(Math.max(0, this.guests + change));
+        input.value = String(Math.max(0, this.unnamedGuests + change));
         onChange(input.value);
         noteChange();
       };
@@ -155,7 +170,7 @@ class Sheet {
       ${this.#tickList(this.rows.filter((row) => !row.isRegular))}
       ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${this.#tickList(regulars)}` : nothing}
       <div class="stepper">
-        ${fields.input("guests", t("activities.guests"), { ...count, value: this.guests, onChange })}
+        ${fields.input("guests", t("activities.guests"), { ...count, value: this.unnamedGuests, onChange })}
         ${step(t("activities.fewer_guests"), "minus", -1)}${step(t("activities.more_guests"), "plus", 1)}
       </div>
       ${hasRule(this.activity.kind, "signatures") ? fields.input("signatures", t("activities.signatures"), signatures) : nothing}`;
@@ -167,19 +182,22 @@ class Sheet {
     const path = { activity_id: id };
     /** @param {Campaign["AttendanceRequest"]} body */
     const send = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
-    // Undoing a second report would delete the first one too.
-    if (!this.isHeld && (await get("/campaign/activities/{activity_id}", { path })).status === "held")
-      return { done: t("activities.already_reported") };
+    if (!this.isCorrection) {
+      // Somebody else may have reported since the dialog opened. Our undo would then void their report too.
+      const { status } = await get("/campaign/activities/{activity_id}", { path });
+      if (status === "held") return { done: t("activities.already_reported") };
+    }
     const added = this.rows.filter((row) => row.isTicked && !row.came);
     const removed = this.rows.filter((row) => !row.isTicked && row.came);
-    const guests = this.guests + this.rows.filter((row) => row.isTicked && !row.isMember).length;
+    const prospects = this.rows.filter((row) => row.isTicked && !row.isMember);
+    const guests = this.unnamedGuests + prospects.length;
     const signed = values.optional("signatures") ? values.number("signatures") : null;
     const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures: signed });
-    const back = { ...idsOf(removed), absent: added.map((row) => row.id), guests: earlier, signatures };
+    const reversal = { ...idsOf(removed), absent: added.map((row) => row.id), guests: earlier, signatures };
     return {
       done: t("activities.reported", { count: saved.members + saved.guests }),
       rowId: id,
-      undo: () => (this.isHeld ? send(back) : postVoid(this.activity)),
+      undo: () => (this.isCorrection ? send(reversal) : postVoid(this.activity)),
     };
   }
 }

@@ -100,7 +100,7 @@ function roundCard(area) {
  */
 function doorsCard(area, next) {
   const { entrances, door_count, mode, polygon } = area;
-  /** @param {number} index */
+  /** Counts an entrance's doors that are left. A door's id begins with its entrance's number. @param {number} index */
   const left = (index) => next?.doors.filter(({ door }) => door.startsWith(`${index + 1}.`)).length ?? 0;
   const addresses = entrances.map((entrance, index) => ({
     title: entrance.label,

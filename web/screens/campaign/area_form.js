@@ -1,4 +1,9 @@
-/** The form for a new or changed area: its name, its doors, and its border on a map. */
+/**
+ * The form for a new or changed area: its name, its doors, and its border on a map.
+ *
+ * The doors are either a list of entrances, or only a number. With entrances, the area's `mode` can be "visits", in which
+ * volunteers report each door. In the mode "tally", they report only totals.
+ */
 
 /** @import { Fields, Values } from "../../parts/fields.js" */
 /** @import { Area } from "./status.js" */
@@ -26,7 +31,7 @@ export function openAreaForm(unit, area) {
     isWide: true,
     submit: t("doors.save_area"),
     fields: (fields) => draft.view(fields),
-    save: (values) => draft.save(values).catch((error) => draft.explain(error)),
+    save: (values) => draft.save(values).catch((error) => draft.raiseAtField(error)),
   });
 }
 
@@ -44,8 +49,7 @@ class Draft {
     this.unit = unit;
     this.area = area;
     this.entranceCount = area?.entrances.length || 1;
-    /** Whether the doors are only a number, without addresses. */
-    this.isNumber = area?.entrances.length === 0;
+    this.hasOnlyDoorCount = area?.entrances.length === 0;
   }
 
   /** @param {Partial<Draft>} changes */
@@ -56,17 +60,23 @@ class Draft {
 
   /** @param {Fields} f */
   view(f) {
-    const { area, isNumber } = this;
+    const { area, hasOnlyDoorCount } = this;
     const name = { value: area?.name, maxLength: 200, hint: t("doors.name_hint"), invalid: t("doors.invalid_text") };
-    const door_count = { type: "number", min: 1, max: 100_000, value: area?.door_count };
     const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
     return html`
       ${f.input("name", t("doors.name"), name)}
-      ${isNumber ? f.input("door_count", t("doors.door_count"), { ...door_count, isOptional: Boolean(area?.polygon ?? this.map) }) : this.indexes().map((index) => this.entranceFields(f, index))}
-      ${isNumber ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
+      ${hasOnlyDoorCount ? this.doorCountField(f) : this.indexes().map((index) => this.entranceFields(f, index))}
+      ${hasOnlyDoorCount ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
       <div class="buttons">${this.doorButtons()}</div>
-      ${isNumber ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
+      ${hasOnlyDoorCount ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
       ${hasMap ? this.borderField(f) : nothing}`;
+  }
+
+  /** @param {Fields} f */
+  doorCountField(f) {
+    const hasBorder = Boolean(this.area?.polygon ?? this.map);
+    const options = { type: "number", min: 1, max: 100_000, value: this.area?.door_count, isOptional: hasBorder };
+    return f.input("door_count", t("doors.door_count"), options);
   }
 
   indexes = () => [...Array(this.entranceCount).keys()];
@@ -88,16 +98,16 @@ class Draft {
   }
 
   doorButtons() {
-    const { area, isNumber, entranceCount } = this;
+    const { area, hasOnlyDoorCount, entranceCount } = this;
     /** @param {number} step */
     const change = (step) => () => this.update({ entranceCount: entranceCount + step });
     // Without a map, only its addresses tell where a new area is.
     const canSwitch = (hasMap || area) && !area?.entrances.length;
-    const other = t(isNumber ? "doors.use_addresses" : "doors.use_number");
+    const other = t(hasOnlyDoorCount ? "doors.use_addresses" : "doors.use_number");
     return html`
-      ${isNumber ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus", isRepeatable: true })}
-      ${isNumber || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
-      ${canSwitch ? button(other, () => this.update({ isNumber: !isNumber }), { variant: "tertiary" }) : nothing}`;
+      ${hasOnlyDoorCount ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus", isRepeatable: true })}
+      ${hasOnlyDoorCount || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
+      ${canSwitch ? button(other, () => this.update({ hasOnlyDoorCount: !hasOnlyDoorCount }), { variant: "tertiary" }) : nothing}`;
   }
 
   /** @param {Fields} f */
@@ -129,7 +139,7 @@ class Draft {
    * @returns {Campaign["AreaChange"]}
    */
   readDoors(values) {
-    if (this.isNumber) return { door_count: values.number("door_count") || null };
+    if (this.hasOnlyDoorCount) return { door_count: values.number("door_count") || null };
     const entrances = this.indexes().map((index) => {
       const label = `entrances.${index}.label`;
       const floors = `entrances.${index}.floors`;
@@ -145,32 +155,39 @@ class Draft {
     return { entrances, mode };
   }
 
+  /** Returns undefined if the map is closed, which leaves a stored border as it is. */
+  readBorder() {
+    if (!this.map) return undefined;
+    const polygon = this.map.drawnPolygon();
+    if (!polygon) throw new Invalid({ polygon: t("doors.invalid_border") });
+    return polygon;
+  }
+
   /** @param {Values} values */
   async save(values) {
-    const border = this.map?.drawnPolygon();
-    if (border === null) throw new Invalid({ polygon: t("doors.invalid_border") });
-    const body = { ...this.readDoors(values), name: values.text("name"), polygon: border };
+    const polygon = this.readBorder();
+    const body = { ...this.readDoors(values), name: values.text("name"), polygon };
     const done = t("doors.saved", { name: body.name });
     const path = { area_id: this.area?.id ?? this.id };
     if (!this.area) {
       await post("/campaign/areas", { body: { ...body, id: this.id, unit: this.unit } });
       return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
     }
-    const { name, door_count, entrances, mode, polygon } = this.area;
+    const { name, door_count, entrances, mode } = this.area;
     /** @type {Campaign["AreaChange"]} */
-    const stored = { name, door_count, entrances, mode, polygon };
+    const stored = { name, door_count, entrances, mode, polygon: this.area.polygon };
     const { changes, earlier } = difference(stored, /** @type {Campaign["AreaChange"]} */ (body));
-    // An area without addresses needs its number of doors back.
+    // If the change gave the area its first entrances, the undo must also restore its number of doors.
     const before = earlier.entrances ? { ...earlier, door_count } : earlier;
     await patch("/campaign/areas/{area_id}", { path, body: changes });
     return { done, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
   }
 
   /**
-   * Raises the error again, as Invalid if it concerns all entrances or a neighbour.
+   * Shows two refusals at a field: one about the entrances as a whole, and one about a border that crosses another area.
    * @param {unknown} error
    */
-  async explain(error) {
+  async raiseAtField(error) {
     if (!(error instanceof ApiError)) throw error;
     if (error.errors.entrances) {
       throw new Invalid({

@@ -1,4 +1,7 @@
-/** A canvass: the links that many phones can open, and those phones. */
+/**
+ * Starts, shows and ends a unit's canvass. The officer creates a link, and shows it as a QR code. Each volunteer who
+ * scans it gets a session on their phone. The canvass is on for as long as the unit has such a link open.
+ */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
@@ -18,7 +21,7 @@ import { phoneName } from "./phone_name.js";
 import { areaLink, formatNear, takeBack } from "./status.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals */
+/** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals The numbers of areas, once they are loaded. */
 
 const USUAL_END = "21:00";
 const TWO_HOURS_MS = 2 * 3600_000;
@@ -26,11 +29,12 @@ const TWO_HOURS_MS = 2 * 3600_000;
 /** @param {string} unit */
 async function readCanvass(unit) {
   const open = await getAll("/access/canvass-links", { query: { unit, open: true } });
+  // `devices` is how many phones may open a link. A link for a single phone is not a canvass.
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
   const query = /** @type {const} */ ({ unit, status: "assigned" });
   const [lists, areas] = await Promise.all([
     Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } }))),
-    // The phones are listed also while campaign is down, without their areas.
+    // While campaign is down, `areas` is null, and the phones are listed without their areas.
     links.length ? getAll("/campaign/areas", { query }).catch(() => null) : [],
   ]);
   // A phone is listed once, however many browsers and codes it has used.
@@ -45,7 +49,7 @@ function nextInstant(time) {
   return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);
 }
 
-/** A canvass that starts late gets at least an hour, and ends on the hour. */
+/** Suggests the usual end. From 19:00, it adds two hours and rounds down, so 20:40 gives 22:00. */
 function suggestEnd() {
   const soonest = Date.now() + TWO_HOURS_MS;
   return soonest < Date.parse(instantOf(today(), USUAL_END)) ? USUAL_END : `${timeOf(soonest).slice(0, 2)}:00`;
@@ -67,7 +71,7 @@ function endField() {
 }
 
 /** @param {Totals} totals */
-const shortage = (totals) =>
+const noFreeAreaWarning = (totals) =>
   totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
 
 export class Canvass {
@@ -120,7 +124,7 @@ export class Canvass {
         button(t("results.title"), addressOf("/doors/day")),
         button(t("doors.end"), () => this.#end(), { variant: "tertiary" }),
       ];
-      return card({ title, actions }, html`${shortage(totals)}${this.table.view(phones)}`);
+      return card({ title, actions }, html`${noFreeAreaWarning(totals)}${this.table.view(phones)}`);
     });
   }
 
@@ -140,7 +144,7 @@ export class Canvass {
    * @param {Totals} totals
    */
   async #start(until, totals) {
-    const before = this.#created;
+    const earlierLink = this.#created;
     const title = t(until ? "doors.new_code" : "doors.start");
     const end = endField();
     await openForm({
@@ -148,7 +152,7 @@ export class Canvass {
       submit: title,
       fields: (f) => html`
         <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
-        ${shortage(totals)}
+        ${noFreeAreaWarning(totals)}
         ${until ? nothing : end(f)}
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
       save: async (values) => {
@@ -156,7 +160,8 @@ export class Canvass {
         this.#created = await post("/access/canvass-links", { body: { unit: this.unit, ...limits } });
       },
     });
-    if (this.#created !== before) await this.#showCode();
+    const isSaved = this.#created !== earlierLink;
+    if (isSaved) await this.#showCode();
   }
 
   #showCode = () =>

@@ -19,11 +19,12 @@ import { statusTag } from "./status.js";
 import { t } from "./texts/index.js";
 
 const REFRESH_MS = 3000;
+/** A wave with fewer answers gets no result. */
 const MIN_ANSWERS = 10;
 const MAX_DRAW_SIZE = 10_000;
 const USUAL_DRAW_SIZE = 2000;
 
-/** Each question, and its measure. */
+/** Each question's name in the survey, and the name of its result in metrics. */
 const QUESTIONS = /** @type {const} */ ([
   ["participated", "local_participation"],
   ["rewarding", "rewarding_conversation"],
@@ -38,24 +39,27 @@ async function readResults(id, unit) {
   const { items } = await get("/metrics/panel-results", { query: { unit: unit.code } });
   return QUESTIONS.map(([question, measure]) => {
     const result = items.find(({ key }) => key === measure)?.waves.find((wave) => wave.wave_id === id);
-    const [key] = Object.entries(programme.goals).find(([, goal]) => goal.counts === `panel.${measure}`) ?? [];
-    return { question, key, result };
+    // Undefined if the programme has no goal for this question.
+    const goalKey = Object.keys(programme.goals).find((key) => programme.goals[key]?.counts === `panel.${measure}`);
+    return { question, goalKey, result };
   });
 }
 
 /** @typedef {Awaited<ReturnType<typeof readResults>>} Results */
 
 /**
- * The answers arrive one by one. Only a district's result can stay suppressed.
+ * Whether metrics has the results of a closed wave. It gets the answers one by one, and hides a share until it has enough
+ * of them. The party always gets enough in the end, but a district may not.
  * @type {(results: Results, unit: Unit) => boolean}
  */
-const isCounted = (results, unit) =>
-  results.every(
-    ({ question, result }) => question === "rewarding" || (result && (result.share !== null || unit.kind !== "party")),
-  );
+function isCounted(results, unit) {
+  // Only members who took part are asked whether it was rewarding, so that result may never come.
+  const awaited = results.filter(({ question }) => question !== "rewarding");
+  return awaited.every(({ result }) => result && (result.share !== null || unit.kind !== "party"));
+}
 
 /** @param {Wave} wave */
-function draw({ id }) {
+function drawSample({ id }) {
   // One seed for each form, so that sending it again invites nobody else.
   const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
   const size = { type: "number", min: 1, max: MAX_DRAW_SIZE, value: USUAL_DRAW_SIZE };
@@ -88,7 +92,7 @@ function actionsOf(wave) {
   if (statusOf(wave) === "closed") return {};
   const look = /** @type {const} */ ({ variant: wave.invited ? "secondary" : "primary", icon: "mail" });
   return {
-    actions: button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => draw(wave), look),
+    actions: button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => drawSample(wave), look),
     more: [button(t("panel.close"), () => close(wave))],
   };
 }
@@ -120,13 +124,13 @@ const questionsCard = (why) =>
   );
 
 /** @type {(entry: Results[number], unit: Unit) => unknown} */
-function resultEntry({ question, key, result }, unit) {
+function resultEntry({ question, goalKey, result }, unit) {
   const text = t(`answer.panel.${question}`);
   if (!result || result.share === null)
     return html`<li><span>${text}</span><b>–</b><small class="soft">${t("goals.too_few_answers")}</small></li>`;
   const format = (/** @type {number | null} */ share) => formatValue({ kind: "panel" }, share);
-  const address = goalAddress({ unit: unit.code, year: Number(result.closed_on.slice(0, 4)) }, key);
-  const title = key ? html`<a href=${address}>${text}</a>` : html`<span>${text}</span>`;
+  const address = goalAddress({ unit: unit.code, year: Number(result.closed_on.slice(0, 4)) }, goalKey);
+  const title = goalKey ? html`<a href=${address}>${text}</a>` : html`<span>${text}</span>`;
   const details = [`${t("goals.interval")} ${format(result.low)}–${format(result.high)}`, describeChange(result)];
   return html`<li>${title}<b class="nowrap">${format(result.share)}</b>${bar(result.share)}
     <small class="soft">${details.filter(Boolean).join(" · ")}</small></li>`;
@@ -148,6 +152,7 @@ export default function waveScreen({ path: { id = "" }, unit: chosen, session })
   const unit = chosen.kind === "district" ? chosen : session.unit;
   const wave = load(() => get("/membership/panel/waves/{wave_id}", { path: { wave_id: id } }));
   const results = load(() => readResults(id, unit));
+  // Follow the turnout while the wave is open, and then wait for its results.
   poll(async () => {
     if (!wave.value) return;
     if (!wave.value.closed_on) await wave.reload();

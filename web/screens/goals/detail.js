@@ -44,19 +44,19 @@ const DETAILS_INTERVAL_MS = 10_000;
  * @property {typeof load} load
  */
 
-/** An officer counts while in office, and also if the offer came late. @param {Goal} goal */
+/** Unlike other offers, leader education counts everybody now in office, and also offers that came late. @param {Goal} goal */
 const countsOfficers = (goal) => goal.counts === "obligations.leader_education";
 
-/** @param {Goal} goal */
+/** The facts below the result. A row whose value is null is left out. @param {Goal} goal */
 function figures(goal) {
   if (goal.yes_or_no) return nothing;
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
-  const { on_time = 0, took_part = 0, waiting = 0 } = goal.split;
-  const due = (goal.split.due ?? 0) - waiting;
+  // For welcome calls and course offers: of those `due` this year, the `waiting` can still be made in time.
+  const { due = 0, on_time = 0, took_part = 0, waiting = 0 } = goal.split;
+  const decided = due - waiting;
   const offered = countsOfficers(goal) ? "goals.offered" : "goals.offered_on_time";
   const onTime = t(isOffer(goal) ? offered : "goals.called_on_time");
   const own = format(goal.local_target);
-  const all = due + waiting;
   const origin = originNote(goal);
   return facts([
     [t("goals.target"), goal.target && origin !== nothing ? html`${format(goal.target)}${origin}` : null],
@@ -64,11 +64,11 @@ function figures(goal) {
     // A lower rate would be rounded to 0, as if nothing were left to do.
     [t("goals.rate_needed"), (goal.rate_needed ?? 0) >= 0.05 ? format(goal.rate_needed) : null],
     [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
-    [onTime, due ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) }) : null],
+    [onTime, decided ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(decided) }) : null],
     [waitingLabel(goal), waiting ? formatNumber(waiting) : null],
     [
       t("courses.took_part"),
-      isOffer(goal) && all ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(all) }) : null,
+      isOffer(goal) && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,
     ],
   ]);
 }
@@ -80,7 +80,7 @@ const noneDueNote = (goal) =>
     : nothing;
 
 /** @param {Goal} goal */
-function split(goal) {
+function partsCard(goal) {
   // "In person" is the sum of other arenas.
   const parts = Object.entries(goal.split).filter(([key]) => key !== "in_person");
   if (isShare(goal) || parts.length < 2) return nothing;
@@ -116,9 +116,10 @@ function openCommitments({ goal, request, load }) {
  * @returns {(latest: Goal) => Content}
  */
 export function goalDetail(context, board, goal) {
+  // The caller polls the board. When the goal on it differs from the one for which the sections were loaded, they load again.
   let shown = goal;
-  let loaded = goal;
-  let news = "";
+  let loadedFor = goal;
+  let screenReaderNews = "";
   /** @type {(() => Promise<void>)[]} */
   const reloads = [];
   /** @type {Subject} */
@@ -133,9 +134,9 @@ export function goalDetail(context, board, goal) {
     },
   };
   poll(async () => {
-    if (JSON.stringify(shown) === JSON.stringify(loaded)) return;
-    loaded = shown;
-    news = `${nameOf(goal.key)}: ${figureText(shown)}`;
+    if (JSON.stringify(shown) === JSON.stringify(loadedFor)) return;
+    loadedFor = shown;
+    screenReaderNews = `${nameOf(goal.key)}: ${figureText(shown)}`;
     await Promise.all(reloads.map((reload) => reload()));
   }, DETAILS_INTERVAL_MS);
 
@@ -148,10 +149,10 @@ export function goalDetail(context, board, goal) {
     shown = latest;
     return html`
       <div class="split">
-        <div class="stack">${summary(latest, step())}${open?.()}${below?.()}</div>
-        <div class="stack">${overTime(latest)}${split(latest)}${map?.()}</div>
+        <div class="stack">${summary(latest, step())}${open()}${below?.()}</div>
+        <div class="stack">${overTime(latest)}${partsCard(latest)}${map?.()}</div>
       </div>
-      <p class="ds-sr-only" role="status">${news}</p>`;
+      <p class="ds-sr-only" role="status">${screenReaderNews}</p>`;
   };
 }
 

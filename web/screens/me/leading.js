@@ -22,7 +22,7 @@ import { t } from "./texts/index.js";
 
 export const readLedActivities = () => getAll("/campaign/me/led-activities", {});
 
-/** @param {Activity} activity */
+/** Whether the leader can tick who came. `has_sheet` is true while they may see the participants' names. @param {Activity} activity */
 export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
 
 export const guideLink = () =>
@@ -30,7 +30,7 @@ export const guideLink = () =>
     ? html`<p><a href="/guides?guide=activity_leader">${t("leading.guide")}</a></p>`
     : nothing;
 
-/** @type {(activity: Activity, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
+/** Showing the leader's name in public needs consent, so the privacy notice's version is sent with it. @type {(activity: Activity, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
 export const postAnswer = async ({ id }, answer) => {
   const body = { ...answer, notice_version: answer.is_public ? await currentNoticeVersion() : null };
   return post("/campaign/me/led-activities/{activity_id}/answer", { path: { activity_id: id }, body });
@@ -88,30 +88,40 @@ function entry(activity, dates) {
       <div class="buttons">${button(t("leading.answer"), () => answer(activity, dates), { about: title })}</div>`;
   const isOver = activity.status === "held" || Date.parse(activity.ends_at) <= Date.now();
   const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day, count });
-  const label = t(activity.status === "held" ? "leading.correct" : canTick(activity) ? "leading.tick" : "leading.see");
   return html`<p>${text}</p>
-    <p><a href="/me/activities/${activity.id}">${label}</a></p>`;
+    <p><a href="/me/activities/${activity.id}">${linkLabel(activity)}</a></p>`;
+}
+
+/** @param {Activity} activity */
+function linkLabel(activity) {
+  if (activity.status === "held") return t("leading.correct");
+  return t(canTick(activity) ? "leading.tick" : "leading.see");
+}
+
+/** Whether the member has yet to answer or to lead, or can still correct the attendance. @param {Activity} activity */
+const isCurrent = ({ status, leader_answer, has_sheet }) =>
+  status === "planned" ? leader_answer !== "declined" : has_sheet;
+
+/** Groups the dates of a series that have the same answer and status, so that ten weekly meetings are one question. @param {Activity[]} activities */
+function groupDates(activities) {
+  /** @type {Map<string, Activity[]>} */
+  const groups = new Map();
+  for (const activity of activities) {
+    const key = `${activity.series_id ?? activity.id} ${activity.leader_answer} ${activity.status}`;
+    groups.set(key, [...(groups.get(key) ?? []), activity]);
+  }
+  return [...groups.values()];
 }
 
 /**
- * Shows the next date of each series that needs an answer or a leader, and those that can be corrected.
+ * Shows the first date of each group.
  * @param {{value: Activity[] | undefined}} activities
  * @returns {Card}
  */
 export function leadingCard(activities) {
   return () => {
-    const open = (activities.value ?? []).filter((activity) =>
-      activity.status === "planned" ? activity.leader_answer !== "declined" : activity.has_sheet,
-    );
-    const entries = open.flatMap((activity) => {
-      const dates = open.filter(
-        (otherActivity) =>
-          (otherActivity.series_id ?? otherActivity.id) === (activity.series_id ?? activity.id) &&
-          otherActivity.leader_answer === activity.leader_answer &&
-          otherActivity.status === activity.status,
-      );
-      return dates[0] === activity ? [entry(activity, dates)] : [];
-    });
+    const current = (activities.value ?? []).filter(isCurrent);
+    const entries = groupDates(current).map((dates) => entry(dates[0], dates));
     if (!entries.length) return nothing;
     return card({ title: t("leading.title", { count: entries.length }) }, html`${entries}${guideLink()}`);
   };

@@ -1,4 +1,7 @@
-/** `/me/activities/{id}`: an activity as its leader sees it, with those who signed up. */
+/**
+ * `/me/activities/{id}`: an activity as its leader sees it. Shortly before it begins, the leader gets the sheet, which
+ * names those who signed up. Once it has begun, the leader ticks who came.
+ */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
@@ -23,12 +26,14 @@ import { t } from "./texts/index.js";
 /** @typedef {Campaign["LedActivity"]} Activity */
 /** @typedef {Membership["NamedSheet"]} Sheet */
 
-/** The leader comes first. People of other units are numbered. @param {Sheet} sheet */
+/** The sheet begins with the leader. People of other units have no name on it, and get a number. @param {Sheet} sheet */
 function people({ entries }) {
-  let number = 0;
+  const unnamed = entries.slice(1).filter(({ name }) => typeof name !== "string");
+  /** @param {Sheet["entries"][number]} person */
+  const nameOf = (person) => person.name ?? t("activities.no_name", { number: unnamed.indexOf(person) + 1 });
   return entries.map((person, index) => ({
     ...person,
-    name: index ? (person.name ?? t("activities.no_name", { number: ++number })) : t("leading.self"),
+    name: index === 0 ? t("leading.self") : nameOf(person),
     about: [person.is_waiting && t("activities.in_queue"), !person.is_member && t("activities.prospect")]
       .filter(Boolean)
       .join(" · "),
@@ -124,6 +129,7 @@ export default function ledActivityPage({ path }) {
   const activity_id = path.id?.toLowerCase() ?? "";
   const led = load(async () => {
     const activity = (await readLedActivities()).find(({ id }) => id === activity_id);
+    // Null, unlike undefined, means that the member is not this activity's leader.
     if (!activity) return null;
     const [sheet, { email }] = await Promise.all([
       activity.has_sheet ? get("/membership/me/led-activities/{activity_id}/sheet", { path: { activity_id } }) : null,
@@ -155,8 +161,9 @@ export default function ledActivityPage({ path }) {
     const list = sheet ? html`${signupList(sheet)}${tickLater}` : html`<p class="soft">${t("leading.names_later")}</p>`;
     const about = html`${activityFacts(activity)}${askLine([], email)}
       ${isLeading && activity.open ? publicSwitch(activity) : nothing}${guideLink()}`;
+    const signupCard = isLeading ? card(signups, list) : nothing;
     return html`<div class="split">
-      ${canTick(activity) ? card({ title: t("activities.who_came") }, form.view()) : isLeading ? card(signups, list) : nothing}
+      ${canTick(activity) ? card({ title: t("activities.who_came") }, form.view()) : signupCard}
       <div class="stack">${card({ title: t("activities.details") }, about)}
         ${canTick(activity) ? meetingCard(sendProposal) : nothing}</div></div>`;
   }

@@ -26,7 +26,7 @@ const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
 const hasLeft = (member) => (member.left_on ? 1 : 0);
 
 export class MemberList {
-  /** The search text. It stays out of the address. */
+  /** The search text. Unlike the filters, it is not put in the URL, since it may be somebody's name. */
   text = "";
   /** On a phone, the filters show only when they are asked for or in use. */
   showsFilters = false;
@@ -101,6 +101,7 @@ export class MemberList {
     try {
       const { items, next } = await this.#readPage(shown.next);
       const byId = new Map([...shown.items, ...items].map((member) => [member.id, member]));
+      // A new filter or search may have replaced the rows meanwhile.
       if (this.rows.value === shown) this.rows.value = { items: [...byId.values()], next: next ?? null };
     } catch (error) {
       reportFailure(describeError(error));
@@ -129,8 +130,11 @@ export class MemberList {
   /** Null means that the text cannot be searched for. @returns {Promise<Rows | null>} */
   async #search() {
     const rows = await this.#searchFor(this.#numberQuery() ?? personQuery(this.text));
-    const number = this.may("membership:personal") && !rows?.items.length && asPersonalNumber(this.text);
-    return (number ? await this.#searchFor({ personal_number: number }) : null) ?? rows;
+    if (rows?.items.length || !this.may("membership:personal")) return rows;
+    // Ten digits were first taken for a telephone number. That found nobody, so try them as a personal number.
+    const personal_number = asPersonalNumber(this.text);
+    if (!personal_number) return rows;
+    return (await this.#searchFor({ personal_number })) ?? rows;
   }
 
   /**
@@ -138,7 +142,9 @@ export class MemberList {
    * @returns {Promise<Rows | null>}
    */
   async #searchFor(details) {
-    if (!details || !("name" in details || this.may("membership:contacts"))) return null;
+    if (!details) return null;
+    const isAllowed = "name" in details || this.may("membership:contacts");
+    if (!isAllowed) return null;
     try {
       const body = { ...details, unit: this.unit.code };
       const { items, truncated } = await post("/membership/member-list/search", { body, purpose: PURPOSES.search });

@@ -55,15 +55,15 @@ function variable(name) {
   return html`<dt><code>{{ ${name} }}</code></dt><dd class="soft">${isTextKey(key) ? t(key) : nothing}</dd>`;
 }
 
-/** The form for one stored version of a template. */
+/** The form for one stored version of a template. `is_replaced` means that the party's text replaces the built-in one. */
 class Editor {
   /** @type {{subject: string, text: string} | null} */
   #preview = null;
-  /** @type {unknown} */
+  /** What is shown instead of a preview that failed. @type {unknown} */
   #problem = null;
   #timer = 0;
-  /** @type {Fields | null} */
-  #shown = null;
+  /** The form's fields, kept so that the preview can show its errors at them. @type {Fields | null} */
+  #formFields = null;
 
   /** @param {Template} stored */
   constructor(stored) {
@@ -85,30 +85,35 @@ class Editor {
     return draft.subject.trim() !== stored.subject.trim() || draft.text.trim() !== stored.text.trim();
   }
 
-  async #render() {
+  async #updatePreview() {
     const { draft: body, stored } = this;
     const [result] = await Promise.allSettled([
       post("/mail/templates/{kind}/preview", { ...placeOf(stored), body }).catch(raiseTranslated),
     ]);
+    // Typing replaces the draft, and then a newer preview is on its way.
     if (body !== this.draft) return;
-    const error = result.status === "rejected" ? result.reason : null;
+    this.#formFields?.errors.clear();
     this.#preview = result.status === "fulfilled" ? result.value : null;
-    this.#shown?.errors.clear();
-    const isAtField = error instanceof Invalid && this.#shown?.setErrors(error.fields);
-    this.#problem = error && (isAtField ? t("templates.no_preview") : describeError(error));
+    this.#problem = result.status === "rejected" ? this.#showFailure(result.reason) : null;
     redraw();
+  }
+
+  /** Shows a fault in the template at its field. Returns the text for the preview's place. @param {unknown} error */
+  #showFailure(error) {
+    const isAtField = error instanceof Invalid && this.#formFields?.setErrors(error.fields);
+    return isAtField ? t("templates.no_preview") : describeError(error);
   }
 
   /** @param {Partial<Editor["draft"]>} changes */
   #change(changes) {
     this.draft = { ...this.draft, ...changes };
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#render(), TYPING_PAUSE_MS);
+    this.#timer = setTimeout(() => this.#updatePreview(), TYPING_PAUSE_MS);
   }
 
   /** @param {Fields} fields */
   #fields(fields) {
-    this.#shown = fields;
+    this.#formFields = fields;
     const { subject, text } = this.draft;
     return html`
       ${fields.input("subject", t("mailings.subject"), { value: subject, maxLength: 200, onChange: (subject) => this.#change({ subject }) })}
@@ -163,6 +168,7 @@ export function templatesCard() {
       value: template.kind,
       label: `${t(`mail.kind.${template.kind}`)}${template.is_replaced ? ` ${t("templates.changed")}` : ""}`,
     }));
+    // `data-unsaved` makes the browser ask before the page is left.
     const hasHiddenDraft = [...editors.values()].some((other) => other !== editor && other.isChanged);
     return html`<div class="split" ?data-unsaved=${hasHiddenDraft}>
         ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}

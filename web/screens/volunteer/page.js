@@ -1,4 +1,7 @@
-/** The page of volunteers who are out: it logs conversations, online and offline. */
+/**
+ * The volunteer's page, which logs conversations online and offline. It shows an area's doors, or a form for
+ * conversations elsewhere. `status.access` is "closed" if the phone must sign in again, and "withdrawn" if it is shut out.
+ */
 
 import { ApiError } from "../../api/requests.js";
 import { refreshLogo } from "../../canvass/logo.js";
@@ -22,7 +25,7 @@ const FORGET_AFTER_MS = 30 * 24 * 3600_000;
 
 const form = { arena: day.today.arena ?? "door", count: 1, isElsewhere: false };
 /** @type {Entry[]} */
-let waiting = [];
+let queue = [];
 let savedAt = 0;
 /** The page's answer to the last tap. */
 let hint = "";
@@ -33,7 +36,7 @@ let awaitsArea = false;
 const isEnded = (session) => day.now() >= Date.parse(session.until);
 
 async function redraw() {
-  waiting = await readQueue();
+  queue = await readQueue();
   if (!status.session && status.access === "closed") location.replace("/start");
   else render(page(), document.body);
 }
@@ -50,10 +53,10 @@ async function act(action) {
 }
 
 /**
- * As `act`, for what needs coverage.
+ * As `act`, for a request that cannot wait in the queue.
  * @param {() => Promise<unknown>} request
  */
-const ask = (request) => act(() => request().catch(explain));
+const actOnline = (request) => act(() => request().catch(explain));
 
 /** @param {unknown} error */
 function explain(error) {
@@ -91,10 +94,10 @@ function page() {
   const { session, access, refusal } = status;
   if (access === "withdrawn") return withdrawn();
   if (!session) return status.isOnline ? nothing : unreachable();
-  const unsent = waiting.filter((entry) => !entry.problem);
-  const refused = waiting.filter(isConversation).filter((entry) => entry.problem);
+  const unsent = queue.filter((entry) => !entry.problem);
+  const refused = queue.filter(isConversation).filter((entry) => entry.problem);
   const count = Math.max(0, day.countToday() - day.countRefused(refused));
-  return html`${header(session, isEnded(session), ask)}
+  return html`${header(session, isEnded(session), actOnline)}
     <main>
       <div class="row today"><h1>${t("page.today", { count })}</h1>${queueState(unsent)}</div>
       <p class="hint" role="status">${refusal ? t(`refusal.${refusal}`) : hint || nothing}</p>
@@ -109,8 +112,8 @@ function page() {
  * @param {Session} session
  */
 function reports(session) {
-  if (isProposing()) return proposalForm(session.unit, ask);
-  if (isEnded(session)) return proposalButton(ask);
+  if (isProposing()) return proposalForm(session.unit, actOnline);
+  if (isEnded(session)) return proposalButton(actOnline);
   const area = day.heldArea();
   if (area && !form.isElsewhere) return doors(area, session);
   if (awaitsArea) return nothing;
@@ -121,8 +124,8 @@ function reports(session) {
   };
   const toArea = area
     ? html`<button @click=${switchPlace}>${t("area.back", { area: area.name })}</button>`
-    : html`<button @click=${() => ask(() => day.beginArea(session))}>${t("area.get")}</button>`;
-  return html`${toArea}${proposalButton(ask)}${reportForm(form, lastReport(), () => report(save), redraw)}`;
+    : html`<button @click=${() => actOnline(() => day.beginArea(session))}>${t("area.get")}</button>`;
+  return html`${toArea}${proposalButton(actOnline)}${reportForm(form, lastReport(), () => report(save), redraw)}`;
 }
 
 /**
@@ -139,10 +142,10 @@ function doors(area, { unit }) {
   const hasDoor = area.mode === "tally" || day.stairwell.selectedDoor(area);
   const isFinished = area.door_count && area.doors >= area.door_count;
   return html`<div class="card">${areaProgress(area)} ${area.mode === "visits" ? entrance() : nothing}</div>
-    ${isFinished ? proposalButton(ask) : nothing}
+    ${isFinished ? proposalButton(actOnline) : nothing}
     <div class="row others">
       <button class="quiet" @click=${switchPlace}>${t("area.elsewhere")}</button>
-      <button class="quiet" @click=${() => isDone(area) && ask(() => day.endArea(area))}>${t("area.done")}</button>
+      <button class="quiet" @click=${() => isDone(area) && actOnline(() => day.endArea(area))}>${t("area.done")}</button>
     </div>
     <div class="thumb">
       ${afterConversation({ last: day.today.last, area, unit }, (topic) => act(() => day.chooseTopic(topic)), redraw)}
@@ -168,24 +171,37 @@ async function prepareOffline() {
   await Promise.all([installWorker(), persistStorage()]);
 }
 
-// A new version of the page begins at once: nothing is lost, since every report is stored.
-// A withdrawn phone loses its worker too, but must not load while the browser deletes its storage.
-const workers = navigator.serviceWorker;
-if (workers?.controller) workers.addEventListener("controllerchange", () => workers.controller && location.reload());
+/** Reloads when a new version arrives. Nothing is lost, since every report is stored. */
+function reloadOnUpdate() {
+  const workers = navigator.serviceWorker;
+  // The event also fires when a withdrawn phone loses its worker, and must not reload while its storage is deleted.
+  if (workers?.controller) workers.addEventListener("controllerchange", () => workers.controller && location.reload());
+}
+
+/** Reads the stored session, and empties a phone that has not been used for long. */
+async function restoreSession() {
+  status.session = (await readState("session")) ?? null;
+  const seenAt = status.session?.seen_at ?? Infinity;
+  if (seenAt < Date.now() - FORGET_AFTER_MS) {
+    await deleteAll();
+    location.replace("/start");
+  }
+}
+
+// First, draw what the phone has stored.
+reloadOnUpdate();
 document.title = `${t("page.title")} – Samtal`;
 document.body.replaceChildren();
-status.session = (await readState("session")) ?? null;
-if ((status.session?.seen_at ?? Infinity) < Date.now() - FORGET_AFTER_MS) {
-  await deleteAll();
-  location.replace("/start");
-}
+await restoreSession();
 awaitsArea = !status.session;
 // With poor coverage, reporting must not wait for an area.
 setTimeout(stopWaiting, AREA_WAIT_MS);
 await redraw();
 addEventListener("popstate", redraw);
-// The time may end while the page is open.
+// The canvass may end while the page is open.
 setInterval(redraw, 60_000);
+
+// Then contact the server, which sends the queue and sets `status.access`.
 await start(redraw);
 if (status.access === "open" && status.session && !isEnded(status.session)) await day.beginFirstArea(status.session);
 await stopWaiting();

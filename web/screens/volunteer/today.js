@@ -18,9 +18,10 @@ export let today = (await readState("today")) ?? { day: "", count: 0, last: null
 export let stairwell;
 await loadStairwell(today.area);
 
-/** The server's time. */
+/** The server's time, since the phone's clock may be wrong. */
 export const now = () => Date.now() + (status.session?.difference ?? 0);
 
+/** The current area, unless its time is up or an officer has taken it back (`status.returned`). */
 export function heldArea() {
   const { area } = today;
   return area && area.assignment_id !== status.returned && now() < Date.parse(area.until) ? area : null;
@@ -43,7 +44,9 @@ async function save(reports, what, count, area) {
   status.refusal = null;
   const after = { ...today, area, day: dayOf(now()), count: before.count + count };
   today = await addReports(reports, after, { what, count, before, topics: [] });
-  sendSoon(count > 0 && area !== before.area);
+  // A conversation at a door waits longer, so that topics can be added. Only reports at doors change the area.
+  const mayGetTopics = count > 0 && area !== before.area;
+  sendSoon(mayGetTopics);
 }
 
 /**
@@ -58,7 +61,7 @@ export function saveElsewhere(unit, arena, count) {
 }
 
 /**
- * Reports the selected door, or only that there was one more.
+ * Reports a door. In the mode "tally" that only adds to a total, and in the mode "visits" it is the selected door.
  * @param {Outcome} outcome
  */
 export async function saveDoor(outcome) {
@@ -136,7 +139,7 @@ async function loadStairwell(area) {
 }
 
 /**
- * The last report can still be undone, which no longer brings back the area of then.
+ * Switches to another area, or to none. Undoing the last report restores `last.before`, so that gets the new area too.
  * @param {Area | null} area
  */
 async function changeArea(area) {
@@ -152,7 +155,7 @@ export const beginArea = async (session) => changeArea(await getArea(session));
 export const endArea = (area) => releaseArea(area).then(() => changeArea(null));
 
 /**
- * Whoever opens a link begins at a door, if an area is free. The volunteer need not ask for one.
+ * Asks for an area on the first visit, so that the volunteer need not. `hasAsked` keeps a reload from asking again.
  * @param {Session} session
  */
 export async function beginFirstArea(session) {

@@ -21,17 +21,19 @@ import { Times } from "./times.js";
 /** @typedef {Campaign["ListedActivity"]} Activity */
 /** @typedef {Partial<Campaign["ActivityRequest"]>} Preset */
 /**
- * What the form starts with. Values that decide which fields it has follow the input.
+ * The form's starting values. Those that decide which fields it has, such as `kind` and `mode`, are updated as the
+ * officer chooses. The others are read from the fields on saving. `every` is the interval of a new series.
  * @typedef {Preset & Pick<Activity, "kind" | "mode"> & {open: boolean, board_only?: boolean, every?: Campaign["SeriesRequest"]["every"] | undefined}} Draft
  */
 
+/** A suggested day is at least this far ahead, to leave time for invitations. */
 const DAYS_TO_INVITE = 7;
-/** As in services/campaign/activities/use_cases.py. */
+/** If one of these changes, those who signed up are told. As in services/campaign/activities/use_cases.py. */
 const MOVING_FIELDS = ["starts_at", "ends_at", "place", "link", "mode"];
 const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
 
 /**
- * Opens the dialog for a new activity. `day` is a chosen day, and `from` is the first day that suits.
+ * Opens the dialog for a new activity. It suggests `day`, or else the first day from `from` that leaves time to invite.
  * Preset values without a field are sent as they are.
  * @param {Pick<Unit, "code">} unit
  * @param {Preset & {day?: string, from?: string}} preset
@@ -62,6 +64,7 @@ export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}
       return {
         done: every ? t("activities.planned_series", { day, count }) : t("activities.planned", { day }),
         address: addressOf(`/activities/${id}`),
+        // This cancels a single activity too.
         undo: () => post("/campaign/activities/{activity_id}/series/cancel", mistake),
       };
     },
@@ -78,7 +81,7 @@ export const planFromTemplate = (unit, { id, title, kind }) =>
 /** Suggests the same weekday, in the next week that leaves time to invite. @param {Activity} activity */
 export function copyActivity(activity) {
   const { template_id = null } = activity;
-  // The programme may have dropped what the activity has.
+  // The activity's kind may have been removed from the programme since.
   const kind = kinds.value?.every(({ word }) => word !== activity.kind) ? FIRST_KIND : activity.kind;
   let from = addDays(dayOf(activity.starts_at), 7);
   while (from < addDays(today(), DAYS_TO_INVITE)) from = addDays(from, 7);
@@ -86,7 +89,7 @@ export function copyActivity(activity) {
   return planActivity({ code: activity.unit }, preset, new Times(activity));
 }
 
-/** @param {Activity} activity */
+/** The values that the form can change, written as in `requestOf`, so that the two can be compared. @param {Activity} activity */
 function editableOf(activity) {
   const {
     title,
@@ -140,6 +143,8 @@ export function changeActivity(activity, hasInvited) {
 }
 
 /**
+ * Changes this date and the later ones. The dates may differ from each other, so the undo needs each one's own earlier
+ * values. They are found by reading the dates before and after, and comparing those whose `version` has changed.
  * @param {Activity} activity
  * @param {Campaign["ActivityChange"]} body
  */

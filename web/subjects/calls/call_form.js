@@ -1,4 +1,9 @@
-/** The form for what came of a call: the answer, and for a new member the interests, the offers, a task and a mentor. */
+/**
+ * The form for what came of a call: the answer, and for a new member also interests, course offers, a task and a mentor.
+ *
+ * Each of these is an Entry, which is saved by a request of its own and can be removed again. A step is one of the two
+ * courses that a new member must be offered: "introduction" or "education".
+ */
 
 /** @import { Fields, Values } from "../../parts/fields.js" */
 /** @import { Person } from "./cells.js" */
@@ -54,7 +59,7 @@ export class CallForm {
   };
   /** What has been saved so far, by id. @type {Map<string, Entry>} */
   #saved = new Map();
-  /** Whether an attempt failed after it had saved something. */
+  /** True from the first saved entry until the last. If it is still true when the dialog closes, a request failed midway. */
   isHalfSaved = false;
 
   /**
@@ -112,7 +117,7 @@ export class CallForm {
       ${member?.mentorship ? nothing : this.#mentor.view(fields)}`;
   }
 
-  /** An offer is always of a real session. @param {Fields} fields */
+  /** For each course that is still to be offered, a choice of its coming sessions. @param {Fields} fields */
   #offerFields(fields) {
     const steps = missingSteps(this.person);
     if (!steps.length) return nothing;
@@ -137,7 +142,7 @@ export class CallForm {
     this.isHalfSaved = true;
   }
 
-  /** @param {Values} values */
+  /** Makes a member of a prospect who has said yes. @param {Values} values */
   async #register(values) {
     const { id: prospect_id, unit, prospect } = this.person;
     if (!prospect) return;

@@ -19,10 +19,8 @@ import { readMentors } from "./mentors.js";
 import { textMessageLink } from "./text_message.js";
 import { t } from "./texts/index.js";
 
-/**
- * @typedef {{id: string, title: string, day: string, by?: string | null, entry: Entry | (() => Promise<void>)}} Recorded
- * A function as `entry` removes it for good.
- */
+/** @typedef {{entry: Entry} | {withdraw: () => Promise<void>}} Removal An entry can be added again, but a withdrawn offer cannot. */
+/** @typedef {{id: string, title: string, day: string, by?: string | null} & Removal} Recorded */
 
 /**
  * Returns what has been recorded about a person, and can be removed.
@@ -44,10 +42,11 @@ function recordedAbout(person, caller, mentorName) {
       by: call.caller_name,
       entry: callEntry(person, call, caller),
     });
+  // The steps are the courses that a new member must be offered.
   for (const step of STEPS) {
     const { offered_on: day, completed_on: completedOn } = member?.[step] ?? {};
     const title = t("calls.offer_made", { training: t(`calls.${step}`) });
-    if (day && !completedOn) all.push({ id: step, title, day, entry: () => withdrawOffers(person, step) });
+    if (day && !completedOn) all.push({ id: step, title, day, withdraw: () => withdrawOffers(person, step) });
   }
   if (task)
     all.push({
@@ -67,16 +66,17 @@ function recordedAbout(person, caller, mentorName) {
  * @param {Person} person
  * @param {Recorded} recorded
  */
-function removeRecorded(person, { id, title, entry }) {
+function removeRecorded(person, recorded) {
+  const { id, title } = recorded;
   const done = t("calls.removed", { name: nameOf(person), what: title });
-  if (typeof entry === "function") {
+  if ("withdraw" in recorded) {
     const question = { title, consequence: t("calls.withdraw_offer"), action: t("calls.remove") };
-    return askAndAct(question, () => entry().then(() => ({ done })));
+    return askAndAct(question, () => recorded.withdraw().then(() => ({ done })));
   }
   return act(async () => {
-    await entry.remove(id);
+    await recorded.entry.remove(id);
     const againId = newId();
-    return { done, undo: () => entry.add(againId) };
+    return { done, undo: () => recorded.entry.add(againId) };
   });
 }
 
@@ -123,7 +123,7 @@ function invitations({ id, unit, member, contact, email_bounced: hasBounced }, s
     isSent = Boolean(await invite([id], unit));
     redraw();
   };
-  // This dialog covers the page's own notice.
+  // This dialog hides the page's notice, so it says itself that the invitation was sent.
   return () => html`<div>
     <div class="buttons">
       ${scopes.includes("training:offer") ? button(t("invite.title.course"), open(inviteToCourse)) : nothing}
@@ -158,6 +158,7 @@ export async function openPerson(person, { subject: caller, scopes }) {
       ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
       ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
   });
+  // A request failed, and the officer closed the dialog without trying again.
   if (call.isHalfSaved)
     await report({ done: t("calls.saved_partly", { name: nameOf(person) }), rowId: person.id, undo: call.undo });
 }

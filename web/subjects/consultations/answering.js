@@ -1,4 +1,7 @@
-/** A member's part in a consultation, which is the same by an answer link and signed in. The browser stores nothing. */
+/**
+ * Lets a member answer a consultation and read its result, whether they are signed in or came by a mailed link.
+ * An answer is one of the options, or a ballot on all statements. It is secret, so the browser does not store it.
+ */
 
 import { hasCode, newId, Unreachable } from "../../api/requests.js";
 import { coverPage } from "../../parts/cover.js";
@@ -30,16 +33,20 @@ const nextTry = (seconds) =>
  * @param {"info" | "success" | "warning"} colour
  * @param {string} [id]
  */
-const state = (text, colour = "info", id = undefined) =>
+const statusLine = (text, colour = "info", id = undefined) =>
   html`<p class="ds-alert state" id=${id ?? nothing} data-color=${colour} role="status" tabindex="-1">${text}</p>`;
 
 /** Create one for each consultation, and call `page` or `form` each time that the screen is drawn. */
 export class Answering {
-  /** What came of this page's answer. @type {"sending" | "waiting" | "saved" | "second" | "late" | "unsure" | null} */
+  /**
+   * What came of this page's answer, or null until it is sent. It is "waiting" between attempts while the service cannot be
+   * reached. It is "late" if the consultation had closed, or "unsure" if an earlier attempt may still have arrived in time.
+   * @type {"sending" | "waiting" | "saved" | "already_answered" | "late" | "unsure" | null}
+   */
   #progress = null;
   /** @type {Ballot | undefined} */
   #ballot;
-  #stateId = newId();
+  #statusId = newId();
 
   /** @param {(body: Body) => Promise<unknown>} send Makes one attempt to send the answer. */
   constructor(send) {
@@ -59,7 +66,7 @@ export class Answering {
         await this.send(body);
         return "saved";
       } catch (error) {
-        if (hasCode(error, "already_answered")) return "second";
+        if (hasCode(error, "already_answered")) return "already_answered";
         // An attempt that got no response may have arrived before the close.
         if (hasCode(error, "consultation_not_open")) return isRetry ? "unsure" : "late";
         if (!(error instanceof Unreachable)) throw error;
@@ -83,7 +90,7 @@ export class Answering {
         throw error;
       }
     });
-    document.getElementById(this.#stateId)?.focus();
+    document.getElementById(this.#statusId)?.focus();
   }
 
   /** @param {Question} question */
@@ -111,21 +118,22 @@ export class Answering {
    */
   form(question, { isMain = true } = {}) {
     const isUnsent = Boolean(this.#ballot?.answers.size) || this.#progress === "waiting";
-    return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#state(question) ?? this.#buttons(question, isMain)}</div>`;
+    return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#status(question) ?? this.#buttons(question, isMain)}</div>`;
   }
 
-  /** @param {Question} question */
-  #state({ has_answered, has_imposed_address, closes_at }) {
+  /** Says why the member cannot answer now. Returns null if they can. @param {Question} question */
+  #status({ has_answered, has_imposed_address, closes_at }) {
     const progress = this.#progress;
-    const id = this.#stateId;
-    if (progress === "waiting") return state(t("answer.waiting"), "warning", id);
-    if (progress === "sending") return state(t("answer.sending"), "info", id);
-    if (progress === "late" || progress === "unsure") return state(t(`answer.${progress}`), "warning", id);
+    const id = this.#statusId;
+    if (progress === "waiting") return statusLine(t("answer.waiting"), "warning", id);
+    if (progress === "sending") return statusLine(t("answer.sending"), "info", id);
+    if (progress === "late" || progress === "unsure") return statusLine(t(`answer.${progress}`), "warning", id);
     if (progress || has_answered) {
-      return html`${state(t(progress === "saved" ? "answer.saved" : "answer.answered"), "success", id)}
+      return html`${statusLine(t(progress === "saved" ? "answer.saved" : "answer.answered"), "success", id)}
         <p>${t("answer.results_later", { end: formatMoment(closes_at) })}</p>`;
     }
-    return has_imposed_address ? state(t("refusal.email_changed_after_opening"), "warning") : null;
+    // Somebody else has changed the member's e-mail address since the opening, and could answer in their name.
+    return has_imposed_address ? statusLine(t("refusal.email_changed_after_opening"), "warning") : null;
   }
 
   /**
@@ -144,7 +152,7 @@ export class Answering {
     const minutes = Math.ceil(statements.length / STATEMENTS_PER_MINUTE);
     const label = unsent ? t("ballot.continue") : t("ballot.take_part", { count: minutes });
     const start = button(label, () => this.#fillInBallot(question), { variant: isMain ? "primary" : "secondary" });
-    return html`${deadline}${unsent ? state(t("ballot.unsent"), "warning") : nothing}<div class="main-action">${start}</div>`;
+    return html`${deadline}${unsent ? statusLine(t("ballot.unsent"), "warning") : nothing}<div class="main-action">${start}</div>`;
   }
 
   /**
@@ -164,9 +172,10 @@ export class Answering {
   /** @param {Question} question */
   #beforeClose(question) {
     const { status, kind, statements, min_answers } = question;
-    if (status === "withdrawn") return state(t("answer.withdrawn", { reason: question.withdrawal_reason ?? "" }));
-    if (status !== "open") return state(t("answer.planned", { start: formatMoment(question.opens_at) }));
-    if (this.#state(question)) return this.form(question);
+    if (status === "withdrawn") return statusLine(t("answer.withdrawn", { reason: question.withdrawal_reason ?? "" }));
+    if (status !== "open") return statusLine(t("answer.planned", { start: formatMoment(question.opens_at) }));
+    const canAnswer = this.#status(question) === null;
+    if (!canAnswer) return this.form(question);
     const early = min_answers < statements.length ? t("ballot.may_finish", { count: min_answers }) : "";
     const about =
       kind === "options" ? t("answer.is_final") : `${t("ballot.about", { count: statements.length })} ${early}`;
@@ -182,10 +191,10 @@ export class Answering {
    */
   #result(question, unit, ownIds) {
     const { kind, options, counts, answers, statement_result } = question;
-    const own = this.isLate() ? this.#state(question) : nothing;
+    const own = this.isLate() ? this.#status(question) : nothing;
     const reply = boardAnswer(question, unit);
     if (statement_result) return [own, memberResult({ ...question, statement_result }, reply, ownIds)];
-    if (kind === "statements" || !counts) return [own, state(`${t("answer.closed")} ${t("answer.results_soon")}`)];
+    if (kind === "statements" || !counts) return [own, statusLine(`${t("answer.closed")} ${t("answer.results_soon")}`)];
     const bars = html`<p>${t("answer.closed")} ${t("answer.total", { count: answers ?? 0 })}</p>
       ${resultBars(options, counts, answers)}<p class="soft">${t("result.self_selected")}</p>`;
     return [own, card({ title: t("answer.results") }, bars), reply];

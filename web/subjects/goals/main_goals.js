@@ -23,7 +23,7 @@ import { freshnessNotice, loadFollowing } from "./live_board.js";
 import { isEarlyInYear, monthBars, shortMonth } from "./months.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Metrics["PointResponse"]} Point */
+/** @typedef {Metrics["PointResponse"]} Point One day or month, which ends on `to`. For a yearly sum, `total` is the sum so far. */
 
 const WEEK_DAYS = 7;
 const MAX_DAILY_POINTS = 60;
@@ -64,6 +64,7 @@ function weekWords({ key, kind, counts }, points) {
  * @param {Point[]} points
  */
 function placeCurve({ year }, goal, points) {
+  // The curve runs from the last day of the year before, at x = 0, to the last day of this year, at x = 1.
   const first = Date.UTC(year, 0, 0);
   const last = Date.UTC(year, 11, 31);
   // One point a week, ending with today's, gives a calmer curve than one a day.
@@ -79,19 +80,20 @@ function placeCurve({ year }, goal, points) {
   const low = goal.kind === "stock" ? 0.95 * Math.min(...all) : 0;
   const high = Math.max(...all);
   const place = (/** @type {number} */ y) => HEIGHT * (1 - (y - low) / (high - low || 1));
+  // The expected value rises from zero to the target for a yearly sum, and is level at the target for other goals.
   return {
     corners: values.map(({ x, y }) => ({ x: x * WIDTH, y: place(y) })),
     pace: goal.target ? `M0 ${place(isSum(goal) ? 0 : goal.target)}L${WIDTH} ${place(goal.target)}` : null,
   };
 }
 
-/** Draws nothing for a goal without a result. Returns null for one without a series, which gets its bar. @type {(...parts: Parameters<typeof placeCurve>) => unknown} */
+/** Draws the year's curve, or a plain bar if there are no points for one. @type {(...parts: Parameters<typeof placeCurve>) => unknown} */
 function curve(board, goal, points) {
   if (!goal.value) return nothing;
   const { corners, pace } = placeCurve(board, goal, points);
   const start = corners[0];
   const end = corners.at(-1);
-  if (!points.length || !start || !end) return null;
+  if (!points.length || !start || !end) return goalBar(goal);
   const line = `M${corners.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
   const tone = isBehind(goal) ? "behind" : ["met", "on_pace"].includes(goal.status) ? "good" : "unknown";
   const month = (/** @type {string} */ day) => shortMonth(`${board.year}-${day}`);
@@ -110,6 +112,7 @@ function curve(board, goal, points) {
 
 /** @type {(board: Board, goal: Goal, points: Resource<Point[]>) => unknown} */
 function goalCard(board, goal, points) {
+  // Early in the year, bars for last year's months replace the curve. Otherwise this is null.
   const bars = monthBars(board, goal, points.value ?? []);
   const chart = bars ?? (points.value ? curve(board, goal, points.value) : part(points, () => nothing));
   const status = bars && goal.status === "too_early" ? nothing : statusTag(goal, { hasIcon: true });
@@ -117,7 +120,7 @@ function goalCard(board, goal, points) {
     <div class="heading"><h2>${goalLink(board, goal)}</h2>${status}</div>
     <div class="values">
       <div class="result">${figure(goal, bars ? board.year : null)}${carriedNote(goal.carried_from)}${ownTarget(goal)}</div>
-      ${chart ?? goalBar(goal)}${lapseNote(goal)}
+      ${chart}${lapseNote(goal)}
     </div>
   </section>`;
 }
@@ -129,7 +132,7 @@ function goalCard(board, goal, points) {
 export function mainGoals(board) {
   /** @type {Map<string, (state: unknown) => Resource<Point[]>>} */
   const series = new Map();
-  /** @type {(shown: Board, goal: Goal) => Resource<Point[]>} */
+  /** Returns a goal's points. They load at the first call, and again when its value or the day has changed. @type {(shown: Board, goal: Goal) => Resource<Point[]>} */
   function seriesOf(shown, goal) {
     const follow = series.get(goal.key) ?? loadFollowing(() => readPoints(board.value ?? shown, goal));
     series.set(goal.key, follow);

@@ -1,4 +1,7 @@
-/** Appoints a member to a role. Access then sends the invitation by itself. */
+/**
+ * Appoints a member to a role. Membership stores the role, and access then mails an invitation to sign in, if one is needed.
+ * If the role has a holder already, `Succession` asks whether the new one replaces them.
+ */
 
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Holder, Place } from "./holders.js" */
@@ -47,14 +50,15 @@ async function readPlaces(top, home) {
 
 /**
  * @param {{id: string, unit: string, contact: {name?: string | null}}} member
- * @param {Place} top
- * @param {string | undefined} role
+ * @param {Place} top The highest unit that can be chosen.
+ * @param {string | undefined} suggestedRole
  */
-export function openAppointment(member, top, role) {
+export function openAppointment(member, top, suggestedRole) {
   const id = newId();
   const name = member.contact.name ?? t("roles.hidden_name");
-  const address = readAddress(member.id);
+  const email = readAddress(member.id);
   const places = loadOnce(() => readPlaces(top, member.unit));
+  let role = suggestedRole;
   let unit = top;
   const readSuccession = () => (role ? new Succession(member.id, role, unit) : null);
   let succession = readSuccession();
@@ -82,7 +86,7 @@ export function openAppointment(member, top, role) {
       ${succession?.view(f)}
       ${f.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
       <div aria-live="polite">${role ? html`<p class="text-panel">${describeRights(name, role, unit)}</p>` : nothing}</div>
-      ${role && !responsibilitiesOf(role).length ? nothing : part(address, addressFacts)}`,
+      ${role && !responsibilitiesOf(role).length ? nothing : part(email, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
     save: async (values) => {
       if (!role) return undefined;
@@ -91,7 +95,7 @@ export function openAppointment(member, top, role) {
       const body = { id, member_id: member.id, role: known, unit: unit.code, ...term };
       const replaced = await succession?.save(values, () => post("/membership/roles", { body }));
       if (replaced && isSelf(replaced.member_id)) return leaveFor("/", t("roles.handed_over"));
-      return describeOutcome(body, { name, unit, isShared: address.value?.is_shared, replaced });
+      return describeOutcome(body, { name, unit, isShared: email.value?.is_shared, replaced });
     },
   });
 }
@@ -108,6 +112,7 @@ function describeRights(name, role, unit) {
   if (!responsibilities.length) return t("roles.rights.none", words);
   if (isLeader(role))
     return t(unit.code === PARTY ? "roles.rights.party_leadership" : "roles.rights.leadership", words);
+  // The sentence for "campaigns" already mentions activities.
   const shown = responsibilities.filter(
     (responsibility) => responsibility !== "activities" || !responsibilities.includes("campaigns"),
   );
@@ -138,12 +143,13 @@ async function describeOutcome({ id, role }, { name, unit, isShared, replaced })
   const done = replaced ? t("roles.succeeded", { ...words, other: nameOf(replaced) }) : t("roles.appointed", words);
   if (!responsibilitiesOf(role).length) return { done };
   const state = await waitForState(id, unit.code);
+  // Somebody who shares an e-mail address needs one of their own to sign in, unless they have a passkey already.
   const next = isShared && state !== "passkey" ? "shared" : state;
   return { done: `${done} ${t(`roles.next.${next}`)}` };
 }
 
 /**
- * Returns what access has made of an appointment, or "waiting" if that takes long.
+ * Waits until access knows of the role. Returns the holder's state there, such as "uninvited", or "waiting" if that takes long.
  * @param {string} id
  * @param {string} unit
  */

@@ -21,29 +21,34 @@ import { changeCampaign, changeOnlineTexts, chooseAreas, deleteCampaign, setGoal
 import { withProgress } from "./list.js";
 import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } from "./progress.js";
 
-/** @typedef {Row & {isOwn: boolean, isLocal: boolean, silent: Campaign["SilentResponse"][]}} Shown */
+/**
+ * @typedef {object} Details
+ * @property {boolean} isOwn Whether the campaign belongs to a unit within reach, so that the user may change it.
+ * @property {boolean} isLocal Whether the unit on screen is a branch, or a part of one.
+ * @property {Campaign["SilentResponse"][]} silent The branches that have members, but no conversations for two weeks.
+ */
+/** @typedef {Row & Details} Shown */
 /** @typedef {Campaign["CampaignChildResponse"] & {campaign: Row}} Child */
 
 /**
- * `isOwn` tells whether the user may change the campaign, and `isLocal` whether a branch or a part of one is shown.
  * @param {string} campaign_id
- * @param {string} chosen
- * @param {string} top
+ * @param {string} unitOnScreen
+ * @param {string} roleUnit
  * @returns {Promise<Shown>}
  */
-async function readCampaign(campaign_id, chosen, top) {
+async function readCampaign(campaign_id, unitOnScreen, roleUnit) {
   const path = { campaign_id };
-  const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), chosen);
+  const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), unitOnScreen);
   const query = { unit: campaign.progress.unit };
-  const [isOwn, { kind }, silent, isStarted] = await Promise.all([
-    isWithin(campaign.unit, top),
+  const [isOwn, { kind }, silent, hasMembers] = await Promise.all([
+    isWithin(campaign.unit, roleUnit),
     get("/access/unit-tree/{code}", { path: { code: query.unit } }),
     get("/campaign/campaigns/{campaign_id}/silent", { path, query }),
     readStartedFilter(query.unit),
   ]);
   const isLocal = kind !== "party" && kind !== "district";
-  const isListed = !isLocal && stageOf(campaign) === "open";
-  return { ...campaign, isOwn, isLocal, silent: isListed ? silent.items.filter(isStarted) : [] };
+  const listsSilent = !isLocal && stageOf(campaign) === "open";
+  return { ...campaign, isOwn, isLocal, silent: listsSilent ? silent.items.filter(hasMembers) : [] };
 }
 
 /** @type {Screen} */

@@ -6,18 +6,25 @@ import { t } from "../texts/index.js";
 /** @import { Entrance } from "../floors.js" */
 import { COUNTED } from "./address_words.js";
 
-/** @typedef {{line: number, entrance: Entrance, isDoubtful: boolean, flats: string[]}} Listed A doubtful line may be several doors. */
+/**
+ * @typedef {object} Listed
+ * @property {number} line
+ * @property {Entrance} entrance
+ * @property {boolean} isDoubtful Whether it is counted as one door, but looks like several, such as "Storgatan 2-10".
+ * @property {string[]} flats The numbers of its flats, if each has a line of its own.
+ */
 /** @typedef {{doors: number, addresses: number}} Size The most that an area has of doors, or of addresses whose doors are unknown. */
 
 export const MAX_LINES = 5000;
 export const UNKNOWN = "?";
 const MAX_ENTRANCES = 100;
 const MAX_LABEL = 100;
+/** A first line that only names the column, such as "Address" or "Gatuadress". */
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
-/** A flat's number begins with its floor, where 10 is the entrance's. */
+/** Matches "Storgatan 4 lgh 1101". The first two digits are the floor: 10 is the ground floor, and 11 the next. */
 export const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
 const ENTRANCE_FLOOR = 10;
-/** One number, with at most one letter. A range, a list or a whole street is not. */
+/** Matches "Storgatan 4" and "Storgatan 4B", but not "Storgatan 2-10", "Storgatan 4 A-C" or "Storgatan". */
 const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 
 /**
@@ -36,6 +43,7 @@ function cellsOf(text) {
 }
 
 /**
+ * Counts the flats on each floor. For example, 1001, 1101 and 1102 give two floors, with one door and two.
  * @param {string} label
  * @param {string[]} flats
  */
@@ -59,8 +67,41 @@ function entranceOfDoors(label, doors) {
 }
 
 /**
+ * Splits a line into its parts. Each of these forms leaves the other parts undefined:
+ *
+ *     Storgatan 1                `label` alone, which means one door
+ *     Storgatan 2; 3; 2          `floors`, and `doors` on each
+ *     Storgatan 3; ?             `floors` is UNKNOWN
+ *     Storgatan 4, 12 lgh        `total` doors ("lgh" is Swedish for flat)
+ *     Storgatan 5 lgh 1101       one `flat`
+ * @param {string} text
+ */
+function parseLine(text) {
+  const [address, floors, doors, ...surplus] = cellsOf(text);
+  const withTotal = floors || doors ? null : COUNTED.exec(address);
+  const building = withTotal?.[1] ?? address;
+  const withFlat = FLAT.exec(building);
+  const label = withFlat?.[1] ?? building;
+  return { label, floors, doors, total: withTotal?.[2], flat: withFlat?.[2], surplus };
+}
+
+/**
+ * Returns a line's entrance, or null if the line is wrong.
+ * @param {ReturnType<typeof parseLine>} line
+ * @param {string[]} flats The entrance's flats so far, including this line's.
+ * @returns {Entrance | null}
+ */
+function entranceOf({ label, floors, doors, total, flat, surplus }, flats) {
+  if (!label || label.length > MAX_LABEL || surplus.some(Boolean)) return null;
+  if (flat && (floors || doors)) return null;
+  if (floors === UNKNOWN && !doors) return { label };
+  if (total) return entranceOfDoors(label, Number(total));
+  if (flat) return entranceOfFlats(label, flats);
+  return readEntrance(label, Number(floors || 1), doors || "1");
+}
+
+/**
  * Returns the entrances in the list's order. Raises Invalid for the first line that is wrong.
- * A line is `address`, `address; floors; doors`, `address; ?`, `address, 12 lgh` or `address lgh 1101`.
  * @param {string} list
  * @returns {Listed[]}
  */
@@ -70,19 +111,19 @@ export function readAddresses(list) {
   /** @type {Map<string, Listed>} */
   const listed = new Map();
   for (const [index, text] of lines.entries()) {
-    if (/^[\s;,]*$/.test(text) || (!listed.size && HEADER.test(text))) continue;
-    const [address, floors, doors, ...others] = cellsOf(text);
-    const [, building = address, total] = (!floors && !doors && COUNTED.exec(address)) || [];
-    const [, label = building, flat] = FLAT.exec(building) ?? [];
+    const isBlank = /^[\s;,]*$/.test(text);
+    const isHeader = !listed.size && HEADER.test(text);
+    if (isBlank || isHeader) continue;
+    const parsed = parseLine(text);
+    const { label, floors, doors, total, flat } = parsed;
     const earlier = listed.get(label.toLowerCase());
-    if (earlier && !(flat && earlier.flats.length)) throw refusal("twice", index + 1, label);
+    const isAnotherFlat = flat && earlier?.flats.length;
+    if (earlier && !isAnotherFlat) throw refusal("twice", index + 1, label);
     const flats = flat ? [...(earlier?.flats ?? []), flat] : [];
-    const counted = flat ? entranceOfFlats(label, flats) : readEntrance(label, Number(floors || 1), doors || "1");
-    const stated = total ? entranceOfDoors(label, Number(total)) : counted;
-    const entrance = floors === UNKNOWN && !doors ? { label } : stated;
-    const isDoubtful = !flat && !total && !floors && !doors && !ONE_DOOR.test(label);
-    const isWrong = !label || label.length > MAX_LABEL || others.some(Boolean) || (flat && (floors || doors));
-    if (!entrance || isWrong) throw refusal("bad_line", index + 1, text);
+    const entrance = entranceOf(parsed, flats);
+    if (!entrance) throw refusal("bad_line", index + 1, text);
+    const statesDoors = flat || total || floors || doors;
+    const isDoubtful = !statesDoors && !ONE_DOOR.test(label);
     listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, isDoubtful, flats });
   }
   if (!listed.size) throw new Invalid({ list: t("addresses.none") });
@@ -109,12 +150,14 @@ function streetsOf(listed) {
 }
 
 /**
- * Divides entrances into areas, in order. Only a street that is larger than an area is divided, and then evenly.
+ * Divides entrances into areas, in order. Only a street that is larger than an area is divided, and then evenly: with
+ * room for 50 doors, a street of 60 houses becomes 30 and 30, not 50 and 10.
  * @param {Listed[]} listed
  * @param {Size} size
  */
 export function divide(listed, size) {
-  // In these units, both kinds of entrance weigh a whole number.
+  // Weights avoid fractions. If an area has room for 50 doors or 10 addresses with unknown doors, its capacity is 500,
+  // a door weighs 10, and such an address weighs 50.
   const capacity = size.doors * size.addresses;
   const weigh = (/** @type {Listed[]} */ group) =>
     group.reduce((sum, { entrance }) => sum + (countDoors(entrance) * size.addresses || size.doors), 0);
@@ -127,16 +170,18 @@ export function divide(listed, size) {
       last.push(...street);
       continue;
     }
-    let left = weigh(street);
-    let target = 0;
+    let restOfStreet = weigh(street);
+    // What the current area still needs to have its even share of the street.
+    let restOfShare = 0;
     for (const address of street) {
-      if (target <= 0 || !fits([...areas[areas.length - 1], address])) {
+      if (restOfShare <= 0 || !fits([...areas[areas.length - 1], address])) {
         areas.push([]);
-        target = left / Math.ceil(left / capacity);
+        const areasNeeded = Math.ceil(restOfStreet / capacity);
+        restOfShare = restOfStreet / areasNeeded;
       }
       areas[areas.length - 1].push(address);
-      left -= weigh([address]);
-      target -= weigh([address]);
+      restOfStreet -= weigh([address]);
+      restOfShare -= weigh([address]);
     }
   }
   return areas;

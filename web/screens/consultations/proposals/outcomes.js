@@ -65,16 +65,20 @@ export function passUp(proposals, unit) {
   return openDialog(t("proposals.pass"), (close) => part(above, () => form.view(close)));
 }
 
-/** @type {(proposals: Proposal[], unit: Unit) => unknown} */
+/**
+ * Adds the proposals as statements to one of the unit's draft consultations, or to a new one. A single proposal can be reworded.
+ * @type {(proposals: Proposal[], unit: Unit) => unknown}
+ */
 export function include(proposals, unit) {
-  const id = newId();
-  const only = proposals.length === 1 ? proposals[0] : undefined;
+  const newDraftId = newId();
+  const single = proposals.length === 1 ? proposals[0] : undefined;
   const drafts = loadOnce(async () => {
     const all = await getAll("/campaign/consultations", { query: { unit: unit.code, status: "draft" } });
     return all.filter((draft) => draft.unit === unit.code).map((draft) => ({ value: draft.id, label: draft.question }));
   });
   let chosen = "";
-  const target = () => chosen || drafts.value?.[0]?.value || id;
+  const draftId = () => chosen || drafts.value?.[0]?.value || newDraftId;
+  const isNewDraft = () => draftId() === newDraftId;
   const onChange = (/** @type {string} */ value) => {
     chosen = value;
     redraw();
@@ -84,22 +88,24 @@ export function include(proposals, unit) {
     hint: t("proposals.include.question_hint"),
     invalid: t("consultations.impersonal"),
   };
-  const wording = { value: only?.text, maxLength: MAX_LENGTH, hint: t("proposals.include.wording_hint") };
+  const wording = { value: single?.text, maxLength: MAX_LENGTH, hint: t("proposals.include.wording_hint") };
   const refused = t("proposals.include.refused");
   const form = new Form({
     submit: t("proposals.include.submit"),
     explain: (error) => ("text" in error.errors ? refused : explain(error)),
     fields: (fields) => {
-      const choices = [...(drafts.value ?? []), { value: id, label: t("proposals.include.new") }];
-      return html`${only ? fields.textarea("text", t("proposals.include.wording"), wording) : quote(proposals)}
-        ${choices.length > 1 ? fields.choices("consultation_id", t("proposals.include.draft"), choices, { value: target(), onChange }) : nothing}
-        ${target() === id ? fields.input("question", t("proposals.include.question"), question) : nothing}
+      const choices = [...(drafts.value ?? []), { value: newDraftId, label: t("proposals.include.new") }];
+      return html`${single ? fields.textarea("text", t("proposals.include.wording"), wording) : quote(proposals)}
+        ${choices.length > 1 ? fields.choices("consultation_id", t("proposals.include.draft"), choices, { value: draftId(), onChange }) : nothing}
+        ${isNewDraft() ? fields.input("question", t("proposals.include.question"), question) : nothing}
         <p class="soft">${t("proposals.include.about")}</p>`;
     },
     save: async (values) => {
-      const consultation_id = target();
-      if (consultation_id === id)
-        await post("/campaign/consultations", { body: { id, unit: unit.code, question: values.text("question") } });
+      const consultation_id = draftId();
+      if (isNewDraft())
+        await post("/campaign/consultations", {
+          body: { id: newDraftId, unit: unit.code, question: values.text("question") },
+        });
       const body = { ids: idsOf(proposals), consultation_id, text: values.optional("text") };
       const { count } = await post("/campaign/proposals/include", { body });
       return { done: t("proposals.include.done", { count }), address: addressOf(`/consultations/${consultation_id}`) };
@@ -108,7 +114,7 @@ export function include(proposals, unit) {
   return openDialog(t("proposals.include"), (close) => part(drafts, () => form.view(close)));
 }
 
-/** @type {(ids: string[], original_id: string | null) => Promise<unknown>} */
+/** Marks proposals as duplicates of an original. Null makes them separate again. @type {(ids: string[], original_id: string | null) => Promise<unknown>} */
 const setOriginal = (ids, original_id) => post("/campaign/proposals/join", { body: { ids, original_id } });
 
 /** @param {Proposal[]} proposals */

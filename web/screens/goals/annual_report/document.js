@@ -19,9 +19,9 @@ import {
   keyFigureTable,
   notReported,
   partOf,
+  partsSentence,
   result,
   section,
-  split,
   status,
   table,
 } from "./tables.js";
@@ -115,7 +115,7 @@ function chapter(report, name) {
   if (!goals.length && !keys.length) return nothing;
   return section(
     t(`annual_report.chapter.${name}`),
-    html`${goalTable(goals)}${goals.map(split)}${figureTable(report, keys)}`,
+    html`${goalTable(goals)}${goals.map(partsSentence)}${figureTable(report, keys)}`,
   );
 }
 

@@ -32,7 +32,11 @@ export const soft = (text) => html`<span class="soft">${text}</span>`;
 
 export const notReported = () => soft(t("annual_report.not_reported"));
 
-/** Whether the report leaves out its empty rows. Above a branch, they show who does not report. @param {AnnualReport} report */
+/**
+ * A single branch's report is brief, and leaves out empty rows. A report on several branches keeps them, to show what
+ * has not been reported.
+ * @param {AnnualReport} report
+ */
 export const isBrief = ({ coverage }) => coverage.branches < 2;
 
 /** @param {Goal} goal */
@@ -64,7 +68,7 @@ export function table(labels, rows, look = "") {
 }
 
 /** @type {(name: string, meaning: string) => Content} */
-const defined = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${meaning}</small>` : nothing}`;
+const nameWithMeaning = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${meaning}</small>` : nothing}`;
 
 /** Says why a goal has no result. @param {Goal} goal */
 function missingResult(goal) {
@@ -89,16 +93,21 @@ export function result(goal) {
   return html`${soft(missingResult(goal))}${target}`;
 }
 
-/** What a share is a share of. @param {Goal} goal */
-function base({ counts, value, wave, split: { due, on_time = 0, took_part, waiting = 0 } }) {
+/**
+ * The numbers behind a share. For a survey, they are its answers and margin of error. For welcome calls or course
+ * offers, 12 `due`, 2 still `waiting` and 7 `on_time` give "7 of 10".
+ * @param {Goal} goal
+ */
+function shareDetails({ counts, value, wave, split: { due, on_time = 0, took_part, waiting = 0 } }) {
   if (wave?.answers) {
     const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
     return html`<small>${t("annual_report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
   }
   if (!due || due === waiting) return nothing;
-  const tookPart = took_part && isOffer({ counts }) && { part: formatNumber(took_part), whole: formatNumber(due) };
-  return html`<small>${value === null ? t("annual_report.due", { count: due }) : partOf(on_time, due - waiting)}</small>
-    ${tookPart ? html`<small>${t("goals.took_part", tookPart)}</small>` : nothing}`;
+  const inTime = value === null ? t("annual_report.due", { count: due }) : partOf(on_time, due - waiting);
+  if (!took_part || !isOffer({ counts })) return html`<small>${inTime}</small>`;
+  return html`<small>${inTime}</small>
+    <small>${t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) })}</small>`;
 }
 
 /** A goal without a result is neither met nor missed. @param {Goal} goal */
@@ -116,8 +125,8 @@ export const goalTable = (goals) =>
   table(
     [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
-      html`${defined(translate(goal.name), translate(goal.meaning))}${lapseNote(goal)}`,
-      html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${base(goal)}${ownTarget(goal)}`,
+      html`${nameWithMeaning(translate(goal.name), translate(goal.meaning))}${lapseNote(goal)}`,
+      html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${shareDetails(goal)}${ownTarget(goal)}`,
       formatValue(goal, goal.baseline),
       status(goal),
     ]),
@@ -135,13 +144,10 @@ export const figureTable = ({ figures, year }, keys) =>
     keys.flatMap((key) => {
       const value = figures[key];
       if (value === undefined) return [];
-      // A small group is suppressed, which is not the same as not reported.
-      return [
-        [
-          defined(labelOf(key), definitionOf(key)),
-          value === null && key.endsWith("_recruited") ? soft(t("annual_report.too_few")) : count(value),
-        ],
-      ];
+      // For a group of recruits, such as `young_recruited`, null means too few to show. Otherwise it means not reported.
+      const isSuppressed = value === null && key.endsWith("_recruited");
+      const cell = isSuppressed ? soft(t("annual_report.too_few")) : count(value);
+      return [[nameWithMeaning(labelOf(key), definitionOf(key)), cell]];
     }),
     "figures",
   );
@@ -176,10 +182,13 @@ export function keyFigureTable(report, label, allRows, { hasBars = false } = {})
   );
 }
 
-/** What a goal's value is made up of, as one sentence. A goal that counts one part needs none. @param {Goal} goal */
-export function split({ name, counts, kind, split, part_names }) {
+/** Lists a goal's parts, such as "Conversations: door 120 · phone 30". @param {Goal} goal */
+export function partsSentence({ name, counts, kind, split, part_names }) {
+  // "In person" is the sum of other arenas.
   const parts = Object.entries(split).filter(([key]) => key !== "in_person");
-  if (!parts.length || counts.includes(".") || !["flow", "ceiling"].includes(kind)) return nothing;
+  // For example, "conversations.door" counts a single part of the conversations.
+  const countsOnePart = counts.includes(".");
+  if (!parts.length || countsOnePart || !["flow", "ceiling"].includes(kind)) return nothing;
   const texts = parts
     .sort(([, a], [, b]) => b - a)
     .map(

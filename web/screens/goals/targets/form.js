@@ -1,4 +1,10 @@
-/** All of a unit's targets for a year, in one form. A reader who may not change them gets the same table without fields. */
+/**
+ * All of a unit's targets for a year, in one form. A reader who may not change them gets the same table without fields.
+ *
+ * A goal has two columns. `target` is assigned from above, which needs the right `canAssign`. `local_target` is the
+ * unit's own, and needs only `canEdit`. The party assigns its own targets, and has no second column (`hasLocal`).
+ * A `divisible` target can be broken down among the units below.
+ */
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Resource } from "../../../parts/loading.js" */
@@ -23,7 +29,7 @@ import { originNote } from "./origin.js";
 
 /** @typedef {"target" | "local_target"} Column */
 
-/** Whether a goal's target is decided each year. @param {Target} goal */
+/** Whether a goal's target is decided each year. The other goals are folded away. @param {Target} goal */
 const isYearly = ({ key, divisible }) => divisible || programme.goals[key]?.must_grow || programme.goals[key]?.main;
 
 /** A goal's name, and how its target is meant. @param {Target} goal */
@@ -37,12 +43,15 @@ function labelOf(goal) {
 const fieldName = ({ key }, column) => (column === "target" ? key : `own-${key}`);
 
 /**
- * A target that follows from something else, such as the year before, starts empty so that it goes on following it.
+ * What a field starts with. A target that nobody has set has a default, such as last year's result. Its field starts
+ * empty, with the default as a placeholder, since saving the number would stop it from following its source.
  * @type {(goal: Target, column: Column) => number | null}
  */
 function startValue(goal, column) {
   if (column === "local_target") return goal.local_target;
-  return goal.target_from === "programme" && goal.divisible ? goal.target : assigned(goal);
+  // The exception is a divisible target that the programme states. It is filled in, so saving sets it.
+  const isStatedByProgramme = goal.target_from === "programme" && goal.divisible;
+  return isStatedByProgramme ? goal.target : assigned(goal);
 }
 
 /** Says how much is left of the target above, if a target was refused as too large. @param {{more: Record<string, unknown>}} error */
@@ -64,11 +73,11 @@ export class TargetForm {
     /** @type {Column[]} */
     this.columns = rights.hasLocal ? ["target", "local_target"] : ["target"];
     this.lastYear = load(() => get("/metrics/goals", { query: { ...view, year: view.year - 1 } }));
-    this.background = button(t("targets.background"), addressWith({ list: "baselines" }), { variant: "tertiary" });
+    this.baselinesLink = button(t("targets.background"), addressWith({ list: "baselines" }), { variant: "tertiary" });
     this.form = new Form({
       fields: (fields) => this.#tables(fields),
       save: (values) => this.#save(values),
-      secondary: this.background,
+      secondary: this.baselinesLink,
       explain,
     });
   }
@@ -114,7 +123,7 @@ export class TargetForm {
       aria-describedby=${field.describedBy}>${field.error}`;
   }
 
-  /** The way to a target's breakdown, named by how far that has come. @param {Target} goal */
+  /** The link to a target's breakdown. Once that has begun, the link says how much is left to divide. @param {Target} goal */
   #division({ key, divisible, target, broken_down, remainder, parts_carried_from }) {
     if (!divisible || !(target || broken_down)) return nothing;
     const state = broken_down ? describeRemainder(remainder ?? 0) : null;
@@ -127,12 +136,13 @@ export class TargetForm {
     return html`${link}${carriedNote(parts_carried_from)}`;
   }
 
-  /** @param {Target} goal */
+  /** Says that a target is carried over. An officer who can assign it also sees where a default comes from. @param {Target} goal */
   #notes(goal) {
     const hasNone = !goal.target && programme.goals[goal.key]?.years_without_target.includes(this.period.year);
     if (hasNone) return html`<small class="detail">${t("targets.year_without")}</small>`;
     const carried = goal.carried_from ?? goal.local_carried_from;
-    return carried || !this.rights.canAssign ? carriedNote(carried) : originNote(goal);
+    if (carried) return carriedNote(carried);
+    return this.rights.canAssign ? originNote(goal) : nothing;
   }
 
   /** @param {Target} goal */
@@ -163,7 +173,7 @@ export class TargetForm {
       <tbody>${goals.map(row)}</tbody></table>`;
   }
 
-  /** @param {Fields | null} fields */
+  /** @param {Fields | null} fields Null draws the tables for reading only. */
   #tables(fields) {
     const others = this.#goals.filter((goal) => !isYearly(goal));
     const hasError = others.some((goal) => this.columns.some((column) => fields?.errors.has(fieldName(goal, column))));
@@ -174,7 +184,7 @@ export class TargetForm {
 
   view() {
     const { canEdit, canAssign, hasLocal } = this.rights;
-    if (!canEdit) return card({}, html`${this.#tables(null)}<div class="buttons">${this.background}</div>`);
+    if (!canEdit) return card({}, html`${this.#tables(null)}<div class="buttons">${this.baselinesLink}</div>`);
     const about = t(hasLocal ? "targets.about_local" : "targets.about_party");
     return card(
       {},

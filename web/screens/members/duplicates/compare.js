@@ -23,7 +23,8 @@ export const PURPOSE = storedText("purpose.duplicates");
 const getMember = (id) => get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE });
 
 /**
- * Reads both members. A listed pair is read through its list, so that neither member's log reveals the other.
+ * Reads both members. Members see who has read them, and such an entry could reveal that a similar person is a member.
+ * So a pair from a unit's list of duplicates is read through that list, for which the service withholds revealing entries.
  * @param {Pair} pair
  * @param {string | undefined} unit
  * @returns {Promise<Member[]>}
@@ -55,27 +56,30 @@ async function merge(kept, dropped) {
   await post("/membership/members/{member_id}/merge", { path, body });
   const undo = async () => {
     await post("/membership/members/{member_id}/merge/void", { path, body: {} });
-    // Voiding says that they are two people, but the user may only have kept the wrong one.
+    // Voiding also marks the pair as two people. List it again, since the user may only have kept the wrong record.
     await listAgain({ first: kept.id, second: dropped.id });
   };
   return { done: t("duplicates.merged"), undo };
 }
 
 /**
- * The member to keep unless the user chooses: a current one, and then the one who joined first.
- * The padding puts a day before the month or year that it lies in. An unknown day is first, as a veteran's.
+ * A text that sorts by when the member joined. The date may be only a month or a year, and the padding puts
+ * "1998-05-03" before "1998-05" and "1998". An unknown date sorts first, as it probably belongs to a veteran.
  * @param {Member} member
  */
-const rank = (member) => `${member.status === "member" ? 0 : 1} ${(member.joined_on ?? "0000").padEnd(10, "z")}`;
+const joiningOrder = ({ joined_on }) => (joined_on ?? "0000").padEnd(10, "z");
 
 /**
- * Returns the member to keep unless the user chooses. Somebody who has come back keeps their former record.
+ * Returns the record to keep unless the user chooses. Somebody who has left and joined again keeps their former record.
+ * Otherwise a current member comes before a former one, and then the one who joined first.
  * @param {Member} first
  * @param {Member} second
  */
 function suggest(first, second) {
   if (isRejoin(first, second)) return first;
-  return isRejoin(second, first) || rank(second) < rank(first) ? second : first;
+  if (isRejoin(second, first)) return second;
+  if (first.status !== second.status) return second.status === "member" ? second : first;
+  return joiningOrder(second) < joiningOrder(first) ? second : first;
 }
 
 /**
@@ -85,9 +89,9 @@ function suggest(first, second) {
 function warnings(kept, dropped) {
   const rejoins = isRejoin(kept, dropped);
   const numbers = new Set([kept, dropped].map((member) => member.personal?.personal_number).filter(Boolean));
-  const isReadmission = kept.status === "member" || rejoins;
+  const staysMember = kept.status === "member" || rejoins;
   const sentences = [
-    isReadmission && [kept.reason, dropped.reason].includes("exclusion") && t("duplicates.readmits"),
+    staysMember && [kept.reason, dropped.reason].includes("exclusion") && t("duplicates.readmits"),
     numbers.size > 1 && t("duplicates.other_numbers"),
     rejoins && t("duplicates.rejoins"),
     !rejoins && kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),
@@ -121,8 +125,8 @@ export async function compareAndMerge(firstId, secondId, unit) {
   /** @type {() => Promise<unknown>} */
   let closeDialog;
 
-  /** Returns the member to keep, and then the other. @returns {[Member, Member]} */
-  function chosen() {
+  /** @returns {[Member, Member]} */
+  function keptAndDropped() {
     const [first, second] = /** @type {[Member, Member]} */ (members.value);
     keptId ??= suggest(first, second).id;
     return keptId === first.id ? [first, second] : [second, first];
@@ -136,16 +140,16 @@ export async function compareAndMerge(firstId, secondId, unit) {
 
   const form = new Form({
     fields: () => html`
-      ${comparison(members.value ?? [], ...chosen(), keep)}
-      ${warnings(...chosen())}
-      <p>${t("duplicates.consequence", { name: nameOf(chosen()[0]) })}</p>`,
+      ${comparison(members.value ?? [], ...keptAndDropped(), keep)}
+      ${warnings(...keptAndDropped())}
+      <p>${t("duplicates.consequence", { name: nameOf(keptAndDropped()[0]) })}</p>`,
     submit: t("duplicates.merge"),
     secondary: button(t("duplicates.dismiss"), () => {
       dropChanges();
       return closeDialog().then(() => dismiss({ first: firstId, second: secondId }));
     }),
     save: async () => {
-      const outcome = await merge(...chosen());
+      const outcome = await merge(...keptAndDropped());
       remainingId = keptId;
       return outcome;
     },

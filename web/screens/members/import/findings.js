@@ -1,4 +1,7 @@
-/** What the service has to say about a file, once for each cause: questions, warnings and rejections. */
+/**
+ * What the service has found in an imported file. A finding covers all rows with the same cause, and is a warning, a
+ * rejection or a question. A question has `choices`, and `is_open` until the registrar has answered it.
+ */
 
 /** @import { IconName } from "../../../types.js" */
 /** @import { Import, Show } from "./imports.js" */
@@ -56,7 +59,7 @@ function examplesOf({ examples, more_examples, field }) {
 }
 
 /**
- * Returns the function that draws the line below a question. Roles name their unit and holder.
+ * Returns the function that draws the line below a question. A question about roles also names their first holders.
  * @param {Import} upload
  * @param {Finding} finding
  */
@@ -72,7 +75,7 @@ function aboutQuestion(upload, finding) {
   return () => html`${sentences.join(". ")}. ${finding.about} ${link}${consequences(finding)}`;
 }
 
-/** Says what the answer means for one person in the file, or what the likeliest answers would. @param {Finding} finding */
+/** Says what the chosen answer means. While the question is open, it explains the first few choices that differ. @param {Finding} finding */
 function consequences({ choices, answer, is_open: isOpen }) {
   const distinct = choices.filter((choice, n) => choice.consequence !== choices[n - 1]?.consequence);
   const shown = isOpen ? distinct.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
@@ -125,39 +128,41 @@ function listCard(upload, findings, kind) {
 }
 
 /**
- * Starts to load the findings, and returns the function that draws them. Only a preview has `changes`.
+ * Starts to load the findings, and returns the function that draws them.
  * @param {Import} upload
- * @param {{show: Show, back: () => void}} [changes]
+ * @param {{show: Show, back: () => void}} [preview] Given until the import is applied, while questions can be answered.
+ *   `show` displays a new preview, and `back` returns to the choice of columns.
  */
-export function findingCards(upload, changes) {
+export function findingCards(upload, preview) {
   const loaded = loadOnce(async () => {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
-    const asked = findings.filter((finding) => changes && finding.kind === "question");
+    const asked = findings.filter((finding) => preview && finding.kind === "question");
     asked.sort((a, b) => Number(b.is_open) - Number(a.is_open));
     const addsRoles = asked.some((finding) => finding.field === "roles" && finding.answer !== "skip");
-    const opensRoles = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
+    // With single sign-on, a role's holder needs no invitation, so the file's roles grant access at once.
+    const grantsAccess = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
     const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));
-    return { findings, questions, opensRoles };
+    return { findings, questions, grantsAccess };
   });
   return () =>
-    part(loaded, ({ findings, questions, opensRoles }) => {
+    part(loaded, ({ findings, questions, grantsAccess }) => {
       const lists = html`${listCard(upload, findings, "rejection")}${listCard(upload, findings, "warning")}`;
-      if (!changes) return html`<div class="import-findings">${lists}</div>`;
+      if (!preview) return html`<div class="import-findings">${lists}</div>`;
       const entries = questions.map(({ finding, about }) => ({
         lead: leadOf(finding),
         title: finding.title,
         about: about(),
-        end: answerMenu(upload, finding, changes.show),
+        end: answerMenu(upload, finding, preview.show),
       }));
       const wrong = findings.filter((finding) => finding.is_wrong_column);
       const alert = html`<div class="ds-alert" data-color="warning" role="alert">
         ${wrong.map(({ title }) => html`<p><b>${title}.</b></p>`)}<p>${t("import.wrong_column")}</p>
-        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), changes.back)}</div>` : nothing}</div>`;
+        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), preview.back)}</div>` : nothing}</div>`;
       const title = t("import.questions", { count: entries.length });
       return html`<div class="import-findings">
         ${wrong.length ? alert : nothing}
-        ${opensRoles ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
+        ${grantsAccess ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
         ${entries.length ? card({ title }, rows(entries)) : nothing}${lists}</div>`;
     });
 }

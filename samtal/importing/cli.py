@@ -213,7 +213,8 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
     chosen = read_columns(options.columns) if options.columns else {}
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
-    # By header, which the service has made unique. As in a --columns file, "" skips a column.
+    # Maps each header to a field, or to "" to skip the column. The service has made the headers
+    # unique, and has guessed their fields. A choice in the --columns file overrides the guess.
     columns = {
         column["name"]: chosen.get(column["name"], column["field"] or "")
         for column in table["columns"]
@@ -243,7 +244,7 @@ def _list_unconfirmed(
     answers: dict[str, str],
     confirmed_departures: int | None,
 ) -> list[UnconfirmedChange]:
-    """Return the risky changes that no option has confirmed, and which a script must thus skip."""
+    """Return the risky changes to skip, because neither an option nor a prompt confirms them."""
     if _is_terminal():
         return []  # The operator confirms the whole preview instead.
     unconfirmed = []
@@ -263,17 +264,17 @@ def _list_unconfirmed(
 
 
 def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
-    """Return whether the file lists all members. Prompts if it looks like the wrong year's.
+    """Return whether the file is complete, which means that it lists all members.
 
-    Such a file usually comes from the fee system. Members whom a complete file lacks are therefore
-    listed on the screen "Fees", for an officer to follow up.
+    A complete file usually comes from the fee system, so the members that it lacks are listed on
+    the screen "Fees". The operator must confirm a file that seems to be for another year.
     """
     if preview["is_wrong_year"] and not any_year:
         text = "The file seems to be for another year."
         if not _is_terminal():
             raise click.ClickException(f"{text} Nothing was changed. Confirm with --any-year.")
         click.confirm(f"{text} Is it the right file?", abort=True)
-    if complete is None:
+    if complete is None:  # Neither --complete nor --partial was given.
         complete = not (preview["lacks_many"] or preview["is_wrong_year"])
     if preview["missing"]:
         effect = "They are listed under Fees." if complete else "--complete lists them under Fees."
@@ -306,7 +307,7 @@ def _client(scopes: list[str]) -> Client:
 
 def _import(importer: Importer, name: str, options: TableOptions) -> None:
     """Import the file's table. On a terminal, the operator may be asked about its columns."""
-    remembered = config.load().home / f"columns-{name}.toml"
+    remembered = config.load().home / f"columns-{name}.toml"  # The operator's earlier choices.
     is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
     table = read(options.file, is_header, options)
     _print(table.notes)

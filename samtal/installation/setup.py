@@ -1,4 +1,7 @@
-"""`samtal setup`: appoints the party's leader, in a new installation or after a lockout."""
+"""`samtal setup`: appoints the party's leader, in a new installation or after a lockout.
+
+The leader is the party's chair: the member with the role FIRST_LEADER in the root unit.
+"""
 
 import time
 
@@ -38,13 +41,13 @@ WAIT_SECONDS = 60
 POLL_SECONDS = 0.1
 
 
-def _name(value: str) -> str:
+def _clean_name(value: str) -> str:
     if not value.strip():
         raise click.BadParameter("Write the first and the last name.", param_hint="--name")
     return value.strip()
 
 
-def _email(value: str) -> str:
+def _clean_email(value: str) -> str:
     try:
         return normalise_email(value.strip())
     except ValueError as error:
@@ -70,17 +73,22 @@ def command(
     client = Client(settings, SCOPES)
     check_not_demo(settings, client, "setup")
     site = check_address(client)
-    role = name_leader(PROGRAMME)
+    title = name_leader(PROGRAMME)
     if first and client.get("access", "/sign-in")["has_chair"]:
-        _say(f"Somebody is {role} already. If they cannot sign in, run: samtal setup")
+        _say(f"Somebody is {title} already. If they cannot sign in, run: samtal setup")
         return
     transport = client.get("mail", "/transport")
     if warning := exposure_warning(settings):
         _say(f"Warning: {warning}")
-    if not name:
-        _say(f"Who is {role}?")
-    name = _name(name) if name else click.prompt("Name", value_proc=_name, err=True)
-    email = _email(email) if email else click.prompt("E-mail address", value_proc=_email, err=True)
+    if name:
+        name = _clean_name(name)
+    else:
+        _say(f"Who is {title}?")
+        name = click.prompt("Name", value_proc=_clean_name, err=True)
+    if email:
+        email = _clean_email(email)
+    else:
+        email = click.prompt("E-mail address", value_proc=_clean_email, err=True)
     member_id = _choose_member(client, name, email, branch, yes=yes)
     # Create the invitation before the role, so that the access service does not mail another.
     invitation = client.post("access", "/invitations/setup", {"member_id": member_id})
@@ -91,27 +99,27 @@ def command(
             "There is no mail server, so invitations and sign-in codes stay in the local mailbox. "
             "Read them with: samtal mailbox"
         )
-    _say(f"{name} is {role}. Only they should open this link, within an hour:")
+    _say(f"{name} is {title}. Only they should open this link, within an hour:")
     click.echo(f"{site}/start#i={invitation['token']}")
 
 
 def _choose_member(client: Client, name: str, email: str, branch: str | None, *, yes: bool) -> str:
     """Find or register the member, and return their id. A member found by name is given `email`."""
-    if member := _find_owner(client, name, email):
+    if member := _find_by_email(client, name, email):
         _say(f"Found {_describe(client, member)}. Any passkeys and sessions of theirs will end.")
         if not yes:
             click.confirm("Continue?", abort=True, err=True)
         return str(member["id"])
     unit = _choose_branch(client, branch)
     for member in _search(client, name=name, unit=unit):
-        if member["status"] == "member" and _is_meant(client, member, name):
+        if member["status"] == "member" and _confirm_namesake(client, member, name):
             path = f"/members/{member['id']}"
             client.call("membership", "PATCH", path, {"email": email}, PURPOSE)
             return str(member["id"])
     return _register(client, name, email, unit)
 
 
-def _find_owner(client: Client, name: str, email: str) -> Json | None:
+def _find_by_email(client: Client, name: str, email: str) -> Json | None:
     """Return the current member with this e-mail address, or None.
 
     Raises ClickException if members share the address, its owner has another name, or has left.
@@ -136,7 +144,7 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
     return owners[0] if owners else None
 
 
-def _is_meant(client: Client, namesake: Json, name: str) -> bool:
+def _confirm_namesake(client: Client, namesake: Json, name: str) -> bool:
     """Ask the operator whether a member with the same name is the person to appoint as leader."""
     if not is_same_name(name, namesake["contact"]["name"]):
         return False
@@ -165,7 +173,7 @@ def _choose_branch(client: Client, text: str | None) -> str:
 
     if text:
         return code_of(text)
-    return str(click.prompt(_named("{Branch.one}"), value_proc=code_of, err=True))
+    return str(click.prompt(_fill_programme_names("{Branch.one}"), value_proc=code_of, err=True))
 
 
 def name_leader(programme: Programme) -> str:
@@ -175,14 +183,14 @@ def name_leader(programme: Programme) -> str:
     return fill_names("{party.the}'s {role.leadership}", programme, "en")
 
 
-def _named(text: str) -> str:
+def _fill_programme_names(text: str) -> str:
     """Fill the text's placeholders with the party's unit and role names, in English if possible."""
     return fill_names(text, PROGRAMME, "en" if "en" in PROGRAMME.languages else PROGRAMME.language)
 
 
 def _register(client: Client, name: str, email: str, unit: str) -> str:
     body = {"id": new_id(), "name": name, "email": email, "unit": unit, "joined_on": None}
-    # The first import recognises the member by the subject of the token that registered them.
+    # Register as the caller SETUP, by which the first import later recognises this member.
     setup_client = Client(client.settings, SCOPES, caller=SETUP)
     member = setup_client.post("membership", "/members", {**body, "source": "import"})
     _say("Registered as a member. The joining day is unknown until an import of the register.")

@@ -114,15 +114,15 @@ def add(
     """
     settings, management = _connect()
     rabbitmq_subscribers.check_name_not_taken(management, name)
-    user = rabbitmq_subscribers.find_user(management, name)
-    stored = connection.find(settings, name)
-    if stored:
-        _check_not_plain_connection(management, stored)
-    reused_salt = None if new_password else _find_salt(settings, user, stored)
+    broker_user = rabbitmq_subscribers.find_user(management, name)
+    stored_connection = connection.find(settings, name)
+    if stored_connection:
+        _check_not_plain_connection(management, stored_connection)
+    reused_salt = None if new_password else _find_salt(settings, broker_user, stored_connection)
     salt = reused_salt or os.urandom(users.SALT_BYTES)
     password, secret = _derive_credentials(settings, name, salt)
 
-    previous = stored or NEW_CONNECTION
+    previous = stored_connection or NEW_CONNECTION
     grant = Grant(frozenset(events or previous["events"]), trusted)
     if not (grant.events or trusted):
         raise click.UsageError("Name the events with --events, or use --trusted for RPC alone.")
@@ -139,16 +139,18 @@ def add(
         click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
     if trusted:
         click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
-    had_secrets = user is not None or stored is not None
-    if had_secrets and reused_salt is None:
+    had_secrets = broker_user is not None or stored_connection is not None
+    has_new_secrets = reused_salt is None
+    if had_secrets and has_new_secrets:
         # Close the AMQP connections that were opened with the old password.
         management.delete("connections", "username", name)
         click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
     if broker is None:
         _warn_if_port_is_closed(settings)
     _print_settings(settings, name, _amqp_uri(settings, name, password, broker), secret, grant)
-    if not grant.events.issuperset(previous["events"]):
-        # Its present tokens can still read the withdrawn events from the feeds.
+    has_withdrawn_events = not grant.events.issuperset(previous["events"])
+    if has_withdrawn_events:
+        # The system's present tokens can still read those events from the feeds.
         connection.wait_for_token_expiry(settings, name)
 
 
@@ -164,7 +166,7 @@ def _check_not_plain_connection(management: ManagementApi, stored: Json) -> None
 
 
 def _with_broker_scopes(chosen: list[str], grant: Grant) -> list[str]:
-    """Add a subscriber's scopes. The scope for trust follows `grant`, whatever was chosen."""
+    """Add the scopes that a subscriber needs. Only `grant` decides if it gets TRUSTED_SCOPE."""
     scopes = [scope for scope in chosen if scope != TRUSTED_SCOPE]
     scopes += ["events:read", SUBSCRIBER_SCOPE]
     if grant.is_trusted:
@@ -279,8 +281,8 @@ def _warn_if_port_is_closed(settings: Config) -> None:
 
 
 def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) -> str:
-    """Return the subscriber's URI, with the virtual host of Samtal's own."""
-    internal_uri = (settings.amqp_uri or "").split(";")[0]
+    """Return the subscriber's URI. It names the virtual host that Samtal's services use."""
+    internal_uri = (settings.amqp_uri or "").split(";")[0]  # There is one URI for each node.
     address = urlsplit(broker or settings.public_broker or internal_uri)
     host = address.netloc.rpartition("@")[2]
     return f"{address.scheme}://{name}:{password}@{host}{urlsplit(internal_uri).path}"

@@ -201,14 +201,14 @@ def _checked_database(file: Path, folder: Path, is_demo: bool) -> SplitResult | 
     if admin is None:
         _refuse_removed_setting(servers.DATABASE_ADMIN, recorded, file)
         return None
-    is_new = recorded != servers.address(admin)
+    is_new_server = recorded != servers.address(admin)
     # Replace the URL's options. Providers often suggest `require`, which accepts any certificate.
     tls = NO_TLS if NO_TLS in admin.query else "sslmode=verify-full"
     admin = admin._replace(query=tls)
-    # A dry run of the first statement, which checks the server and creates the roles.
+    # Test the server by creating the roles, with throwaway passwords, and then rolling back.
     throwaway_seed = Seed(token_urlsafe(32))
     create_roles = _database_statements(throwaway_seed, is_demo)[0]
-    checks = [servers.REQUIRE_UNUSED, create_roles] if is_new else [create_roles]
+    checks = [servers.REQUIRE_UNUSED, create_roles] if is_new_server else [create_roles]
     servers.execute(admin, ["BEGIN", *checks, "ROLLBACK"])
     return admin
 
@@ -217,8 +217,8 @@ def _checked_broker(
     file: Path, folder: Path, nodes: tuple[str, ...]
 ) -> tuple[SplitResult | None, tuple[str, ...]]:
     """Check any external broker. Return its administrator's URL or None, and the nodes to use."""
-    ours = (users.operator().name, *SERVICES)
-    admin = servers.read_admin(servers.BROKER_ADMIN, ("https", "http"), ours)
+    samtal_users = (users.operator().name, *SERVICES)
+    admin = servers.read_admin(servers.BROKER_ADMIN, ("https", "http"), samtal_users)
     recorded = _read_recorded_server(servers.BROKER_ADMIN, file, folder)
     if admin is None:
         _refuse_removed_setting(servers.BROKER_ADMIN, recorded, file)
@@ -279,16 +279,16 @@ def _prepare_keys(file: Path, folder: Path, rotate: bool) -> tuple[KeyFile, Seed
     """Return the key file's keys and the server secret, after creating or rotating them."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     keys = _load_or_create(file, folder / INSTALLED_COPY)
-    stored = folder / SERVER_SECRET_FILE
-    stored.parent.mkdir(exist_ok=True)
-    if rotate or not stored.exists():
-        _write(stored, token_urlsafe(32), 0o400)
+    server_secret_file = folder / SERVER_SECRET_FILE
+    server_secret_file.parent.mkdir(exist_ok=True)
+    if rotate or not server_secret_file.exists():
+        _write(server_secret_file, token_urlsafe(32), 0o400)
     if rotate:
         keys = KeyFile.generate(*keys.data_keys)
         # Write the installed copy first. After a crash, the key file can be recreated from it.
         _write(folder / INSTALLED_COPY, keys.text(), 0o444)
         _write(file, keys.text(), 0o600)
-    return keys, Seed(stored.read_text("utf-8").strip())
+    return keys, Seed(server_secret_file.read_text("utf-8").strip())
 
 
 def _load_or_create(file: Path, installed_copy: Path) -> KeyFile:
@@ -352,8 +352,8 @@ def contents(keys: KeyFile, logins: Logins) -> dict[str, dict[str, str]]:
     }
     files["membership"]["data_key"] = data_key
     files["campaign"]["data_key"] = data_key
-    # Mail gets its own key, which cannot decrypt the register. It encrypts only the sign-in codes
-    # and invitations that wait to be sent. A rotation revokes those, so no older key is kept.
+    # Mail's own key cannot decrypt the register. It encrypts only the sign-in codes and invitations
+    # that wait to be sent. A rotation revokes their secrets, so mail needs no older key.
     mail_key = Seed(keys.secret).derive("data key of mail")
     files["mail"]["data_key"] = urlsafe_b64encode(mail_key).decode()
     files["access"]["signing_key"] = signing_key

@@ -127,10 +127,10 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
             Increment(unit, Measure(prefix + suffix), day, amount)
             for day, unit, suffix, amount in rows
         )
-        subtracted = reversed_increments(
+        negated_uncounted = reversed_increments(
             increment for increment in uncounted_increments if increment.measure.startswith(prefix)
         )
-        expected = heapq.merge(recorded, subtracted, key=BY_DAY)
+        expected = heapq.merge(recorded, negated_uncounted, key=BY_DAY)
         yield from verification.find_differences(sessions["metrics"], history, prefix, expected)
     members = [(unit, count) for unit, count in sessions["membership"].execute(select_members())]
     members += [
@@ -155,8 +155,8 @@ def _load_unit_history(sessions: Mapping[str, Session], uncounted: list[Event[An
         select(UnitVersion.unit, UnitVersion.version, UnitVersion.parent, UnitVersion.valid_from)
     )
     counted = [row for row in versions if (row.unit, row.version) not in uncounted_versions]
-    # A failover can make membership lose a unit in which other services have records. Those still
-    # belong to the party's total, so give the unit a version 1 that has always been below the root.
+    # A failover can make membership lose a unit in which other services have records. The records
+    # still belong to the party's total, so pretend that the unit has always been below the root.
     codes = {service: set(sessions[service].scalars(select(Unit.code))) for service in RECORDS}
     lost_codes = (codes["campaign"] | codes["training"]) - codes["membership"]
     stand_ins = [(code, 1, ROOT, date.min) for code in lost_codes]
@@ -173,11 +173,12 @@ def _caught_up(
     service would pass. Events that are published during the wait may remain uncounted.
     """
     deadline = time.monotonic() + wait_seconds
-    backlog: set[UUID] | None = None  # None until the uncounted events have been listed once.
+    # The events that were uncounted at the first listing and still are. None before that listing.
+    backlog: set[UUID] | None = None
     while True:
         with open_snapshots(settings) as sessions:
             uncounted = list_uncounted(sessions)
-            if uncounted is not None:
+            if uncounted is not None:  # None means that they were too many to list.
                 uncounted_ids = {event.id for event in uncounted}
                 if backlog is None:
                     backlog = uncounted_ids
@@ -226,9 +227,9 @@ def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
         outbox_is_too_long = page.pending > MAX_EVENTS
         if feed_has_more or outbox_is_too_long:
             return None
-        unmarked = inbox.unprocessed(sessions["metrics"], "metrics", source, page.entries)
-        bodies += [entry.body for entry in unmarked]
+        unprocessed = inbox.unprocessed(sessions["metrics"], "metrics", source, page.entries)
+        bodies += [entry.body for entry in unprocessed]
         unsent = session.scalars(select(OutboxRow.body).where(OutboxRow.name.in_(ROUTING_KEYS)))
-        # These have no position yet. `decode` needs one, but the comparison does not use it.
+        # An unsent event has no position in the feed yet. `decode` needs one, so make one up.
         bodies += [feed_table.with_position(body, page.head + 1, page.epoch) for body in unsent]
     return [decode(body) for body in bodies]

@@ -3,6 +3,8 @@
 In each round, the `Watcher` runs the doctor's checks, starts the background jobs that are due, and
 sends the result to the status page. The `Notifier` decides when to mail the operator.
 
+A "finding" is the result of one check, and a "cause" is a failure that no other failure explains.
+
 The watcher is not a nameko service, so it can send mail while the database or the broker is down.
 """
 
@@ -108,7 +110,8 @@ class WatcherJob:
             self.failures = []
             self._retry_seconds = 0
         except Exception as error:
-            self.failures = [Finding(False, self._name, _describe(self._name, error), self._part)]
+            error_text = _describe_and_log(self._name, error)
+            self.failures = [Finding(ok=False, name=self._name, text=error_text, part=self._part)]
             self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
             log.warning("watcher_job_failed", job=self._name, error=self.failures[0].text)
         self._due_at = time.monotonic() + max(self._pause_seconds, self._retry_seconds)
@@ -157,7 +160,7 @@ class Watcher:
         try:
             findings = self._examine()
         except Exception as error:
-            findings = [Finding(False, "watcher", _describe("watcher", error))]
+            findings = [Finding(ok=False, name="watcher", text=_describe_and_log("watcher", error))]
         causes = list_causes(findings)
         is_starting = not self._has_worked and time.monotonic() < self._start_deadline
         if not is_starting:
@@ -187,7 +190,8 @@ class Watcher:
 
     def _check_details_and_counters(self, doctor_run: DoctorRun) -> None:
         """Run the detailed checks if they are due, and start the job that verifies the counters."""
-        # The notifier mails a change that it sees twice, so it must not get a reused result.
+        # The notifier mails a change once it has seen it in two rounds. Reused findings would
+        # confirm themselves, so run the checks again while a change is unreported.
         if self._details.are_due or self._notifier.has_unreported_change:
             self._details.run(doctor_run)
             self._verification.start_if_due()
@@ -229,6 +233,7 @@ class Notifier:
         return self._observed != self._reported
 
     def observe(self, causes: Sequence[Finding]) -> None:
+        """Note this round's problems, and queue a mail if they confirm an unreported change."""
         # Do not queue a mail about the failure to send mail to the operator.
         causes = [cause for cause in causes if cause.name != OPERATOR_MAIL]
         previous = self._observed
@@ -257,7 +262,7 @@ class Notifier:
             envelope = Envelope(mail.sender.addr_spec, mail.operator.addr_spec, self._unsent[0])
             try:
                 with open_transport(self._settings) as transport:
-                    # `begin` lets the mail service cancel at the last moment. An alert always goes.
+                    # The mail is sent only if `begin` returns True. An alert is never cancelled.
                     outcome = transport.send(envelope, begin=lambda: True)
             except ServerDown as error:
                 raise click.ClickException(f"{error} Check SAMTAL_SMTP_URL") from error
@@ -268,14 +273,15 @@ class Notifier:
     def _compose(self, causes: Sequence[Finding]) -> bytes:
         mail = self._settings.mail
         site = self._settings.site
-        # A failure is named by its part of the status page. A "to do", which is ok, by its name.
+        # The subject names a failure by its part of the status page, such as "database". A finding
+        # that is `ok` is here only a reminder to do something, and the subject gives its own name.
         topics = [cause.name if cause.ok else cause.part for cause in causes]
-        parts = ", ".join(dict.fromkeys(topics))
+        topic_list = ", ".join(dict.fromkeys(topics))
         message = EmailMessage(policy.SMTP)
         message["From"] = mail.sender
         message["To"] = mail.operator or mail.sender
         state = "needs attention" if causes else "is well again"
-        message["Subject"] = f"Samtal {state}: {parts}" if causes else f"Samtal {state}"
+        message["Subject"] = f"Samtal {state}: {topic_list}" if causes else f"Samtal {state}"
         message["Date"] = utils.format_datetime(clock.now())
         message["Message-ID"] = utils.make_msgid(domain=mail.sender.domain)
         message["Auto-Submitted"] = "auto-generated"
@@ -287,7 +293,7 @@ class Notifier:
         return message.as_bytes()
 
 
-def _describe(job: str, error: Exception) -> str:
+def _describe_and_log(job: str, error: Exception) -> str:
     """Return an error's text for the operator. An unexpected error is also logged."""
     if isinstance(error, click.ClickException):
         return error.message

@@ -108,9 +108,12 @@ def change_connection(
     connection = _get_changeable(session, caller, name)
     scopes = connection.scopes if request.scopes is None else _join(request.scopes)
     events = connection.events.split() if request.events is None else request.events
-    rights = scopes, _join_events(scopes.split(), events), request.unit or connection.unit
-    if rights != (connection.scopes, connection.events, connection.unit):
-        connection.scopes, connection.events, connection.unit = rights
+    joined_events = _join_events(scopes.split(), events)
+    unit = request.unit or connection.unit
+    if (scopes, joined_events, unit) != (connection.scopes, connection.events, connection.unit):
+        connection.scopes = scopes
+        connection.events = joined_events
+        connection.unit = unit
         record_change(session, caller, name, "changed")
     if request.secret and digest(request.secret) != connection.secret_digest:
         _set_secret(session, caller, connection, request.secret)
@@ -139,8 +142,8 @@ def revoke_connection_tokens(session: Session, name: str) -> None:
     Call this after deleting or suspending the connection, or replacing its secret, so that the
     system cannot get another token.
     """
-    # A request that is signing a token has locked the connection's row. The flush waits for that
-    # request, so `revoked_at` is later than its token, which is therefore revoked too.
+    # Another request may be signing a token right now, and has then locked the connection's row.
+    # The flush waits for that lock, so that `revoked_at` is late enough to revoke that token too.
     session.flush()
     outbox.append(session, ConnectionTokensRevoked(name=name, revoked_at=clock.now()))
 
@@ -156,7 +159,8 @@ def take_over(session: Session, caller: Caller, owned: Owned, name: str, change:
     """Make the caller, who sees the new secret, the owner of a connection or webhook.
 
     This lifts a suspension, and publishes `change`. The other chairs are mailed if a chair becomes
-    the owner or lifts a final suspension, but not if the owner merely replaces a working secret.
+    the owner or lifts a final suspension, which is one whose grace period is over. They are not
+    mailed if the owner merely replaces a working secret.
     """
     owner_id = member_id_of(caller)
     is_chair = owner_id is not None
@@ -212,7 +216,8 @@ def _set_secret(session: Session, caller: Caller, connection: Connection, secret
 
 
 def _check_supplied_secret(caller: Caller, secret: str | None) -> None:
-    if secret is not None and caller.person is not None:
+    is_chair = caller.person is not None
+    if secret is not None and is_chair:
         raise invalid("secret", "Samtal generates the secret. Leave the field out.")
 
 
@@ -228,5 +233,5 @@ def _join_events(scopes: Iterable[str], events: Iterable[str]) -> str:
     return _join(events) if "events:read" in scopes else ""
 
 
-def _join(scopes: Iterable[str]) -> str:
-    return " ".join(sorted(set(scopes)))
+def _join(names: Iterable[str]) -> str:
+    return " ".join(sorted(set(names)))

@@ -2,7 +2,8 @@
 
 The job `send_invitations` mails a link with a secret token. The page that the link opens calls
 `preview_invitation`, and then `accept_invitation` with the new passkey. Access stores no names or
-e-mail addresses, so it asks membership for an Identity. Its `address_id` stands for the address.
+e-mail addresses, so it asks membership for the member's Identity, whose `address_id` identifies the
+present e-mail address without revealing it.
 """
 
 from uuid import UUID, uuid4
@@ -22,11 +23,7 @@ from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.invitations import schemas, use_cases
 from services.access.invitations.models import Invitation
-from services.access.invitations.use_cases import (
-    INVITATION_NOT_FOUND,
-    find_invitation,
-    list_holders,
-)
+from services.access.invitations.use_cases import INVITATION_NOT_FOUND, find_invitation
 from services.access.roles.holders import KnownRole, held_roles
 from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
 from services.access.sessions.schemas import SignedIn
@@ -42,7 +39,7 @@ class InvitationEntrypoints(AccessBase):
     ) -> Page[schemas.Holder]:
         """List the roles in a unit and the units below, and whether each holder can sign in."""
         check_caller(session, self.caller)
-        return list_holders(session, tree, query)
+        return use_cases.list_holders(session, tree, query)
 
     @http("POST", "/invitations", "membership:appoint", change_log_retention="short")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
@@ -89,6 +86,7 @@ class InvitationEntrypoints(AccessBase):
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
             use_cases.reset_access(session, self.units.tree(session), body.member_id)
+            # This role is not stored. It only tells `invite` whom and what the invitation is for.
             role = KnownRole(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
             invitation = use_cases.invite(session, role, "setup")
             # The operator hands the link over, so mark it as sent, or the job would mail another.
@@ -133,8 +131,8 @@ class InvitationEntrypoints(AccessBase):
             device = describe_device(headers.user_agent)
             passkey = add_passkey(session, member_id, invitation.unit, verified, device)
             proof = Proof(member_id, "passkey", passkey.reach, passkey.id, body.is_own_device)
-            header = open_session(session, self.settings, headers, proof)
-        return with_cookie(SignedIn(member_id=member_id), header)
+            cookie_header = open_session(session, self.settings, headers, proof)
+        return with_cookie(SignedIn(member_id=member_id), cookie_header)
 
     @timer(interval=1, eager=True)
     def send_invitations(self) -> bool:

@@ -168,7 +168,7 @@ def create_link(
     """
     token = new_token()
     now = clock.now()
-    # SQLite stores no time zone.
+    # Convert the time to UTC, because SQLite stores no time zone.
     request = replace(request, until=request.until.astimezone(UTC))
 
     def check() -> None:

@@ -5,6 +5,7 @@ An officer creates a canvass link, and shows it to the volunteers. A volunteer's
 phone can also create a short pairing code, with which another browser joins the same session.
 
 `check_caller` refuses an officer whose role or session has ended since their token was signed.
+A parameter called `session` is always the database session. A phone's session is a DeviceSession.
 """
 
 from uuid import UUID
@@ -69,11 +70,12 @@ class LinkEntrypoints(AccessBase):
         # membership is down, the call returns anyway, so that an outage does not stop a canvass.
         self.event_wait.require_current("membership")
         with self.database.transaction() as session:
-            if self.caller.person is not None:
+            if self.caller.person is not None:  # Another system has no member to lock.
                 lock_member(session, self.caller.person.member_id)
             check_caller(session, self.caller)
             link, token = canvasses.create_link(session, tree, body, self.caller.subject)
         response = from_attributes(canvasses.CanvassLinkResponse, link, token=token)
+        # `token` is None for a repeated request, because only its hash was stored.
         return Created(response, is_new=token is not None)
 
     @http("GET", "/canvass-links", "access:invite")
@@ -141,7 +143,8 @@ class LinkEntrypoints(AccessBase):
             link = session.scalar(chosen.with_for_update())
             if link is None:
                 raise NotFound("Your branch has no such canvass. It may have ended.")
-            if session.get(DeviceSession, (body.device_id, link.id)) is None:
+            is_new_phone = session.get(DeviceSession, (body.device_id, link.id)) is None
+            if is_new_phone:
                 phones.PHONE_LIMIT.count(session, self.settings, self.caller.subject)
             device, secret = phones.join_link(session, link, body.device_id)
             response = phones.describe_session(tree, device, link)
@@ -186,7 +189,7 @@ class LinkEntrypoints(AccessBase):
         """Exchange the session cookie of a volunteer's device for a short-lived access token."""
         check_can_sign(self.settings.secrets)
         now = clock.now()
-        device, link = phones.get_session(session, self._phone_secret(headers))
+        device, link = phones.get_session(session, self._check_site_and_read_cookie(headers))
         device.used_at = now
         about = phones.describe_session(tree, device, link)
         ended = link.until <= now
@@ -204,7 +207,7 @@ class LinkEntrypoints(AccessBase):
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
     ) -> phones.CodeResponse:
         """Create a code, valid for ten minutes, that signs in a volunteer's second device."""
-        device, link = phones.get_session(session, self._phone_secret(headers))
+        device, link = phones.get_session(session, self._check_site_and_read_cookie(headers))
         link.check_valid()
         return phones.CodeResponse(code=phones.create_code(session, device))
 
@@ -213,8 +216,9 @@ class LinkEntrypoints(AccessBase):
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
     ) -> RawResponse:
         """End the session of this device."""
-        phones.close_session(session, self._phone_secret(headers))
-        return with_cookie(body, phones.COOKIE.header(self.settings, "", clock.now()))
+        phones.close_session(session, self._check_site_and_read_cookie(headers))
+        expired_cookie = phones.COOKIE.header(self.settings, "", clock.now())
+        return with_cookie(body, expired_cookie)
 
     @http("GET", "/sessions", "access:invite")
     def list_sessions(
@@ -284,6 +288,6 @@ class LinkEntrypoints(AccessBase):
             )
         return identities[0]
 
-    def _phone_secret(self, headers: BrowserHeaders) -> str:
+    def _check_site_and_read_cookie(self, headers: BrowserHeaders) -> str:
         headers.check_site()
         return phones.COOKIE.read(self.settings, headers)

@@ -3,6 +3,8 @@
 Each browser that opens a link gets a DeviceSession. The code calls such a browser a device. A
 volunteer can continue in another browser by typing a pairing code from the first. The two devices
 then have a session each, but share one `subject`, so their reports count as one volunteer's.
+
+A parameter called `session` is always the database session, and a DeviceSession is a `device`.
 """
 
 import secrets
@@ -266,16 +268,20 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, CanvassLi
 
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
     """Return a page of the devices in a unit and its descendants, latest sign-in first."""
-    device = DeviceSession
     now = clock.now()
-    columns = (device.id, device.subject, device.opened_at, device.used_at)
+    columns = (
+        DeviceSession.id,
+        DeviceSession.subject,
+        DeviceSession.opened_at,
+        DeviceSession.used_at,
+    )
     link_columns = (
         CanvassLink.id.label("link_id"),
         CanvassLink.unit,
         CanvassLink.label,
         CanvassLink.until,
     )
-    revoked_at = func.coalesce(device.revoked_at, CanvassLink.revoked_at)
+    revoked_at = func.coalesce(DeviceSession.revoked_at, CanvassLink.revoked_at)
     state = case(
         (revoked_at.is_not(None), "revoked"), (CanvassLink.until <= now, "ended"), else_="open"
     )
@@ -283,13 +289,13 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     recent_condition = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
     statement = (
         select(*columns, *link_columns, state.label("state"))
-        .join(CanvassLink, CanvassLink.id == device.link_id)
+        .join(CanvassLink, CanvassLink.id == DeviceSession.link_id)
         .where(subtree_condition(CanvassLink.unit, tree, query.unit))
         .where(recent_condition)
     )
     if query.link_id is not None:
         statement = statement.where(CanvassLink.id == query.link_id)
-    rows = page_of_rows(session, statement, (device.opened_at, device.id), query)
+    rows = page_of_rows(session, statement, (DeviceSession.opened_at, DeviceSession.id), query)
     return Page([from_attributes(DeviceResponse, row) for row in rows.items], rows.next)
 
 
@@ -315,8 +321,8 @@ def close_session(session: Session, secret: str) -> None:
 
     The session row is kept, because reports refer to the session's `subject`.
     """
-    device = update(DeviceSession).where(DeviceSession.digest == digest(secret))
-    session.execute(device.values(digest=digest(new_token())))
+    statement = update(DeviceSession).where(DeviceSession.digest == digest(secret))
+    session.execute(statement.values(digest=digest(new_token())))
 
 
 def create_code(session: Session, device: DeviceSession) -> str:

@@ -1,3 +1,5 @@
+"""Handles the events from membership that change who may sign in, and with which roles."""
+
 from typing import cast
 
 from sqlalchemy.orm import Session
@@ -21,7 +23,7 @@ from services.access.members.changes import (
 )
 from services.access.members.owners import sync_suspensions
 from services.access.members.privacy import SECTIONS
-from services.access.roles.holders import sync_roles
+from services.access.roles import holders
 
 
 class MemberEntrypoints(PersonExports):
@@ -34,21 +36,27 @@ class MemberEntrypoints(PersonExports):
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
         """Update this service's copy of the members' roles, and then remove erased members."""
         advisory_lock(session, AdvisoryLock.KNOWN_ROLES)
-        erased_ids = find_erased(session, {event.data.member_id for event in events})
-        events = [event for event in events if event.data.member_id not in erased_ids]
+        already_erased_ids = find_erased(session, {event.data.member_id for event in events})
+        events = [event for event in events if event.data.member_id not in already_erased_ids]
         role_events = [event for event in events if isinstance(event.data, RoleData)]
-        if roles := cast("list[Event[RoleData]]", role_events):
-            for member_id in sorted(sync_roles(session, roles)):
+        if role_events:
+            role_changes = cast("list[Event[RoleData]]", role_events)
+            members_who_lost_a_role = holders.sync_roles(session, role_changes)
+            for member_id in sorted(members_who_lost_a_role):
                 revoke_tokens(session, self.units.tree(session), member_id, "role")
-            invite_appointed(session, self.units.tree(session), roles)
-        if erased := [event for event in events if type(event.data) is MemberData]:
-            erase_members(session, cast("list[Event[MemberData]]", erased))
+            invite_appointed(session, self.units.tree(session), role_changes)
+        # Of the four event types, only `member_erased` has MemberData.
+        erasures = [event for event in events if type(event.data) is MemberData]
+        if erasures:
+            erase_members(session, cast("list[Event[MemberData]]", erasures))
+        # Suspend the connections and webhooks whose owner is no longer a chair.
         sync_suspensions(session)
 
     @event_handler("membership", "address_changed")
     def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
         """End the sessions that relied on a member's former e-mail address or member number."""
         tree = self.units.tree(session)
+        # The event also reports member numbers, with the cause `number_added` or `number_changed`.
         addresses = [event for event in events if not event.data.cause.startswith("number_")]
         numbers = [event for event in events if event.data.cause == "number_changed"]
         revoke_mailed_sign_ins(session, tree, addresses)

@@ -1,8 +1,11 @@
 """Generated covers: speech bubbles in the party's colour, for anything that has no picture.
 
 A cover is a list of polygons. Pages get it as SVG, and link previews as PNG, because chat apps do
-not accept SVG. There are only 18 different previews, which are kept in memory, so a visitor cannot
-keep the service busy with drawing.
+not accept SVG. There are only 18 different previews (6 variants on 3 backgrounds), which are kept
+in memory, so a visitor cannot keep the service busy with drawing.
+
+A tint is a named shade of the party's colour, such as "pale" or "deep". A variant is a number from
+0 to 5 that seeds the random choices, so the same variant always gives the same pattern.
 """
 
 import math
@@ -133,7 +136,8 @@ def _variant_of(seed: str) -> int:
 
 
 def background_of(icon: str, variant: int) -> str:
-    return BACKGROUND_OF_ICON.get(icon, [*BACKGROUNDS][variant % len(BACKGROUNDS)])
+    background_of_variant = list(BACKGROUNDS)[variant % len(BACKGROUNDS)]
+    return BACKGROUND_OF_ICON.get(icon, background_of_variant)
 
 
 @cache
@@ -209,10 +213,11 @@ def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
         drawing += f'<polygon points="{pairs}" fill="{tints[tint]}"/>'
     if layout.front:
         x, y, radius = layout.front
+        _, ink = _front_tints(background)
         # Centre the 24 by 24 icon in the front bubble, a little wider than the bubble's radius.
         drawing += (
             f'<g transform="translate({x} {y}) scale({radius / 21:.2f}) translate(-12 -12)" '
-            f'fill="none" stroke="{tints[_front_tints(background)[1]]}" stroke-width="2" '
+            f'fill="none" stroke="{tints[ink]}" stroke-width="2" '
             f'stroke-linecap="round" stroke-linejoin="round">{read_icons()[icon]}</g>'
         )
     return (

@@ -94,7 +94,8 @@ class WebFiles:
         file = self.by_name.get(plain_name)
         if file is None:
             raise NotFound("The application has no such file.")
-        if not name.startswith(f"@{self.version}/"):
+        is_current_version = name.startswith(f"@{self.version}/")
+        if not is_current_version:
             return file
         return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
 
@@ -111,7 +112,8 @@ class WebFiles:
         if path == "/" or prefix in self._route_prefixes:
             screen = find_screen(text_of(self.by_name["routes.js"]), path)
             return self._cached_frame(screen, tiles if prefix == MAP_ROUTE else None)
-        return replace(self._cached_frame(None, None), status=404, tag=None)
+        frame_without_screen = self._cached_frame(None, None)
+        return replace(frame_without_screen, status=404, tag=None)
 
     def _build_frame(self, screen: str | None, tiles: MapTiles | None) -> RawResponse:
         """Build the HTML page that can load any screen, and that preloads the module `screen`.
@@ -123,7 +125,7 @@ class WebFiles:
         if tiles:
             head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
             head.append(f'<meta name="map-attribution" content="{escape(tiles.attribution)}">')
-            # Leaflet writes HTML, which Trusted Types would refuse.
+            # Leaflet writes HTML, which Trusted Types would refuse, so cut off those directives.
             policy = policy.partition("; require-trusted-types-for")[0]
             policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
         page = text_of(self.by_name["frame/page.html"]).replace(
@@ -172,7 +174,8 @@ class WebFiles:
         files = {}
         for path in sorted(FOLDER.rglob("*")):
             name = path.relative_to(FOLDER).as_posix()
-            if path.suffix in CONTENT_TYPES and (self.is_demo or not name.startswith("demo/")):
+            is_for_this_site = self.is_demo or not name.startswith("demo/")
+            if path.suffix in CONTENT_TYPES and is_for_this_site:
                 files[name] = RawResponse.tagged(
                     self._read_body(path, name), CONTENT_TYPES[path.suffix], HEADERS, compress=True
                 )

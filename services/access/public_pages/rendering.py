@@ -71,7 +71,7 @@ class Renderer:
 
     def render_activity(self, branch: Node | None, activity_id: UUID) -> Html:
         found = self.ask_campaign(PublicActivitiesRequest(activity_id=activity_id))
-        if found is None:
+        if found is None:  # Campaign is down.
             return self._render_unavailable()
         if not found.items:
             raise NotFound(NO_SUCH_PAGE)
@@ -82,7 +82,7 @@ class Renderer:
 
     def render_petition(self, petition_id: UUID) -> Html:
         details = self.ask_membership(PublicDetailsRequest(petition_id=petition_id))
-        if details is None:
+        if details is None:  # Membership is down.
             return self._render_unavailable()
         if not details.petitions:
             raise NotFound(NO_SUCH_PAGE)
@@ -123,6 +123,7 @@ class Renderer:
         assets = f"/web/@{self.web_files.version}"
         style = _build_style(self.web_files, self.organisation.colour, assets)
         template = _load_templates().get_template(f"{name}.html")
+        # A template sees this renderer's fields, the page's `content`, and the values below.
         context = dict(
             vars(self) | content,
             assets=assets,
@@ -163,8 +164,13 @@ def find_unit(tree: Tree, code: str) -> Node | None:
 def find_branch(tree: Tree, code: str) -> Node | None:
     """Return the open branch that a unit is or belongs to, if there is one."""
     unit = find_unit(tree, code)
-    nodes = map(tree.get, tree.path(unit.code) if unit else ())
-    return next((node for node in nodes if node and node.kind == "branch" and node.open), None)
+    if not unit:
+        return None
+    for path_code in tree.path(unit.code):
+        node = tree.get(path_code)
+        if node and node.kind == "branch" and node.open:
+            return node
+    return None
 
 
 def choose_page(tree: Tree, section: str, unit_or_petition: str, activity: str) -> PageKey:

@@ -2,10 +2,11 @@
 
 Each way of signing in builds a Proof of who the member is, and `open_session` turns it into a
 session cookie. `headers.check_site()` refuses a request that another site made the browser send.
+In the rate limits, a "client" is an IP address, and `count_client` raises if it is over the limit.
 
-A change of e-mail address or member number revokes the sessions that were opened before it. A Proof
-is therefore dated no later than the lookup on which it relies. Otherwise a session that is opened
-with the old address just after the change would survive.
+A change of e-mail address or member number revokes the sessions that were opened before it. Suppose
+that Anna's address is looked up at 12:00:00, it changes at 12:00:01, and her session opens at
+12:00:02. That session must be revoked too, so a Proof's `opened_at` is a time before the lookup.
 """
 
 from collections.abc import Mapping
@@ -99,7 +100,7 @@ class SignInEntrypoints(AccessBase):
         # Members can share an e-mail address. The first response then lists them, and the page
         # sends the code again with the `member_id` that the person chose.
         member_ids = [owner.member_id for owner in address.owners]
-        if body.member_id is not None:
+        if body.member_id is not None:  # The person has chosen.
             if body.member_id not in member_ids:
                 raise invalid(
                     "member_id", "Choose one of the people that the first response listed."
@@ -108,8 +109,8 @@ class SignInEntrypoints(AccessBase):
         if len(member_ids) > 1:
             return self._ask_which_member(member_ids)
         with self.database.transaction() as session:
-            use_code = delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
-            if session.scalar(use_code) is None:  # Another request has just used it.
+            delete_code = delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
+            if session.scalar(delete_code) is None:  # Another request has just used it.
                 raise wrong_code()
             # The code arrived, so the e-mail address works, and its bounce flag can be cleared.
             for owner in address.owners:
@@ -153,8 +154,8 @@ class SignInEntrypoints(AccessBase):
     ) -> RawResponse:
         """Sign in with a passkey for 12 hours. It counts as recent authentication for 5 minutes."""
         headers.check_site()
-        key = passkeys.authenticate(session, self.settings.site, body.credential)
-        proof = Proof(key.member_id, "passkey", key.reach, key.id, body.is_own_device)
+        passkey = passkeys.authenticate(session, self.settings.site, body.credential)
+        proof = Proof(passkey.member_id, "passkey", passkey.reach, passkey.id, body.is_own_device)
         header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=proof.member_id), header)
 
@@ -170,9 +171,8 @@ class SignInEntrypoints(AccessBase):
         """Get the options for `navigator.credentials.create`. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         self.caller.require_recent_auth()
-        name = next(
-            (identity.name for identity in self.get_identities([member_id], named=True)), None
-        )
+        identities = self.get_identities([member_id], named=True)
+        name = identities[0].name if identities else None
         with self.database.transaction() as session:
             # Refuse now if `add_own_passkey` would, before the browser creates a useless passkey.
             self._authorise_new_passkey(session)
@@ -216,8 +216,8 @@ class SignInEntrypoints(AccessBase):
         """Check that this service can use the single sign-on provider."""
         if self.settings.openid_client is None:
             return single_sign_on.ProviderStatus(issuer=None, reason=None)
-        client, provider = self._provider()
-        return single_sign_on.ProviderStatus(issuer=client.issuer, reason=provider.probe())
+        openid_client, provider = self._provider()
+        return single_sign_on.ProviderStatus(issuer=openid_client.issuer, reason=provider.probe())
 
     @http("POST", "/sign-in/begin", None, response=single_sign_on.ProviderResponse)
     def begin_sign_in(
@@ -253,9 +253,8 @@ class SignInEntrypoints(AccessBase):
             _log_failure(error)
             return _redirect_to_start(f"problem={error.problem}", {})
         with self.database.transaction() as session:
-            return _redirect_to_start(
-                "single_sign_on", open_session(session, self.settings, headers, proof)
-            )
+            header = open_session(session, self.settings, headers, proof)
+            return _redirect_to_start("single_sign_on", header)
 
     def _ask_which_member(self, member_ids: list[UUID]) -> RawResponse:
         people = [
@@ -286,14 +285,14 @@ class SignInEntrypoints(AccessBase):
         return reach
 
     def _provider(self) -> tuple[OpenIdClient, IdentityProvider]:
-        client = self.settings.openid_client
-        if client is None:
+        openid_client = self.settings.openid_client
+        if openid_client is None:
             raise NotFound("Single sign-on is not configured. Use a passkey or a code.")
-        return client, IdentityProvider(client, self.settings.site)
+        return openid_client, IdentityProvider(openid_client, self.settings.site)
 
     def _identify(self, secret: str, parameters: Mapping[str, str]) -> Proof:
         """Complete a single sign-on, and look up the user in the member register."""
-        client, provider = self._provider()
+        openid_client, provider = self._provider()
         # Check this before the OAuth state, because some providers omit the state from error
         # responses.
         if parameters.get("error") == "access_denied":
@@ -303,8 +302,8 @@ class SignInEntrypoints(AccessBase):
         if "code" not in parameters:
             raise SignInFailed("refused", "no_code")
         claims = provider.fetch_claims(parameters["code"], sign_in)
-        claim = single_sign_on.read_member_claim(client, claims)
-        single_sign_on.check_second_factor(client, claims)
+        claim = single_sign_on.read_member_claim(openid_client, claims)
+        single_sign_on.check_second_factor(openid_client, claims)
         opened_at = clock.now()  # Before the lookup: see the module's docstring.
         try:
             owner = self.find_single_sign_on_member(claim)

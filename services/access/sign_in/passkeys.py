@@ -150,6 +150,7 @@ def add_passkey(
 def authenticate(session: Session, site: str, credential: str) -> Passkey:
     """Verify a sign-in `credential`, and return its passkey. Raises NotFound for an unknown one."""
     credential_condition = Passkey.credential_id == credential_id_of(credential)
+    # Lock the owner first and then read the passkey, so that a revocation cannot come in between.
     if member_id := session.scalar(select(Passkey.member_id).where(credential_condition)):
         lock_member(session, member_id)
     passkey = session.scalar(select(Passkey).where(credential_condition).with_for_update())
@@ -177,7 +178,7 @@ def remove_former_officers_passkeys(session: Session) -> None:
 CHALLENGE_LIFETIME = timedelta(minutes=15)
 TIMEOUT_MS = 300_000
 MAX_CREDENTIAL_ID_BYTES = 1023
-VERIFIED = structs.UserVerificationRequirement.REQUIRED
+USER_VERIFICATION = structs.UserVerificationRequirement.REQUIRED
 
 
 def registration_options(
@@ -191,7 +192,8 @@ def registration_options(
         challenge=_new_challenge(session),
         timeout=TIMEOUT_MS,
         authenticator_selection=structs.AuthenticatorSelectionCriteria(
-            resident_key=structs.ResidentKeyRequirement.REQUIRED, user_verification=VERIFIED
+            resident_key=structs.ResidentKeyRequirement.REQUIRED,
+            user_verification=USER_VERIFICATION,
         ),
         exclude_credentials=[
             structs.PublicKeyCredentialDescriptor(passkey.credential_id) for passkey in existing
@@ -224,7 +226,7 @@ def authentication_options(session: Session, site: str) -> str:
         rp_id=_host(site),
         challenge=_new_challenge(session),
         timeout=TIMEOUT_MS,
-        user_verification=VERIFIED,
+        user_verification=USER_VERIFICATION,
     )
     return webauthn.options_to_json(options)
 

@@ -1,4 +1,9 @@
-"""Single sign-on with OpenID Connect. Authlib validates the protocol."""
+"""Single sign-on with OpenID Connect. Authlib validates the protocol.
+
+1. `new_sign_in` creates a SignIn, and the browser is sent to the provider's `authorization_url`.
+2. The browser returns with a code. `use_state` checks that this browser began the sign-in.
+3. `fetch_claims` exchanges the code for claims, in which `read_member_claim` finds the member.
+"""
 
 import secrets
 from collections.abc import Iterator, Mapping
@@ -128,6 +133,7 @@ def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None
 
     Single sign-on grants all the member's roles, so it must be as hard to steal as a passkey.
     """
+    # The standard claims `amr` and `acr` name the methods and the level of the authentication.
     used = [*(claims.get("amr") or ()), claims.get("acr")]
     if client.second_factors and not any(factor in used for factor in client.second_factors):
         raise SignInFailed("second_factor", "second_factor")
@@ -147,7 +153,7 @@ CLOCK_LEEWAY_SECONDS = 300
 A large value is safe, because the nonce prevents replay attacks.
 """
 
-_callers = Semaphore(MAX_CONCURRENT_CALLS)
+_call_slots = Semaphore(MAX_CONCURRENT_CALLS)
 
 
 class SignInFailed(Exception):
@@ -183,8 +189,8 @@ class IdentityProvider:
 
     def authorization_url(self, sign_in: SignIn) -> str:
         """Return the URL of the provider's sign-in page."""
-        with self._connect() as (session, metadata):
-            url, _ = session.create_authorization_url(
+        with self._connect() as (oauth, metadata):
+            url, _ = oauth.create_authorization_url(
                 metadata["authorization_endpoint"],
                 state=sign_in.state,
                 nonce=sign_in.nonce,
@@ -198,9 +204,9 @@ class IdentityProvider:
 
     def fetch_claims(self, code: str, sign_in: SignIn) -> Mapping[str, Any]:
         """Exchange the authorization code for an ID token, and return its validated claims."""
-        with self._connect() as (session, metadata):
-            keys = KeySet.import_key_set(_get(session, metadata["jwks_uri"]))  # type: ignore[arg-type]
-            response = session.fetch_token(
+        with self._connect() as (oauth, metadata):
+            keys = KeySet.import_key_set(_get(oauth, metadata["jwks_uri"]))  # type: ignore[arg-type]
+            response = oauth.fetch_token(
                 metadata["token_endpoint"], code=code, code_verifier=sign_in.verifier
             )
             registry = JWSRegistry(algorithms=list(ALGORITHMS), strict_check_header=False)
@@ -226,23 +232,24 @@ class IdentityProvider:
 
         The session has a timeout and a limit on response size.
         """
-        if not _callers.acquire(blocking=False):
+        if not _call_slots.acquire(blocking=False):
             raise SignInFailed("unavailable", "too_many_callers")
         try:
             with (
                 time_limit(TIMEOUT_SECONDS, TimeoutError("too slow")),
-                self._new_session() as session,
+                self._new_session() as oauth,
             ):
                 url = get_well_known_url(self._client.issuer, external=True)
-                metadata = _get(session, url)
-                self._check(metadata)
-                yield session, metadata
+                metadata = _get(oauth, url)
+                self._check_metadata(metadata)
+                yield oauth, metadata
         except (AuthlibBaseError, JoseError) as error:
-            raise SignInFailed("refused", str(getattr(error, "claim", error.error))[:40]) from error
+            failed_claim_or_code = getattr(error, "claim", error.error)
+            raise SignInFailed("refused", str(failed_claim_or_code)[:40]) from error
         except (OSError, HTTPError, LookupError, TypeError, ValueError) as error:
             raise SignInFailed("unavailable", type(error).__name__) from error
         finally:
-            _callers.release()
+            _call_slots.release()
 
     def _new_session(self) -> OAuth2Session:
         return OAuth2Session(
@@ -255,7 +262,7 @@ class IdentityProvider:
             hooks={"response": [_limit_size]},
         )
 
-    def _check(self, metadata: Mapping[str, Any]) -> None:
+    def _check_metadata(self, metadata: Mapping[str, Any]) -> None:
         if metadata["issuer"] != self._client.issuer:
             raise SignInFailed("refused", "other_issuer")
         for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):
@@ -263,8 +270,8 @@ class IdentityProvider:
                 raise SignInFailed("refused", f"{name}_without_tls")
 
 
-def _get(session: OAuth2Session, url: str) -> Mapping[str, Any]:
-    response = session.request("GET", url, withhold_token=True)
+def _get(oauth: OAuth2Session, url: str) -> Mapping[str, Any]:
+    response = oauth.request("GET", url, withhold_token=True)
     response.raise_for_status()
     body: Mapping[str, Any] = response.json()
     return body

@@ -87,7 +87,7 @@ class Deliverer:
         self._feeds = feeds
         self.allowed = allowed
         self._outage = outages.database(database.service)
-        """Logs a database outage once. The main loop reports as `self`, a thread as its Key."""
+        """Logs a database outage once. Each reporter names itself: `self`, or a thread's Key."""
         self.stopping = Event()
 
     def run(self) -> None:
@@ -191,7 +191,7 @@ class Deliverer:
         )
         with self._database.transaction() as session:
             earlier_failures = session.scalar(statement)
-            if earlier_failures is None:
+            if earlier_failures is None:  # No row was updated.
                 return None
             # Read the webhook again, because it can be changed in the middle of a page.
             webhook = session.get_one(Webhook, key.webhook)
@@ -199,7 +199,7 @@ class Deliverer:
 
     def _advance(self, lease: Lease, progress: FeedPosition, entry: Entry) -> bool:
         """Send `entry` if the webhook wants it, and move past it. Returns False on a failure."""
-        webhook = lease.webhook  # As it is now, so it may no longer want the event.
+        webhook = lease.webhook  # Read again with the lease, so it may no longer want the event.
         columns: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
         if _is_wanted(webhook, progress, entry):
             try:
@@ -258,11 +258,11 @@ def _update_row(key: Key) -> Update:
 
 
 def _is_wanted(webhook: Webhook, progress: FeedPosition, entry: Entry) -> bool:
-    """Return whether the webhook subscribes to the event, and the event is not from before that.
+    """Return whether the webhook subscribes to the event, and the event is newer than the webhook.
 
-    The position normally tells. Suppose, however, that a webhook starts at position 500, and the
-    service is then restored from a backup that ends at 450. Its next event gets position 451, and
-    only its time shows that it is newer than the webhook.
+    The event's position normally shows which is newer. Suppose, however, that a webhook starts at
+    position 500, and the service is then restored from a backup that ends at 450. The next event
+    gets position 451, so only its time shows that it is newer than the webhook.
     """
     if not webhook.subscribes_to(type_of(progress.source, entry.name)):
         return False
@@ -297,7 +297,8 @@ def _next_retry(failures: int, error: SendFailed) -> datetime | None:
 def _log_delivery(key: Key, entry: Entry, status: int) -> None:
     """Log a delivery, except of an anonymous event, whose time the log line would reveal."""
     event_fields = _identify_in_log(key, entry)
-    if event_fields:
+    is_anonymous = not event_fields
+    if not is_anonymous:
         log.info("webhook_delivered", **key._asdict(), status=status, **event_fields)
 
 

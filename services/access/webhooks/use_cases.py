@@ -75,6 +75,7 @@ def check_may_redirect(caller: Caller, webhook: Webhook, request: schemas.Webhoo
 def grants_more(webhook: Webhook, request: schemas.WebhookChange) -> bool:
     """Return whether a change sends events to a new receiver, or sends more types of event."""
     added = set(request.events).difference(webhook.events)
+    # An added type is nothing new if the webhook already follows that type's whole service.
     adds_events = not all(map(webhook.subscribes_to, added))
     return _redirects(webhook, request) or adds_events
 
@@ -166,8 +167,8 @@ def _follow_feeds(session: Session, webhook: Webhook, starts: Mapping[str, FeedS
 def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange) -> bool:
     """Store or remove the secret header if the request says so, and return whether it did.
 
-    `request.header` is UNSET to keep the header, and None to remove it. The header is stored under
-    its URL, and is never sent to another.
+    `request.header` is UNSET to keep the header, and None to remove it. The header is stored with
+    the URL that it is meant for, so that it is never sent to another URL.
     """
     if request.header is UNSET:
         if request.url != webhook.url and _header_name(cipher, webhook):
@@ -186,7 +187,8 @@ def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange
 def _header_name(cipher: Cipher, webhook: Webhook) -> str | None:
     # A webhook whose data key is lost must still be listed.
     with suppress(Unavailable):
-        return next(iter(signing_secrets.header_for(_decrypt(cipher, webhook), webhook.url)), None)
+        values_by_name = signing_secrets.header_for(_decrypt(cipher, webhook), webhook.url)
+        return next(iter(values_by_name), None)
     return None
 
 
@@ -251,14 +253,14 @@ def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.Webh
     ]
     # Leave out stored event types that are no longer public, and so are no longer sent.
     events = [event_type for event_type in webhook.events if event_type in schemas.EVENT.choices]
-    is_reserved = _has_operator_events(events)
+    has_operator_events = _has_operator_events(events)
     return from_attributes(
         schemas.WebhookResponse,
         webhook,
         events=events,
         feeds=feeds,
         header_name=_header_name(cipher, webhook),
-        has_operator_events=is_reserved,
+        has_operator_events=has_operator_events,
     )
 
 

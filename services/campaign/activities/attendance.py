@@ -103,7 +103,8 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         if not activity.rules.signatures:
             raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
         activity.signatures = request.signatures
-    if not {*request.member_ids, *request.prospect_ids}.isdisjoint(request.absent):
+    named_as_present = {*request.member_ids, *request.prospect_ids}
+    if not named_as_present.isdisjoint(request.absent):
         raise invalid("absent", "A person is both present and absent. Name them only once.")
     is_first_report = activity.hold(request.held_on)
     present_ids = _resolve_present_members(session, request.member_ids)
@@ -192,7 +193,7 @@ def _remove_members(
     If Anna was merged into Bo, and a request has Anna as absent and Bo as present, Bo is kept.
     """
     current_ids = set(resolve_member_ids(session, set(absent_ids)).values())
-    removed_ids = current_ids - {None} - present_ids
+    removed_ids = current_ids - {None} - present_ids  # An erased member resolves to None.
     published_ids = _published_ids(session, activity)
     rows = delete(Attendance).filter_by(activity_id=activity.id)
     session.execute(rows.where(Attendance.member_id.in_(removed_ids)))
@@ -248,8 +249,8 @@ def list_regulars(session: Session, activity: Activity) -> Regulars:
     Members who came to the same series as `activity` are listed first. Board meetings are counted
     separately from other activities, because only the board may know who came to them.
     """
-    attended = func.count(Activity.id.distinct())
-    in_series = attended.filter(
+    times_attended = func.count(Activity.id.distinct())
+    times_in_series = times_attended.filter(
         Activity.series_id.is_not(None), Activity.series_id == activity.series_id
     )
     query = (
@@ -262,7 +263,7 @@ def list_regulars(session: Session, activity: Activity) -> Regulars:
             Activity.id != activity.id,
         )
         .group_by(Attendance.member_id)
-        .order_by(in_series.desc(), attended.desc(), func.max(Activity.held_on).desc())
+        .order_by(times_in_series.desc(), times_attended.desc(), func.max(Activity.held_on).desc())
     )
     member_ids = session.scalars(query.order_by(Attendance.member_id).limit(MAX_REGULARS)).all()
     former = departed(session, MemberDeparture, member_ids)

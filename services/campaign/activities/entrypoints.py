@@ -1,3 +1,12 @@
+"""The routes for planning activities and series of them, and for recording who attended.
+
+An `activity` parameter is loaded from the id in the path, and its type says who may use it:
+
+- `OrganisedActivity` is for the activity's organisers.
+- `Annotated[Activity, check_visible]` also admits other units, if the activity is public.
+- `UNLOCKED` loads the row without a lock, because the use case locks the whole series instead.
+"""
+
 from dataclasses import replace
 from functools import partial
 from typing import Annotated
@@ -23,7 +32,15 @@ from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes
-from services.campaign.activities import attendance, kinds, queries, schemas, series, use_cases
+from services.campaign.activities import (
+    attendance,
+    kinds,
+    queries,
+    schemas,
+    series,
+    series_changes,
+    use_cases,
+)
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.kinds import ActivityKindRequest
 from services.campaign.activities.models import Activity, ActivityKind
@@ -40,7 +57,6 @@ from services.campaign.activities.schemas import (
     ActivityResponse,
 )
 from services.campaign.activities.series import SeriesRequest
-from services.campaign.activities.series_changes import change_series
 from services.campaign.activities.signups.use_cases import (
     SignupCounts,
     count_signups,
@@ -73,7 +89,8 @@ class ActivityEntrypoints(Service):
         check_may_plan(self.caller, body)
         created = use_cases.plan_activity(session, tree, body)
         if created.is_new:
-            # The use case may not import annual plans. A refusal here rolls the activity back.
+            # These checks are here because the use case may not import annual plans. If one of
+            # them raises, the transaction rolls back, and the activity is not stored.
             check_entry(session, tree, body.entry_id, body.unit)
             check_template(session, tree, body.template_id, body.unit)
         return created
@@ -160,9 +177,10 @@ class ActivityEntrypoints(Service):
         self, session: Session, tree: Tree, activity: OrganisedActivity
     ) -> schemas.ActivitySummary:
         """Show an activity to its organisers, with the numbers of sign-ups."""
+        counts = count_signups(session, [activity.id])
         return from_attributes(
             schemas.ActivitySummary,
-            _listed(tree, activity, count_signups(session, [activity.id])[activity.id]),
+            _listed(tree, activity, counts[activity.id]),
             unit_kind=tree.check_known(activity.unit).kind,
             waiting=count_waiting(session, activity),
         )
@@ -308,7 +326,7 @@ class ActivityEntrypoints(Service):
         `GET /activities?series_id=` lists all activities in the series.
         """
         check_may_plan(self.caller, body)
-        with grouped_announcements(session):
+        with grouped_announcements(session):  # One mail for the series, and not for each date.
             created = series.plan_series(session, tree, body)
         if created.is_new:
             check_entry(session, tree, body.entry_id, body.unit)
@@ -336,7 +354,7 @@ class ActivityEntrypoints(Service):
         activity that was moved is not moved again, but does get a new title. If a monthly series
         moves to another week of the month, the later activities move to that week too.
         """
-        change_series(session, tree, activity, body)
+        series_changes.change_series(session, tree, activity, body)
         if body.entry_id is not UNSET:
             check_entry(session, tree, body.entry_id, activity.unit)
         return activity

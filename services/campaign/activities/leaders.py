@@ -94,7 +94,10 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
 
 
 def list_offers(session: Session, topic: str | None) -> list[Offer]:
-    """Return members' offers to lead activities on a topic, without checking who is eligible."""
+    """Return the offers to lead activities on `topic`, or all offers if it is None.
+
+    An offer without topics applies to every topic. Whether its member is eligible is not checked.
+    """
     return [
         from_attributes(Offer, offer, member_id=member_id)
         for member_id, offer in _current_offers(session).items()
@@ -137,8 +140,9 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
         raise invalid("leader_id", "A board meeting has no leader. Leave the field out.")
     unit = _confirmed_unit(session, member_id)
     offer = get_offer(session, member_id)
+    is_confirmed_member = unit is not None
     is_unit_member = unit is not None and tree.within(unit, activity.unit)
-    has_valid_offer = unit is not None and offer.is_offered and offer.can_offer
+    has_valid_offer = is_confirmed_member and offer.is_offered and offer.can_offer
     if not (is_unit_member or has_valid_offer):
         text = "Choose a confirmed member of the unit, or a representative who has offered to lead."
         raise recheck_after_pending_events(invalid("leader_id", text))
@@ -153,6 +157,7 @@ def _confirmed_unit(session: Session, member_id: UUID) -> str | None:
 
 
 def announce_request(session: Session, activity: Activity) -> None:
+    """Publish that the activity's leader, if it has one, is asked to lead it."""
     if activity.leader_id:
         event = LeaderAsked(activity_id=activity.id, member_id=activity.leader_id)
         announce(session, activity, event)

@@ -90,7 +90,7 @@ class Activity(Replayable):
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
-        """Keep the order of locks: this is called before an activity's row is locked."""
+        """Called before an activity's row is locked, because the merge lock must come first."""
         lock_merges(session)
 
     @property

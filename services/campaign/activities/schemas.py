@@ -1,3 +1,8 @@
+"""The requests and responses of activities.
+
+Importing this module also registers which changes publish ActivityChanged: see `announce_changes`.
+"""
+
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from typing import Annotated
@@ -42,7 +47,7 @@ from services.campaign.activities.models import (
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 
 MAX_MEMBERS = 1000
-MAX_PLACES = 100_000
+MAX_SEATS = 100_000
 MAX_OTHER_PARTNERS = 20
 MAX_AREAS = 100
 MAX_SIGNATURES = 10_000_000
@@ -121,7 +126,7 @@ class ActivityRequest:
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
     """Why the activity is not open to the public. Not needed if its kind is for members only."""
-    capacity: Annotated[int | None, StrictInt(1, MAX_PLACES)] = None
+    capacity: Annotated[int | None, StrictInt(1, MAX_SEATS)] = None
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = None
     """The item in an annual plan (a list of activities to hold) that this activity fulfils."""
@@ -185,14 +190,15 @@ class ListedActivity(ActivityResponse):
     """The number of prospects who signed up, excluding those on the waiting list."""
 
 
-# Publish ActivityChanged whenever a field of ActivityResponse or a sign-up changes, except for
-# board meetings.
+# Publish ActivityChanged whenever a field of ActivityResponse changes, except for board meetings.
 announce_changes(
     Activity,
     lambda key: ActivityChanged(activity_id=key),
     ActivityResponse,
     unless=Activity.board_only,
 )
+# An activity also counts as changed if a sign-up is added or deleted, or changes in one of these
+# three columns of Signup.
 track_changes(Activity, Signup.activity_id, "status", "member_id", "prospect_id")
 
 
@@ -283,7 +289,7 @@ class ActivityChange:
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
     """Why the activity is not open to the public. Not needed if its kind is for members only."""
-    capacity: Annotated[int | None, StrictInt(1, MAX_PLACES)] = UNSET
+    capacity: Annotated[int | None, StrictInt(1, MAX_SEATS)] = UNSET
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = UNSET
     """The item in an annual plan (a list of activities to hold) that this activity fulfils."""

@@ -1,4 +1,8 @@
-"""Plans, changes, cancels and restores activities."""
+"""Plans, changes, cancels and restores activities.
+
+`activity.rules` are the programme's rules for the activity's kind. To announce a change is to
+publish the event from which the mail service tells the people concerned.
+"""
 
 from collections.abc import Set
 from datetime import UTC, date, datetime, timedelta
@@ -40,7 +44,9 @@ from services.campaign.known_members import lock_merges
 MAX_DAYS = timedelta(days=14)
 REQUEST_FIELDS = compared_fields(ActivityRequest)
 PUBLISHED_FIELDS = {"mode", "open", "held_on"}
+"""A change to one of these fields publishes ActivityPlanned again."""
 MOVING_FIELDS = {"starts_at", "ends_at", "place", "link", "mode"}
+"""A change to one of these fields is announced as ActivityMoved."""
 
 
 def plan_activity(
@@ -55,7 +61,7 @@ def plan_activity(
     if request.open is None:
         activity.open = not activity.rules.is_closed
     if request.leader_id:
-        lock_merges(session)
+        lock_merges(session)  # `check_leader` needs this lock.
     activity.reset_leader_answer()
     activity.board_only = activity.rules.board_only
     activity.held_on = clock.day_of(request.starts_at)
@@ -98,7 +104,8 @@ def change_activity(
     _check_change(session, tree, changed, changes.keys())
     for name, value in changes.items():
         setattr(activity, name, value)
-    if changes.get("capacity") and changes["capacity"] < count_taken_seats(session, activity):
+    new_capacity = changes.get("capacity")  # None if it is unchanged, or the limit is removed.
+    if new_capacity and new_capacity < count_taken_seats(session, activity):
         raise Conflict("too_many_enrolled", "More people have a seat. Cancel some sign-ups first.")
     if "leader_id" in changes:
         activity.reset_leader_answer()
@@ -220,7 +227,8 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
     activity.status = "cancelled"
     activity.cancel_reason = reason
     if activity.is_hosted:
-        # The host controls the link, and may have been expelled before the activity is restored.
+        # The host controls the online meeting, and may be expelled before the activity is restored,
+        # so a restored activity needs a new link.
         activity.link = None
     store_participants(session, activity)
     publish_activity(session, activity)
@@ -260,6 +268,7 @@ def append_event(session: Session, activity: Activity, *, corrected: bool = Fals
         )
         announce(session, activity, event)
     elif activity.status == "held":
+        # The event leaves `corrected` out unless it is true, and None is what leaves a field out.
         held = from_attributes(
             ActivityHeld, activity, activity_id=activity.id, corrected=corrected or None
         )
@@ -273,11 +282,11 @@ def unlist_area(session: Session, area_id: UUID) -> None:
 
     Raises Conflict if a planned activity lists the area.
     """
-    lists_area = cast(Activity.areas, String).contains(str(area_id))
-    query = select(Activity).where(lists_area, Activity.status != "planned")
+    lists_area_condition = cast(Activity.areas, String).contains(str(area_id))
+    query = select(Activity).where(lists_area_condition, Activity.status != "planned")
     for activity in session.scalars(query.order_by(Activity.id).with_for_update()).all():
         activity.areas = [listed_id for listed_id in activity.areas if listed_id != str(area_id)]
-    if session.scalar(select(exists().where(lists_area, Activity.status == "planned"))):
+    if session.scalar(select(exists().where(lists_area_condition, Activity.status == "planned"))):
         raise Conflict(
             "area_in_use", "An activity lists the area. Remove the area from the activity first."
         )

@@ -89,7 +89,10 @@ def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> N
     A draft is visible to callers in the plan's unit, in a unit above it, or directly below it.
     """
     is_draft = plan.published_at is None
-    if is_draft and plan.unit != _parent_of(tree, caller.unit):
+    if not is_draft:
+        return
+    is_directly_below = plan.unit == _parent_of(tree, caller.unit)
+    if not is_directly_below:
         caller.require_access(tree, plan.unit)
 
 
@@ -470,13 +473,11 @@ class AnnualPlanEntrypoints(Service):
         creator = self.caller.person.member_id if self.caller.person else None
         # A link token outlives the access token, so refuse a caller whose access is revoked.
         check_may_create_link_token(session, self.caller)
-        calendar_token, token = create_token(session, tree, code, body.id, creator)
-        # `token` is None for a retry, because only its hash was stored.
-        address = None if token is None else f"/campaign/units/{code}/calendar.ics?token={token}"
-        return Created(
-            from_attributes(CalendarTokenMade, calendar_token, address=address),
-            is_new=token is not None,
-        )
+        calendar_token, secret = create_token(session, tree, code, body.id, creator)
+        is_new = secret is not None  # A retry gets no secret, because only its hash was stored.
+        address = f"/campaign/units/{code}/calendar.ics?token={secret}" if is_new else None
+        response = from_attributes(CalendarTokenMade, calendar_token, address=address)
+        return Created(response, is_new=is_new)
 
     @http("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)
     def list_calendar_tokens(

@@ -155,6 +155,7 @@ def _choose_template_version(
 
 
 def _check_version(session: Session, template: Template, version: int | None, field: str) -> int:
+    """Return the version, by default the latest. Raises Invalid on `field` if it lacks material."""
     version = template.check_version(version)
     if not get_version(session, template.id, version).has_material:
         raise invalid(field, "The template has no material. Add some to it first.")
@@ -192,7 +193,10 @@ def change_entry(
         _check_version(session, template, request.version, "version")
     if "withdrawn" in changes:
         is_withdrawn = changes.pop("withdrawn")
-        changes["withdrawn_at"] = (entry.withdrawn_at or clock.now()) if is_withdrawn else None
+        if is_withdrawn:
+            changes["withdrawn_at"] = entry.withdrawn_at or clock.now()
+        else:
+            changes["withdrawn_at"] = None
     for name, value in changes.items():
         setattr(entry, name, value)
     return entry

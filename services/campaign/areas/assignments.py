@@ -50,9 +50,10 @@ def assign_area(
 ) -> Created[AreaAssignment]:
     """Assign an area to a volunteer.
 
-    Raises Conflict if the area is already assigned. If `campaign_id` is given, it overrides the
-    area's own campaign. If that campaign has ended, the assignment gets no campaign. The caller
-    must lock the area.
+    The caller must lock the area. Raises Conflict if the area is already assigned.
+
+    The assignment belongs to `campaign_id`, or by default to the area's campaign. It gets no
+    campaign if the chosen one has ended.
     """
     assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
     assignment = AreaAssignment(
@@ -107,7 +108,7 @@ def is_replay(assignment: AreaAssignment, request: AreaAssignmentRequest) -> boo
 
 
 def check_assignment(tree: Tree, unit: str, assigned_at: datetime | None, until: datetime) -> None:
-    """Raise Invalid unless the unit is active and the period is allowed. None means from now."""
+    """Raise Invalid for an inactive unit or a forbidden period. `assigned_at` defaults to now."""
     now = clock.now()
     tree.check_active_on(unit, clock.day_of(now))
     if assigned_at is not None and not now - MAX_BACKDATING <= assigned_at <= now:
@@ -131,7 +132,8 @@ def _check_assignee_has_not_left(session: Session, assignee: str) -> None:
 def _make_area_ready(session: Session, area: Area, backdated_to: datetime | None) -> None:
     """Check that the area is free, and make sure that its round accepts visits.
 
-    An assignment can be recorded afterwards. The area must then have been free since its start.
+    `backdated_to` is the start of an assignment that is recorded afterwards, and otherwise None.
+    The area must have been free ever since that start.
     """
     _end_previous_assignment(session, area.id)
     if backdated_to is not None:
@@ -226,7 +228,7 @@ def _mark_expired(session: Session, assignments: Sequence[AreaAssignment]) -> No
 
 
 def _record_ends(session: Session, assignments: Sequence[AreaAssignment], reason: str) -> None:
-    """Store why the assignments ended, and publish AreaReleased, which is also for an expiry."""
+    """Store why the assignments ended, and publish AreaReleased, even for an expiry."""
     events = []
     for assignment in assignments:
         assignment.end_reason = reason

@@ -19,8 +19,7 @@ from infra.transport.http import MAX_BODY
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.activities.use_cases import unlist_area
-from services.campaign.areas import election_districts, queries, schemas, use_cases
-from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
+from services.campaign.areas import assignments, election_districts, queries, schemas, use_cases
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.election_districts import (
     DistrictsRequest,
@@ -144,7 +143,7 @@ class AreaEntrypoints(Service):
         self, session: Session, tree: Tree, area: Area, body: schemas.AreaAssignmentRequest
     ) -> Created[AreaAssignment]:
         """Assign a free area to a volunteer."""
-        return assign_area(session, tree, area, body)
+        return assignments.assign_area(session, tree, area, body)
 
     @http(
         "POST",
@@ -158,7 +157,7 @@ class AreaEntrypoints(Service):
         self, session: Session, area: Area, body: schemas.ReleaseRequest
     ) -> AreaAssignment:
         """Release an area before its assignment ends."""
-        released = release_area(session, area, body)
+        released = assignments.release_area(session, area, body)
         assignment = released.value
         # These checks need the assignment that `release_area` found. If one raises, the transaction
         # rolls back, which undoes the release. A volunteer may release only their own area.
@@ -236,7 +235,7 @@ class AreaEntrypoints(Service):
     @timer(interval=60, eager=True)
     def expire_assignments(self) -> bool:
         with self.database.transaction() as session:
-            expired_count = expire_assignments(session, clock.now(), EXPIRY_BATCH_SIZE)
+            expired_count = assignments.expire_assignments(session, clock.now(), EXPIRY_BATCH_SIZE)
         # After a full batch there may be more, so the job runs again at once.
         return expired_count == EXPIRY_BATCH_SIZE
 

@@ -86,7 +86,7 @@ def _round_size() -> ColumnElement[int | None]:
     """
     removed_condition = Door.ordinal.is_(None)
     removed_visited_doors = (
-        # PostgreSQL would return the sum of uncast counts as a decimal.
+        # Cast the count, or PostgreSQL would return a sum of such counts as a decimal.
         select(func.count().cast(Integer))
         .where(Door.area_id == AreaRound.area_id, Door.round == AreaRound.round, removed_condition)
         .correlate(AreaRound)

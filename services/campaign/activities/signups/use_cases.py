@@ -117,7 +117,8 @@ def announce_release(
 ) -> None:
     """Announce that the sign-up's holder has lost their seat, if the activity is upcoming.
 
-    Pass `member_id` if the seat was lost by another member, who held it until a merge was undone.
+    `member_id` names another member to tell instead. For example, Anna was merged into Bo, who got
+    her sign-up. When the merge is undone, the sign-up is Anna's again, and Bo has lost the seat.
     """
     if activity.status != "planned" or activity.ends_at <= clock.now():
         return
@@ -148,7 +149,7 @@ def holder_may_see(session: Session, activity: Activity, signup: Signup) -> bool
     """Return whether the person who holds the sign-up may see the activity, and be told about it.
 
     This is false if the person was erased. It is also false for a board meeting if the member has
-    left the board, because they keep their sign-ups.
+    left the board, which does not cancel their sign-ups.
     """
     person_id = signup.member_id or signup.prospect_id
     return person_id is not None and not is_hidden_from_member(session, activity, person_id)
@@ -184,10 +185,8 @@ def check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     same_person_condition = Signup.member_id == signup.member_id
     if signup.member_id is None:
         same_person_condition = Signup.prospect_id == signup.prospect_id
-    if (
-        session.scalars(select_active_signups(activity).where(same_person_condition)).first()
-        is not None
-    ):
+    earlier_signups = select_active_signups(activity).where(same_person_condition)
+    if session.scalars(earlier_signups).first() is not None:
         raise Conflict("already_signed_up", "The person has signed up before.")
 
 
@@ -236,8 +235,8 @@ def fill_free_seats(
 ) -> None:
     """Fill free seats from the waiting list, in sign-up order, unless it is too late to come.
 
-    `restored` are sign-ups whose cancellation was just undone, and each gets a SignupRecorded
-    event. The caller must have locked the activity.
+    `restored` are sign-ups whose cancellation was just undone. Each is announced as a new sign-up
+    (SignupRecorded), and not as a seat from the waiting list. The caller must lock the activity.
     """
     session.flush()
     waiting = (

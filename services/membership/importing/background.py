@@ -124,7 +124,7 @@ class ImportRunner:
         part_size = MIN_PREVIEW_ROWS
         for message in messages:
             rows = message.get("rows") if message else None
-            if not rows:
+            if not rows:  # The reader is busy, or has sent the table's description or a problem.
                 # Open a chunk even while the reader is busy, so that a cancellation is noticed.
                 with self._open_chunk(snapshot) as chunk:
                     if message:
@@ -182,21 +182,24 @@ class ImportRunner:
     def _read_pieces(self, vault: Vault, upload: Import) -> Iterator[bytes]:
         """Yield the uploaded file's bytes, one stored piece at a time."""
         pieces = select(ImportPiece).filter_by(import_id=upload.id).order_by(ImportPiece.start)
-        start = -1
+        previous_start = -1  # The first piece starts at 0.
         while True:
             with self.database.read_only() as session:
-                piece = session.scalar(pieces.where(ImportPiece.start > start).limit(1))
+                piece = session.scalar(pieces.where(ImportPiece.start > previous_start).limit(1))
             if piece is None:
                 return
             yield b64decode(vault.decrypt_as(PieceContent, piece.content)["base64"])
-            start = piece.start
+            previous_start = piece.start
 
     def _open_vault(self, upload: Import) -> Vault:
         return self.vaults.open(self.database, f"{upload.who}@{upload.who_unit}")
 
     @contextmanager
     def _open_chunk(self, snapshot: Import, *, changes_tree: bool = False) -> Iterator[Chunk]:
-        """Yield a Chunk with the uploader's permissions, or raise _ImportStopped."""
+        """Yield a Chunk with the uploader's permissions, or raise _ImportStopped.
+
+        If the uploader has lost their role, this also marks the import as failed.
+        """
         vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
             tree = lock_tree(session) if changes_tree else self.tree.get(session, lock=True)
@@ -241,6 +244,7 @@ class ImportRunner:
 
 
 def _lock_unchanged(session: Session, snapshot: Import) -> Import | None:
+    """Lock and return the import, or None if its status or attempt differs from the snapshot's."""
     unchanged = select(Import).filter_by(
         id=snapshot.id, attempt=snapshot.attempt, status=snapshot.status
     )

@@ -85,10 +85,11 @@ def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[Worki
         WorkingRow(number, restore_row(content["values"])) for number, content in contents.items()
     ]
     for row in rows:
-        if contents[row.number]["problem"]:
+        is_rejected_by_reader = bool(contents[row.number]["problem"])
+        if is_rejected_by_reader:
             row.status = "rejected"
-        # The reader has rejected the rows outside the import's unit, but units can move.
         elif row.values.unit and not run.can_access(row.values.unit):
+            # The reader has checked the row's unit too, but the unit may have moved since.
             row.reject(Rejected("other_unit", "unit", "Your rights do not reach the unit."))
     import_rows(run, rows)
     return rows
@@ -112,7 +113,7 @@ def _doubt_about_new_members(chunk: Chunk) -> Finding | None:
 
 
 def _find_earlier_rows(chunk: Chunk, before: int, member_ids: set[UUID]) -> dict[UUID, int]:
-    """Map these members to the accepted rows that matched them, above the row number `before`."""
+    """Return the number of an accepted row, less than `before`, for each member who has one."""
     # Do not filter by import in SQL, because SQLite would then scan all of the import's rows.
     columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)
     query = select(*columns, ImportRow.import_id, ImportRow.attempt)
@@ -133,8 +134,9 @@ def with_result(content: RowContent, row: WorkingRow) -> RowContent:
     """
     if content["problem"]:
         return content  # The reader has rejected the row, so the pipeline skipped it.
+    is_erased_person = isinstance(row.problem, Erased)
     return RowContent(
-        texts=[] if isinstance(row.problem, Erased) else content["texts"],
+        texts=[] if is_erased_person else content["texts"],
         values=content["values"] if _needs_values(row) else {},
         fields=row.fields,
         problem=describe_errors(row.problem.detail, row.problem.errors) if row.problem else None,

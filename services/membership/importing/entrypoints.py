@@ -1,3 +1,13 @@
+"""The routes and jobs for importing a file of members or fees.
+
+The routes store the uploader's file and choices, and the jobs at the end then read, preview and
+apply it. `models.py` shows the order of the steps.
+
+An import's routes require only FEES_SCOPE, which is enough for one's own file of fees. Any other
+import also needs REGISTER_SCOPES, which a parameter of the type `VisibleImport` checks. A route
+that continues an import calls `continue_as`, which refuses everybody but the uploader.
+"""
+
 from collections.abc import Generator
 from typing import Annotated, Any
 
@@ -50,9 +60,11 @@ class ReaderProvider(DependencyProvider):
         return self
 
     def step(self, runner: ImportRunner) -> bool:
+        """Take one step in reading a file, and return whether there was a step to take."""
         steps = self.steps or runner.read_steps()
         self.steps = None  # If the step raises an error, the next call starts afresh.
-        if next(steps, False):
+        has_taken_step = next(steps, False)
+        if has_taken_step:
             self.steps = steps
         return self.steps is not None
 
@@ -60,7 +72,7 @@ class ReaderProvider(DependencyProvider):
         if self.steps is not None:
             self.steps.close()
 
-    kill = stop
+    kill = stop  # Nameko calls one of the two when the service ends.
 
 
 class ImportingEntrypoints(EntrypointsBase):

@@ -142,9 +142,8 @@ class Import(ActorMixin, Replayable):
         The uploader may, and so may those who could import members in the uploader's unit. Higher
         units may not, because a file can hold more data than the register.
         """
-        reached_condition = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(
-            caller.unit == ROOT
-        )
+        is_head_office = caller.unit == ROOT
+        reached_condition = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(is_head_office)
         uploader_condition = (cls.who == caller.subject) & reached_condition
         if not caller.scopes.issuperset(REGISTER_SCOPES):
             return uploader_condition & cls.is_fees_only
@@ -349,4 +348,5 @@ def findings_of(content: RowContent) -> list[Finding]:
 
 
 def rights_of(caller: Caller) -> dict[str, Any]:
-    return {"scopes": sorted(caller.scopes), "person": caller.person and caller.person.as_claim()}
+    person = caller.person.as_claim() if caller.person else None
+    return {"scopes": sorted(caller.scopes), "person": person}

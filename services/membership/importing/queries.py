@@ -168,7 +168,7 @@ def list_rows(
     columns = chosen_columns(details)
     rows = _page_of_rows(session, upload, query.status, query, query.finding)
     items = []
-    for row, content in _read_rows(session, vault, caller, rows.items, purpose):
+    for row, content in _decrypt_and_log_rows(session, vault, caller, rows.items, purpose):
         cells = dict(zip(headers, content["texts"], strict=False))
         values = fields_of_row(Row(row.number, content["texts"], cells), columns)
         items.append(
@@ -223,10 +223,12 @@ def rejected_lines(
     """
     headers = _headers(upload.read_details(vault))
     rows = _page_of_rows(session, upload, "rejected", paging)
-    lines = [header_line(headers, ";")] if paging.cursor is None else []
-    for row, content in _read_rows(session, vault, caller, rows.items, purpose):
+    is_first_page = paging.cursor is None
+    lines = [header_line(headers, ";")] if is_first_page else []
+    for row, content in _decrypt_and_log_rows(session, vault, caller, rows.items, purpose):
         texts = content["texts"]
         advice = _advice(content, language) or ""
+        # If the row's cells were not stored, only its number tells the uploader which row it is.
         problem = advice if texts else f"#{row.number}: {advice}"
         lines.append(rejected_line(headers, texts, problem, ";"))
     return b"".join(lines), rows.next
@@ -248,7 +250,7 @@ def _page_of_rows(
     return page(session, statement, (ImportRow.position,), paging, ascending=True)
 
 
-def _read_rows(
+def _decrypt_and_log_rows(
     session: Session, vault: Vault, caller: Caller, rows: Sequence[ImportRow], purpose: str
 ) -> list[tuple[ImportRow, RowContent]]:
     """Decrypt imported rows, and write an access log entry for the members that they concern."""

@@ -23,7 +23,7 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from services.membership.importing import schemas
-from services.membership.importing.files.columns import check_columns
+from services.membership.importing.files.columns import SKIPPED, check_columns
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
     Details,
@@ -231,7 +231,9 @@ def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
     row, the other columns' names would be personal data.
     """
     details = upload.read_details(vault)
-    proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
+    proposed = {
+        column["name"]: column["field"] or SKIPPED for column in details["table"]["columns"]
+    }
     chosen = chosen_columns(details)
     corrected = {header: field for header, field in chosen.items() if field != proposed[header]}
     answers = (details["choices"] or {})["answers"]

@@ -43,17 +43,21 @@ from services.membership.joining.applications.schemas import (
     JoiningRequest,
     JoiningResponse,
 )
-from services.membership.joining.prospects import retention, schemas, submissions, use_cases
+from services.membership.joining.prospects import (
+    queries,
+    retention,
+    schemas,
+    submissions,
+    use_cases,
+)
 from services.membership.joining.prospects.asks import RecruitmentContact, record_ask, void_ask
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.joining.prospects.queries import (
     check_prospect,
     find_members_by_contact,
-    get_prospect,
     list_prospects_to_contact,
     without_members,
 )
-from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.attempts import delete_expired_attempts
 from services.membership.member_details.permissions import (
@@ -138,9 +142,10 @@ class JoiningEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:
         """List the prospects to contact in a unit and its sub-units, oldest consent first."""
-        view = self.member_view(session, headers.purpose, query.scope)
+        required_scope = query.scope  # Filtering by trade union needs `membership:personal`.
+        view = self.member_view(session, headers.purpose, required_scope)
         read_page = partial(list_prospects_to_contact, session, tree)
-        # The query can ask for a trade union. That is encrypted, so it is filtered after reading.
+        # This reads one page. If the query names a trade union, it also decrypts and filters it.
         page = list_in_union(view.vault, query, read_page, encrypted=attrgetter("personal"))
         ids = [prospect.id for prospect in page.items]
         view.log(ids, "list")
@@ -187,7 +192,7 @@ class JoiningEntrypoints(EntrypointsBase):
         headers: RequiredPurpose,
     ) -> schemas.ChangedProspect:
         """Correct a prospect's details. The access log records changes to personal data."""
-        change_prospect(session, vault, prospect, body)
+        use_cases.change_prospect(session, vault, prospect, body)
         log = partial(log_access, session, who=self.caller.subject, purpose=headers.purpose)
         if provided_fields(body).keys() & PERSONAL_FIELDS:
             log(members=[prospect.id], what="patch")
@@ -195,7 +200,7 @@ class JoiningEntrypoints(EntrypointsBase):
             # As in `register_prospect`, the caller can now tell whether a member has these details.
             revealed_ids = find_members_by_contact(session, self.unit_tree(session), prospect)
             log(members=revealed_ids, what="duplicate")
-        revision = prospect_revision(prospect)
+        revision = use_cases.prospect_revision(prospect)
         return from_attributes(
             schemas.ChangedProspect,
             prospect,
@@ -232,7 +237,7 @@ class JoiningEntrypoints(EntrypointsBase):
         self, session: Session, ask: RecruitmentContact, body: EmptyRequest
     ) -> Prospect:
         """Void a mistaken record that a prospect was asked to join, including their answer."""
-        prospect = get_prospect(session, ask.prospect_id, lock=True)
+        prospect = queries.get_prospect(session, ask.prospect_id, lock=True)
         void_ask(session, prospect, ask)
         return prospect
 
@@ -336,8 +341,9 @@ class JoiningEntrypoints(EntrypointsBase):
         # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
             accepted = codes.try_joining_code(session, vault, body)
-            application = accepted and get_row(session, Application, accepted.form_id)
-        if not (accepted and application):
+            application = get_row(session, Application, accepted.form_id) if accepted else None
+        # Raise the error after the commit, so that a wrong guess at the code is counted.
+        if accepted is None or application is None:
             raise wrong_code()
         if not accepted.is_repeat:
             with self.database.transaction() as session:
@@ -345,6 +351,7 @@ class JoiningEntrypoints(EntrypointsBase):
                 application = admissions.confirm_form(
                     session, tree, vault, application.id, body.token
                 )
+        # The response's `confirmed` holds the person and their proof, or None for a repeat.
         return from_attributes(ConfirmedApplication, application, confirmed=accepted.person)
 
     @http("GET", "/joining/fee", None)
@@ -370,8 +377,9 @@ class JoiningEntrypoints(EntrypointsBase):
         tree = self.authorise_unit(session, ROOT)
         before = settings.get_rule(session)
         if (before.payment_url, before.fee_text) != (body.payment_url, body.fee_text):
-            _, ids = nearest_chairs(session, tree, ROOT)
-            outbox.append(session, MailRequested(kind="payment_changed", to_ids=ids, unit=ROOT))
+            _, chair_ids = nearest_chairs(session, tree, ROOT)
+            mail = MailRequested(kind="payment_changed", to_ids=chair_ids, unit=ROOT)
+            outbox.append(session, mail)
         settings.set_rule(session, body)
         return body
 
@@ -384,6 +392,7 @@ class JoiningEntrypoints(EntrypointsBase):
         response = list_waiting(session, tree, view.vault, query)
         view.log([application.id for application in response.items], "list")
         if purpose := headers.purpose:
+            # Unlike `log_access`, this hides an entry from a member if it could reveal somebody.
             log_comparison(
                 session,
                 who=view.who,

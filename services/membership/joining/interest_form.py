@@ -167,8 +167,8 @@ def register_interest(
 
 def _person_index(vault: Vault, request: InterestRequest) -> bytes:
     """Hash the details by which two forms are known to be from the same person."""
-    # Not casefold(), which would equal two mailboxes that differ by ß and ss.
-    email = request.email and request.email.lower()
+    # casefold() would make two mailboxes equal if one has "ß" where the other has "ss".
+    email = request.email.lower() if request.email else None
     details = (request.unit, fold_name(request.name), request.phone, email)
     return vault.index("interest", "/".join(detail or "" for detail in details))
 
@@ -299,9 +299,10 @@ def _sign_up(
     earlier_ids = {
         (other.activity_id, other.series): other.signup_id for other in earlier if other.signup_id
     }
-    submission.signup_id = earlier_ids.get((submission.activity_id, submission.series)) or new_id()
+    earlier_id = earlier_ids.get((submission.activity_id, submission.series))
+    submission.signup_id = earlier_id or new_id()
     activity_id = not_none(submission.activity_id)
-    series = submission.series or None
+    series = submission.series or None  # The event has None instead of False.
     event = from_attributes(ProspectSignedUp, submission, activity_id=activity_id, series=series)
     outbox.append(session, event)
 
@@ -333,8 +334,8 @@ def _subscribe(
 
 def _has_proof_for(vault: Vault, request: InterestRequest, prospect: Prospect) -> bool:
     """Whether the form proves the prospect's e-mail address, which an officer may have changed."""
-    present = vault.decrypt(prospect.personal or b"").get("email") or ""
-    is_same = present.lower() == (request.email or "").lower()
+    stored_email = vault.decrypt(prospect.personal or b"").get("email") or ""
+    is_same = stored_email.lower() == (request.email or "").lower()
     return is_same and is_valid_proof(vault, request.proof, request.email)
 
 

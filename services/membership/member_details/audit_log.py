@@ -78,7 +78,10 @@ Effect = Literal[
     "member_renamed",
     "unit_moved_out",
 ]
-"""The effects in the change log. The code that renames or moves records the last two itself."""
+"""The effects in the change log. `_find_effects` detects all but the last two.
+
+`member_renamed` and `unit_moved_out` are recorded by the code that makes those changes.
+"""
 
 KIND_OF_INVITATION_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 """The audit kind for an invitation to create a passkey, by the reason why it was sent."""
@@ -261,11 +264,12 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
     if before("joined_on") != member.joined_on:
         yield "joining_redated", member.unit
     if before("left_on") != member.left_on:
-        yield "departure_redated" if before("left_on") else "membership_ended", member.unit
+        had_already_left = before("left_on") is not None
+        yield ("departure_redated" if had_already_left else "membership_ended"), member.unit
     if (member.paid_until or date.min) < (before("paid_until") or date.min):
         yield "fee_lowered", member.unit
     if before("is_fee_exempt") != member.is_fee_exempt:
-        yield "fee_exempted" if member.is_fee_exempt else "exemption_ended", member.unit
+        yield ("fee_exempted" if member.is_fee_exempt else "exemption_ended"), member.unit
 
 
 def erase_from_changes(session: Session, person_ids: Iterable[UUID]) -> None:

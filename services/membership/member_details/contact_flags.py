@@ -11,7 +11,7 @@
     turned_off   they turned mailings off                          the mail service
     turned_on    they turned mailings on again                     the mail service
 
-The mail service owns people's choices. It reports the last two, and is told of the first three by
+The mail service owns people's choices, so it is told of `mail`, `mailings` and `calls` by the event
 `opt_out_recorded`. The latest row wins: if an officer records `mail` for Eva on 1 May, and she gets
 a `turned_on` row on 9 May, she wants mailings.
 """
@@ -138,7 +138,8 @@ def record_opt_outs(
 
 def _stop_calls(session: Session, member_ids: Sequence[UUID]) -> None:
     """Take members off the call lists at once, without waiting for the mail service's event."""
-    # A new row gets version 0 and an old row keeps its version, so that event still replaces it.
+    # A new row gets version 0, and an old row keeps its version. The mail service's event has a
+    # higher version, so it still replaces the row.
     rows = [{"person_id": member_id, "do_not_call": True, "version": 0} for member_id in member_ids]
     upsert_all(session, CallChoice, rows, overwrite=["do_not_call"])
 

@@ -188,18 +188,21 @@ def blocks_registration(tree: Tree, record: Record, unit: str, visible_unit: str
         her record was entered by   who registers her   in      refused?
         anybody                     Lund's officer      Lund    no: that would reveal her to Lund
         head office                 head office         Lund    yes
-        Malmö's officer             head office         Malmö   yes
+        anybody                     head office         Malmö   yes: the record is in Malmö
+        the district's officer      head office         Lund    yes: Lund is in that district
         Malmö's officer             head office         Lund    no: the record could be fake
 
     Without the last rule, any officer could keep a person out of the whole party by entering their
     details. Somebody who is registered twice appears in the list of possible duplicates.
     """
-    if visible_unit and not tree.within(record.unit, visible_unit):
+    is_hidden_from_caller = visible_unit and not tree.within(record.unit, visible_unit)
+    if is_hidden_from_caller:
         return False
-    entering_unit = record.identified_by
-    if entering_unit is None:
+    if record.identified_by is None:  # Head office entered the record.
         return True
-    return record.unit == unit or tree.within(unit, entering_unit)
+    if record.unit == unit:
+        return True
+    return tree.within(unit, record.identified_by)
 
 
 def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
@@ -254,6 +257,9 @@ def update_identity_indexes(
 ) -> None:
     """Recompute a member's blind indexes after their personal data has changed.
 
+    If a unit's officer has entered a new identifying detail, `member.identified_by` becomes that
+    unit. Head office leaves it unchanged, because the record may still have an officer's details.
+
     Raises Duplicate if a new value belongs to another member (see `blocks_registration`). A merge
     and its undoing pass the other record as `apart_from`, because the two may share values.
     """
@@ -274,9 +280,7 @@ def update_identity_indexes(
     }
     if new_values:
         _check_not_taken(session, member, indexes, new_values, visible_unit, apart_from)
-        # The record now has details that this unit's officer entered. After a change by head office
-        # (None), `identified_by` stays, because details from the earlier unit may remain.
-        if visible_unit:
+        if visible_unit:  # The caller is a unit's officer, and not head office or a job.
             member.identified_by = visible_unit
     change = update(Member).where(Member.id == member_id).values(**indexes)
     session.execute(change, execution_options=UNWATCHED)
@@ -290,12 +294,17 @@ def _check_not_taken(
     visible_unit: str | None,
     apart_from: UUID | None,
 ) -> None:
-    """Raise Duplicate if another member has one of `new_values`, which are part of `indexes`."""
+    """Raise Duplicate if another member has one of `new_values`, the `indexes` that have changed.
+
+    The unchanged indexes are needed to tell relatives apart. If Eva's new name and phone number are
+    also her mother's, their different personal numbers show that they are two people.
+    """
     matches = Matches(session, [new_values])
+    # Neither head office nor a job has a `visible_unit`, but head office's token has a unit.
     is_job = not visible_unit and not context.current().unit
     if is_job and not matches:
-        # A request must not take this shortcut. Its faster response would tell the caller that the
-        # person is not a member of any other unit either.
+        # Only a job may skip loading the tree. In a request, the faster response would tell the
+        # caller that the person is not a member of any other unit either.
         return
     blocking = matches.blocking(load_tree(session), member.unit, indexes, visible_unit)
     others = [
@@ -354,6 +363,7 @@ def blind_indexes_of_name(vault: Vault, name: str) -> set[bytes]:
 def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
     """Hash the whole first name, to tell apart relatives who share an e-mail address."""
     first = fold_name(name).partition(" ")[0]
+    # "Anna-Karin" is two words. They come as a set, so sort them to get the same hash every time.
     return vault.index("first_name", " ".join(sorted(typed_words(first))))
 
 
@@ -376,11 +386,13 @@ def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> No
 
 
 def replace_name(session: Session, vault: Vault, member_id: UUID, name: str) -> None:
+    """Replace the member's hashes in the search index. The encrypted name is not changed."""
     erase_name(session, member_id)
     index_names(session, vault, {member_id: name})
 
 
 def erase_name(session: Session, member_id: UUID) -> None:
+    """Remove the member from the search index. The encrypted name is not changed."""
     session.execute(delete(NameWord).where(NameWord.member_id == member_id))
 
 

@@ -219,7 +219,7 @@ class Member(Joining, Base):
     @property
     def may_pay(self) -> bool:
         """Whether a fee file may record a payment: for a member, or one who left as unpaid."""
-        return self.status == "member" or (self.status, self.reason) == ("left", "unpaid")
+        return self.status == "member" or (self.status == "left" and self.reason == "unpaid")
 
     @property
     def awaits_reinstatement(self) -> bool:
@@ -275,7 +275,8 @@ class Member(Joining, Base):
 
     def leave(self, left_on: date, reason: str) -> bool:
         """End the membership. Return False if it already ended with this date and reason."""
-        # A request that repeats a departure from before the merge is treated like any repetition.
+        # A merged duplicate cannot leave. But if it left on this day before the merge, the request
+        # may be a repetition, which the next check handles.
         if self.status == "merged" and self.left_on != left_on:
             raise Conflict(
                 "member_erased_or_merged",

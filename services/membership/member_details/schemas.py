@@ -1,4 +1,4 @@
-"""The requests and responses with a member's fields.
+"""The requests and responses with a member's fields, and the functions that check and fill them.
 
 `MemberResponse` is also what other systems copy, so its fields decide which writes publish
 `member_changed`. The call of `announce_changes` below it sets that up.
@@ -210,6 +210,7 @@ announce_changes(
     Member,
     lambda member_id: MemberChanged(member_id=member_id),
     MemberResponse,
+    # The encrypted details, and the columns behind the response's `joined_on` and `reason`.
     also=("personal", "joined_precision", "departure_reason"),
     unless=Member.has_code_name,
 )
@@ -303,7 +304,7 @@ def check_personal_dates(request: MemberRequest | MemberPatch) -> None:
 
 
 COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
-"""The columns that `revision_of` hashes. The others hold encrypted, hashed or secret values."""
+"""The unencrypted columns that `revision_of` hashes, together with `Member.personal`."""
 
 
 def revision_of(member: Member) -> str:
@@ -332,7 +333,8 @@ def check_revision(member: Member, revision: str | None) -> None:
 
 
 def describe_member(member: Member) -> MemberResponse:
-    reason = None if MEMBER_CARE_SCOPES.isdisjoint(context.current().scopes) else member.reason
+    may_see_reason = not MEMBER_CARE_SCOPES.isdisjoint(context.current().scopes)
+    reason = member.reason if may_see_reason else None
     return from_attributes(
         MemberResponse, member, joined_on=member.joined, revision=revision_of(member), reason=reason
     )

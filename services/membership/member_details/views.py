@@ -172,7 +172,7 @@ class MemberView:
         return contacts
 
     def opt_outs(self, ids: Collection[UUID]) -> Mapping[UUID, bool]:
-        """Return each person's `mail_opted_out`, which is UNSET without their personal data."""
+        """Return each person's `mail_opted_out`, or UNSET unless the view shows all their data."""
         return show_opt_outs(self.session, ids) if self.whole else dict.fromkeys(ids, UNSET)
 
     def names(

@@ -81,11 +81,14 @@ def is_word(text: str) -> bool:
     A word has lower-case letters of any script and digits, optionally separated by hyphens,
     underscores or spaces. It must be in Unicode NFC, so that equal words compare equal.
     """
-    plain = text == text.strip("-_ ") and text == text.lower()
-    letters = (
+    is_trimmed_lower_case = text == text.strip("-_ ") and text == text.lower()
+    # The Unicode categories L, M and N are letters, marks such as accents, and numbers.
+    are_allowed = (
         character in "-_ " or unicodedata.category(character)[0] in "LMN" for character in text
     )
-    return plain and text != "" and unicodedata.is_normalized("NFC", text) and all(letters)
+    if not text or not is_trimmed_lower_case:
+        return False
+    return unicodedata.is_normalized("NFC", text) and all(are_allowed)
 
 
 def _check_spelling(text: str) -> None:
@@ -144,8 +147,9 @@ class WordsQuery(InterestQuery):
 def add_word(session: Session, request: WordRequest) -> Created[VocabularyWord]:
     label = request.label or request.word
     word = VocabularyWord(kind=request.kind, word=request.word, label=label)
-    is_known = (request.kind, request.word) in PROGRAMME_LABELS
-    is_new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], returning="word"))
+    is_new = False
+    if (request.kind, request.word) not in PROGRAMME_LABELS:
+        is_new = bool(insert_ignore(session, VocabularyWord, [word], returning="word"))
     stored = _all_words(session)[request.kind, request.word]
     if stored.label != label:
         raise Conflict(

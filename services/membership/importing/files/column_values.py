@@ -124,14 +124,16 @@ def judge_columns(samples: Samples, fields: Collection[str], remembered: Columns
 
     decisive = {}
     for header, values in samples.items():
-        if field := proposed.get(header):
+        field = proposed.get(header, SKIPPED)
+        if field != SKIPPED:
             # A column of leaving dates says who is a member, as a column of statuses does.
             field = "reason" if field == "left_on" else field
             if field in DECISIVE_FIELDS:
                 decisive[header] = field
         elif guess := _guess_decisive(header, values, fields):
             decisive[header] = guess.field
-            if guess.is_proposed and _is_own(header):
+            if guess.is_proposed and _is_about_member(header):
+                # A column that is already proposed as SKIPPED stays skipped.
                 proposed.setdefault(header, guess.field)
     return Judgement(proposed, decisive)
 
@@ -175,8 +177,8 @@ def _add_second_guesses(
 def _second_guesses() -> tuple[tuple[str, Test, Test], ...]:
     """Return the fields that may have a vague header, with a test of the header and of a value."""
     return (
-        ("email", _is_own, FITS["email"]),
-        ("personal_number", _is_own, PERSONAL_NUMBERS.is_in),
+        ("email", _is_about_member, FITS["email"]),
+        ("personal_number", _is_about_member, PERSONAL_NUMBERS.is_in),
         ("first_name", WORDS["some_name"].fullmatch, lambda text: " " not in text),
         ("member_number", WORDS["some_number"].fullmatch, re.compile(r"^\D{0,4}\d{1,12}$").search),
         ("unit", WORDS["some_unit"].fullmatch, lambda text: stem_of(text) in _branch_stems()),
@@ -269,6 +271,6 @@ def _branch_stems() -> set[str]:
     return {stem_of(unit.name) for unit in PROGRAMME.units if unit.kind == "branch"}
 
 
-def _is_own(header: str) -> bool:
+def _is_about_member(header: str) -> bool:
     """Return whether the header is about the member, rather than about another person."""
     return not OTHER_PERSON.search(header)

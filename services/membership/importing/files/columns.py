@@ -37,7 +37,7 @@ HEADERS: dict[str, list[str]] = {
 REPEATABLE = ("email", "phone", "paid_until", "roles", *MEANING_FIELDS)
 """The fields that several columns may map to, such as two columns of phone numbers."""
 
-MIN_LIKENESS = 85
+MIN_LIKENESS = 85  # In percent.
 MIN_ABBREVIATION = 4
 
 ASKED_FOR = ("name", *NAME_PARTS, "birth_date", "unit", "association", "joined_on", "paid_until")
@@ -51,6 +51,15 @@ SKIPPED = ""
 
 Columns = Mapping[str, str]
 """Maps column headers to field names, or to SKIPPED."""
+
+
+def _normalise(header: str) -> str:
+    """Turn "Do-not Call" into "donotcall". In contrast, `fold_header` keeps the words apart."""
+    return re.sub(r"[\W_]", "", header.casefold())
+
+
+BRANCH_NAMES = {_normalise(name) for name in PROGRAMME.levels["branch"].one.values()}
+"""The party's own word for a branch, in each language."""
 
 
 class Likeness(IntEnum):
@@ -92,23 +101,29 @@ def propose_columns(
     whether the header is known to mean that field, as opposed to resembling one that does.
     """
     known = _fields_by_header(fields)
-    columns = {name: chosen[name] for name in headers if name in chosen}
+    columns = {header: chosen[header] for header in headers if header in chosen}
     guesses = {}
-    for name in headers:
-        guess = _guess(name, known)
+    for header in headers:
+        guess = _guess(header, known)
         if guess is None:
             continue
-        is_known = guess.likeness <= Likeness.KNOWN
-        if guess.field == SKIPPED or fits(name, guess.field, is_known):
-            guesses[name] = guess
-    # Match first and last names first, so that a "Member" column is not taken for the full name.
-    for name in sorted(
-        guesses, key=lambda name: (guesses[name].field not in NAME_PARTS, guesses[name])
-    ):
-        field = guesses[name].field
-        if is_free(field, columns):
-            columns.setdefault(name, field)
-    return {name: columns[name] for name in headers if name in columns}
+        is_known = guess.likeness in (Likeness.OWN_WORD_FOR_BRANCH, Likeness.KNOWN)
+        if guess.field == SKIPPED or fits(header, guess.field, is_known):
+            guesses[header] = guess
+    for header in _best_guesses_first(guesses):
+        field = guesses[header].field
+        if header not in chosen and is_free(field, columns):
+            columns[header] = field
+    return {header: columns[header] for header in headers if header in columns}
+
+
+def _best_guesses_first(guesses: Mapping[str, Guess]) -> list[str]:
+    """Return the headers in the order in which they may take their guessed fields."""
+    headers = sorted(guesses, key=lambda header: guesses[header])
+    # First and last names go first, so that a "Member" column is not taken for the full name.
+    name_parts = [header for header in headers if guesses[header].field in NAME_PARTS]
+    others = [header for header in headers if guesses[header].field not in NAME_PARTS]
+    return name_parts + others
 
 
 def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
@@ -119,9 +134,10 @@ def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
         return Guess(likeness, 0, known[text])
     if OTHER_PERSON.search(header):
         return None
-    # A header such as "Still a member" has statuses below it, and "2026" has that year's fees.
+    # "Still a member" holds membership statuses, which are all read as a `reason` for leaving.
     if WORDS["still_member"].fullmatch(fold_words(header)) and "reason" in known.values():
         return Guess(Likeness.SIMILAR, 0, "reason")
+    # A header such as "2026" holds that year's fees.
     if re.fullmatch(r"20\d\d", text) and "paid_until" in known.values():
         return Guess(Likeness.SIMILAR, 0, "paid_until")
     # A header such as "Unpaid" resembles one that means the opposite.
@@ -139,7 +155,11 @@ def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
 
 
 def _surely_names_roles(bare: str, known_header: str) -> bool:
-    """Roles grant permissions, so accept neither a misspelling nor a short word, as in "Role 2"."""
+    """Return whether a header, without its numbers and brackets, is sure enough to mean roles.
+
+    Roles grant permissions, so the guess is strict. "Position 2" passes. "Postion" fails because it
+    is misspelt, and "Post 2" because a word of four letters or fewer is too little evidence.
+    """
     return bare == known_header and len(bare) > len("role")
 
 
@@ -159,7 +179,9 @@ def _field_in(header: str, known: Mapping[str, str]) -> str | None:
     """
     words = fold_header(header).split()
     phrases = [*map("".join, pairwise(words)), *words]
-    allowed = ("email", "phone", *(ASKED_FOR if WORDS["question"].search(header) else ()))
+    allowed = ["email", "phone"]
+    if WORDS["question"].search(header):
+        allowed += ASKED_FOR
     fields = (known.get(_normalise(phrase)) for phrase in phrases)
     return next((field for field in fields if field in allowed), None)
 
@@ -167,8 +189,10 @@ def _field_in(header: str, known: Mapping[str, str]) -> str | None:
 def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
     """Return the row's cells by field, with first and last name joined into `name`."""
     cells: dict[str, str] = {}
-    for name, text in row.cells.items():
-        if field := columns.get(name):
+    for header, text in row.cells.items():
+        field = columns.get(header, SKIPPED)
+        if field != SKIPPED:
+            # The cells of several columns with one field, such as two phone numbers, are joined.
             cells[field] = ", ".join(filter(None, (cells.get(field), text)))
     parts = [cells.pop(part, "") for part in NAME_PARTS]
     if any(parts):
@@ -228,8 +252,8 @@ def _collide(field: str, other: str) -> bool:
 def check_columns(columns: Columns, fields: Collection[str]) -> Columns:
     """Raise TableError if a field is unknown or two columns map to the same field."""
     targets = with_name_parts(fields)
-    for field in filter(None, columns.values()):
-        if field not in targets:
+    for field in columns.values():
+        if field != SKIPPED and field not in targets:
             raise TableError(
                 "columns", f"There is no field {field}. The fields are: {', '.join(targets)}."
             )
@@ -240,10 +264,3 @@ def check_columns(columns: Columns, fields: Collection[str]) -> Columns:
                 f"Two columns have the field {field}: {name} and {other_name}. Leave one out.",
             )
     return columns
-
-
-def _normalise(header: str) -> str:
-    return re.sub(r"[\W_]", "", header.casefold())
-
-
-BRANCH_NAMES = {_normalise(name) for name in PROGRAMME.levels["branch"].one.values()}

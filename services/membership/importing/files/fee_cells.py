@@ -66,7 +66,8 @@ def end_of_period(text: str) -> str | None:
     """Return the second date of a text such as "2026-07-01 - 2027-06-30", or else None."""
     parts = WORDS["between_days"].split(text)
     are_dates = (len(YEARS.findall(part)) == 1 and not part.isdecimal() for part in parts)
-    return parts[1] if len(parts) == 2 and all(are_dates) else None
+    is_period = len(parts) == 2 and all(are_dates)
+    return parts[1] if is_period else None
 
 
 def _latest_in(text: str, kind: CellKind) -> str:
@@ -91,7 +92,8 @@ def _year_in(header: str) -> str:
 
 def _is_short_year(text: str) -> bool:
     """Return whether two digits can be a fee's year. In 2026, "28" can, but "50" is an amount."""
-    return text.isdecimal() and len(text) == 2 and int(text) <= clock.today().year % 100 + 2
+    is_two_digits = text.isdecimal() and len(text) == 2
+    return is_two_digits and int(text) <= clock.today().year % 100 + 2
 
 
 def _is_amount(text: str, kind: CellKind) -> bool:
@@ -180,7 +182,7 @@ class FeeCells:
         return self._read_fee_date(_latest_in(text, kind), header, kind)
 
     def _read_amount(self, text: str, header: str, *, must_ask: bool) -> date | None:
-        """Take an amount for a year's fee, if `must_ask` only after the uploader has agreed."""
+        """Read an amount as the payment of a year's fee. If `must_ask`, the uploader must agree."""
         question = Finding("paid_amount", "paid_until", text, header, [SKIP, "paid"], is_open=True)
         if must_ask and self.ask(question) == SKIP:
             return None
@@ -211,6 +213,7 @@ class FeeCells:
         """Return the last day that is paid, for a cell that has a date, a month or a year."""
         header_decides = kind is CellKind.PAYMENT_FOR_YEAR
         day = self.days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=not header_decides)
+        # Under "Fee 2026", any date means that 2026 is paid. Otherwise the cell's last day counts.
         end = date(int(_year_in(header)), 12, 31) if header_decides else day.last
         if day.precision == "year":
             # "2000" under "Fee 2026" is not the header's year, so it may be an amount.

@@ -147,13 +147,13 @@ class MemberRows:
             raise Rejected(CAUSES_BY_PROBLEM.get(row.problem, "broken"), "body", row.problem)
         cells = self._read_cells(row)
         values = cells.values
-        if "is_outsider" in values:
+        if "is_outsider" in values:  # The cells say that the person is not a member.
             questions = [finding for finding in cells.findings if finding.answer == "not_member"]
             raise Rejected.as_no_member(questions)
         place = self._places.of(*self._unit_cells(row))
         # A text that stands alone in the name's column may be a subheading or a note.
-        details = values.keys() - {"name", "is_name_partial"}
-        is_person = "name" in values and (details or any(self._unit_cells(row)))
+        has_details = bool(values.keys() - {"name", "is_name_partial"})
+        is_person = "name" in values and (has_details or any(self._unit_cells(row)))
         if "left_on" in values:
             self._check_not_returned(row, values["left_on"])
         self._people.add(row.number, cells)
@@ -300,4 +300,5 @@ def _rank(header: str, field: str) -> int:
     """
     if field in MEANING_FIELDS:
         return 2
-    return 0 if WORDS["mobile"].search(header) or WORDS["until"].search(fold_header(header)) else 1
+    is_preferred = WORDS["mobile"].search(header) or WORDS["until"].search(fold_header(header))
+    return 0 if is_preferred else 1

@@ -51,6 +51,7 @@ FEW_ASSOCIATIONS = 20
 class Place(NamedTuple):
     """The unit that an imported row was resolved to.
 
+    `unit` is None if the row gives no usable unit.
     `is_guess` means that a misspelt name was corrected, so the row's roles become doubtful.
     `is_lost` means that a name could not be identified and was ignored, so its roles are dropped.
     """
@@ -66,7 +67,10 @@ UNUSABLE_ASSOCIATION = Place(None, (Finding("unreadable", "association"),), is_l
 
 
 class Places:
-    """Works out which unit each row of a file belongs to. `top` is the unit imported into."""
+    """Works out which unit each row of a file belongs to.
+
+    `top` is the unit that the file is imported into, or None for the whole party.
+    """
 
     def __init__(
         self,
@@ -158,6 +162,7 @@ class Places:
         with suppress(ValueError):
             return Place(self._find_home(text, top, field))
         likely, others = self.names.similar(text, top)
+        # The first choice is the default, so a name is skipped unless one unit is likely.
         choices = [likely, *others, SKIP] if likely else [SKIP, *others]
         if self._default and self._default not in choices:
             choices.append(self._default)
@@ -209,8 +214,7 @@ class Places:
         planned = self._planned_by_branch[branch]
         if "association" not in PROGRAMME.levels or len(planned) >= MAX_NEW_IN_BRANCH:
             return UNUSABLE_ASSOCIATION
-        # The code is derived from the name, so every preview of the file gives the same one.
-        codes = (f"{branch}-{sha256(f'{name}{n}'.encode()).hexdigest()[:8]}" for n in count())
+        codes = (_derive_code(branch, name, attempt) for attempt in count())
         code = next(code for code in codes if not self.names.has(code))
         self.new[code] = {"name": name, "parent": branch}
         planned.append(code)
@@ -226,6 +230,12 @@ class Places:
         if question.answer == CREATE:
             return Place(code, (question,))
         return Place(None, (question,), is_lost=True)
+
+
+def _derive_code(branch: str, name: str, attempt: int) -> str:
+    """Hash a new association's name into a code, so that every preview gives the same code."""
+    name_hash = sha256(f"{name}{attempt}".encode()).hexdigest()
+    return f"{branch}-{name_hash[:8]}"
 
 
 def _chosen_place(question: Finding) -> Place:
@@ -251,6 +261,8 @@ def _best_spellings_first(row_counts: Counter[tuple[str, str]]) -> list[tuple[st
 
     def rank(pair: tuple[str, str]) -> tuple[bool, int]:
         _, association = pair
-        return has_initial(association), -rows_by_stem[stem_of(association)]
+        is_abbreviated = has_initial(association)
+        rows = rows_by_stem[stem_of(association)]
+        return is_abbreviated, -rows
 
     return sorted((pair for pair, _ in row_counts.most_common()), key=rank)

@@ -63,7 +63,11 @@ class Describe(TypedDict):
 
 
 class Validate(TypedDict):
-    """The step for a preview: validate the rows, with the uploader's columns and answers."""
+    """The step for a preview: validate the rows, with the uploader's columns and answers.
+
+    `unit` is the unit imported into, or None for the whole party, and `units` is the whole tree.
+    `may_create` says whether the import may create associations. `MemberRows` explains `left_out`.
+    """
 
     name: Literal["validate"]
     columns: Columns
@@ -104,7 +108,7 @@ class FileReader:
         self._is_header = header_test(task["fields"], {})
         self._outline = NO_TABLE | {"sheet": self._layout.sheet}
         self._sheets: list[Sheet] = []
-        self._copy: str | None = None
+        self._copy: str | None = None  # The screened copy, if the file has protected people.
 
     def describe(self, step: Describe) -> dict[str, Any]:
         try:
@@ -138,7 +142,7 @@ class FileReader:
             bank_files.check_not_bank_statement(self._sheets)
 
     def _remove_protected_rows(self) -> None:
-        """Make the copy that replaces the upload, if the file has any such rows."""
+        """If any row is about a protected person, continue with a copy that lacks those rows."""
         self._copy = screened_copy(self._sheets, self._is_header, self._layout.encoding)
         if self._copy:
             self._sheets = read_copy(self._copy, self._layout.encoding)
@@ -185,9 +189,9 @@ def _describe(table: Table, fields: list[str], remembered: Columns) -> dict[str,
         }
         for name, texts in samples.items()
     ]
-    notes = (
-        [f"Totals and repeated headers are not imported: {name_rows(totals)}."] if totals else []
-    )
+    notes = []
+    if totals:
+        notes.append(f"Totals and repeated headers are not imported: {name_rows(totals)}.")
     return {
         "sheet": table.sheet.name or None,
         "header_row": table.header_row,

@@ -35,6 +35,7 @@ SHORT_FORMS = {"falu": "falun"}
 """Place names that change in front of a suffix, as Falun does in "Falu kommun"."""
 
 CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
+"""Matches "1280 malmö" in groups 1 and 2, or "malmö 1280" in groups 3 and 4."""
 
 REMARK = re.compile(r" \(.*\)$")
 
@@ -177,7 +178,8 @@ class UnitNames:
         """Return the units whose names most resemble the text, as {code: score from 0 to 100}."""
         folded = _fold(text)
         # Also try without the last word, which may be a misspelt suffix such as "kommun".
-        stems = {*_stems(text), _without_accents(folded.rpartition(" ")[0]).removesuffix("s")}
+        without_last_word, _, _ = folded.rpartition(" ")
+        stems = {*_stems(text), _without_accents(without_last_word).removesuffix("s")}
         keys = [(kind, stem) for kind, stem in self._by_stem if kind in self._kinds]
         known_stems = [stem for _, stem in keys]
         scores: dict[str, float] = {}
@@ -241,6 +243,7 @@ def _is_misspelling(text: str, name: str, edits: int) -> bool:
     """Return whether the names differ by at most `edits` typing errors. Digits must be equal."""
     if re.findall(r"\d+", text) != re.findall(r"\d+", name):
         return False
+    # A name with fewer than MIN_MISSPELT_LETTERS letters, such as "Lund", must match exactly.
     return any(
         OSA.distance(one, other) <= (edits if len(other) >= MIN_MISSPELT_LETTERS else 0)
         for one in _stems(text)

@@ -111,12 +111,11 @@ def find_changes(run: Run, member: Member, row: RegisterRow) -> list[str]:
     fields = differences(member, personal, row)
     if not fields:
         return []
-    if row.id not in (None, member.id):
+    if row.id is not None and row.id != member.id:
         text = "This person is registered with another id. Correct or remove the id."
         raise Rejected("other_person", "id", text)
-    if _seems_another_person(member, personal, row) and not is_first_chairs_row(
-        run.vault, member, row
-    ):
+    seems_another_person = _seems_another_person(member, personal, row)
+    if seems_another_person and not is_first_chairs_row(run.vault, member, row):
         raise Rejected(
             "other_person",
             "personal_number" if row.personal_number else "name",
@@ -150,7 +149,7 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
         is_other_number = row.personal_number != personal["personal_number"]
         return is_other_number and (name != stored_name or is_other_start)
     if row.id or name in ("", stored_name):
-        return False
+        return False  # The row has an id, no name or the same name.
     return is_other_start or set(name.split()).isdisjoint(stored_name.split())
 
 
@@ -214,9 +213,11 @@ def _correct(run: Run, member: Member, row: RegisterRow) -> None:
         if not has_moved:
             correctable.append("unit")
     if member.status == "left":
+        correctable += ["left_on", "reason"]
         # A correction changes the member's original unit, so correct `unit` only if the member was
         # never transferred.
-        correctable += ["left_on", "reason"] if has_moved else ["left_on", "reason", "unit"]
+        if not has_moved:
+            correctable.append("unit")
     corrections = {
         name: value
         for name, value in row.member_fields.items()

@@ -68,7 +68,9 @@ def match_members(run: Run, rows: list[WorkingRow]) -> Matches:
     ids = [_id_of(run, row.values) for row in rows]
     by_id = rows_by_id(run.session, Member, set(filter(None, ids)))
     for row, member_id in zip(rows, ids, strict=True):
-        found = matches.of(row.indexes) or by_old_details.get(row.indexes["name_email_index"], [])
+        found = matches.of(row.indexes)
+        if not found:
+            found = by_old_details.get(row.indexes["name_email_index"], [])
         visible = [(index, member) for index, member in found if _is_visible(run, member)]
         if member_id in by_id and _is_visible(run, by_id[member_id]):
             row.link(by_id[member_id])

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import islice
 from typing import NamedTuple
@@ -30,6 +30,8 @@ TOTAL = re.compile(
     r"(?:(?:del|total)?summa|s:a|antal|(?:sub|grand )?totalt?)\b.*|.* totalt?[: 0-9]*",
     re.IGNORECASE,
 )
+"""Matches the label of a row of totals, such as `Summa` or `Lund totalt`."""
+
 AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
 """Matches a number in a row of totals, with an optional short unit, such as `120 kr`."""
 
@@ -37,6 +39,7 @@ IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."
 HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
 PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
+"""Finds an e-mail address or a long number, which shows that a row has data and is no header."""
 
 
 @dataclass(frozen=True)
@@ -94,7 +97,8 @@ class Table:
             return HAS_MORE_CELLS
         if any(self.columns[len(texts) :]):
             return "The row has fewer cells than the header. Add the missing ones."
-        # Comparing the first cell spares most rows the numbering, which `columns` has been through.
+        # `columns` has names such as "Telefon (2)", so the row's texts are numbered likewise before
+        # they are compared. Checking the first cell beforehand only saves time.
         starts_like_header = texts[0] == self.columns[0]
         if starts_like_header and _number_duplicates(texts[: len(self.columns)]) == self.columns:
             return IS_HEADER
@@ -150,9 +154,14 @@ def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: 
         problem = "has several sheets with a table" if visible else "has only hidden sheets"
     if len(candidates) == 1:
         return candidates[0]
-    names = ", ".join(f"“{sheet.name}”{' (hidden)' * sheet.is_hidden}" for sheet in sheets)
-    remedy = f"Choose one: {names}." if sheets[0].name else "Choose no sheet."
+    names = ", ".join(map(_sheet_label, sheets))
+    is_csv = not sheets[0].name
+    remedy = "Choose no sheet." if is_csv else f"Choose one: {names}."
     raise TableError("sheet", f"{path.name} {problem}. {remedy}")
+
+
+def _sheet_label(sheet: Sheet) -> str:
+    return f"“{sheet.name}” (hidden)" if sheet.is_hidden else f"“{sheet.name}”"
 
 
 def find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
@@ -165,13 +174,18 @@ def find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header
     for row, cells in enumerate(islice(sheet.read_rows(), number or MAX_HEADER_ROW), start=1):
         texts = list(map(clean, cells))
         if any(texts) and number in (None, row):
-            headers.append(Header(row, texts, sum(map(is_header, set(texts) - {""}))))
+            known_columns = sum(map(is_header, set(texts) - {""}))
+            headers.append(Header(row, texts, known_columns))
     if not headers:
         return Header(0, [], 0)
     best = max(headers, key=lambda header: header.known_columns)
     if best.known_columns >= MIN_KNOWN_COLUMNS:
         return best
-    return next((header for header in headers if sum(map(bool, header.texts)) > 1), best)
+    return next((header for header in headers if _count_filled(header.texts) > 1), best)
+
+
+def _count_filled(cells: Iterable[object]) -> int:
+    return sum(map(bool, cells))
 
 
 def _check_no_records_above(path: File, sheet: Sheet, header: Header) -> None:
@@ -179,9 +193,9 @@ def _check_no_records_above(path: File, sheet: Sheet, header: Header) -> None:
 
     This happens when a user sorts a sheet together with its header row.
     """
-    min_cells = max(sum(map(bool, header.texts)) // 2, 3)
+    min_cells = max(_count_filled(header.texts) // 2, 3)
     for number, cells in enumerate(islice(sheet.read_rows(), header.row - 1), start=1):
-        if sum(map(bool, cells)) >= min_cells and any(map(PERSONAL_VALUE.search, cells)):
+        if _count_filled(cells) >= min_cells and any(map(PERSONAL_VALUE.search, cells)):
             raise TableError(
                 "header",
                 f"{path.name} has a record in row {number}, above the header. Move the header to "

@@ -65,9 +65,8 @@ def find_member(
     name = fold_name(details["name"])
     namesakes = [member for member in members if fold_name(_name(vault, member.personal)) == name]
     for member in namesakes:
-        if member.status == "member" and blocks_registration(
-            tree, member, application.unit, visible_unit
-        ):
+        is_current = member.status == "member"
+        if is_current and blocks_registration(tree, member, application.unit, visible_unit):
             return KnownMember(member_id=member.id, relation="member")
     for member in namesakes:
         if member.status == "left":
@@ -97,6 +96,7 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
         if prospect.email_index == email_index
         or _have_same_first_name(_name(vault, prospect.personal), details["name"])
     ]
+    # Clients choose prospects' ids, so leave out any prospect that has a member's id.
     own_ids = without_members(session, [prospect.id for prospect in prospects])
     own = (prospect for prospect in prospects if prospect.id in own_ids)
     return sorted(own, key=lambda prospect: (prospect.registered_on, prospect.consent_at))
@@ -192,7 +192,7 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
         # With the same full birth date, one shared name is enough, since people change surnames.
         if words_of_name(applicants_name) & words_of_name(members_name):
             reasons.append("name_and_birth_date")
-    elif born and is_namesake:
+    elif born and is_namesake:  # Only the month or year is known, so the whole name must fit.
         reasons.append("name_and_birth_date")
     if is_namesake and _has_same_street_or_postal_code(details, known):
         reasons.append("name_and_address")

@@ -1,3 +1,8 @@
+"""The routes for petitions: first those for officers, and then the public ones for signers.
+
+A route whose scope is None is public. `signing.py` describes how a signature is confirmed.
+"""
+
 from uuid import UUID
 
 from sqlalchemy import select
@@ -30,6 +35,7 @@ from services.membership.member_details.vault import Vault
 ORGANISE = "membership:organise"
 
 MAX_BODY = 2000
+"""The size limit on a request to a public route, in bytes."""
 
 UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
@@ -48,8 +54,8 @@ class PetitionEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[PetitionResponse]:
         """List the petitions of a unit and its descendants, by closing date, latest first."""
-        own = select(Petition).where(subtree_condition(Petition.unit, tree, query.unit))
-        petitions = page(session, own, (Petition.last_day, Petition.id), query)
+        in_subtree = select(Petition).where(subtree_condition(Petition.unit, tree, query.unit))
+        petitions = page(session, in_subtree, (Petition.last_day, Petition.id), query)
         return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
 
     @http("GET", "/petitions/<uuid:petition_id>", None, handler_authorises=("petition_id",))
@@ -141,10 +147,10 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> PictureResponse:
         """Upload or replace the picture of an open petition."""
         petition.check_open(tree)
-        # Converting the image is slow, so the route holds no lock (`writes=False`). Before it
-        # stores the picture, `upload_picture` reads the title again, which a takedown replaces.
-        title = select(Petition.title).filter_by(id=petition.id)
-        return upload_picture(self.database, petition.picture_owner, body, title)
+        # Converting the image is slow, so the route holds no lock (`writes=False`), and the
+        # petition could be taken down meanwhile. `upload_picture` notices that from the title.
+        title_query = select(Petition.title).filter_by(id=petition.id)
+        return upload_picture(self.database, petition.picture_owner, body, title_query)
 
     @http("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, needs_recent_passkey=False)
     def delete_petition_picture(self, session: Session, petition: Petition) -> PictureResponse:
@@ -186,8 +192,10 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> EmptyRequest:
         """Delete a signature that is fake, or at the signer's request. This is audit-logged."""
         signature = get_row(session, Signature, signature_id)
+        # This also checks that the caller has access to the petition's unit.
         petition = self.get_reachable(session, Petition, signature.petition_id)
         signers.withdraw_signature(session, signature)
+        # The id None gives one entry in the audit log that names nobody.
         record(session, "signature_removed", petition.unit, member_ids=[None])
         return EmptyRequest()
 
@@ -203,13 +211,16 @@ class PetitionEntrypoints(EntrypointsBase):
         A valid `proof` replaces the code, and the mail is then a receipt.
         """
         client = context.current().client
-        tree = self.unit_tree(session, lock=body.proof is not None)
-        address = client.address if client else ""
-        return FormResponse(is_confirmed=signing.sign_petition(session, tree, vault, body, address))
+        may_confirm_at_once = body.proof is not None
+        tree = self.unit_tree(session, lock=may_confirm_at_once)
+        ip_address = client.address if client else ""
+        is_confirmed = signing.sign_petition(session, tree, vault, body, ip_address)
+        return FormResponse(is_confirmed=is_confirmed)
 
     @http("POST", "/signatures/preview", None, max_body=MAX_BODY)
     def preview_signature(self, vault: Vault, body: MailedLinkRequest) -> schemas.SignaturePreview:
         """Show what the link in a mail with a code for a petition would sign, without signing."""
+        # Raise the error after the commit, so that a wrong guess at the code is counted.
         with self.database.transaction() as session:
             preview = signing.preview_form(session, vault, body)
         if preview is None:

@@ -75,6 +75,7 @@ def sign_petition(
 
     The signer is mailed a code, or a receipt if the proof was used. If the mailbox has reached its
     daily limit, the proof is ignored, so that nobody's name is signed without their being told.
+    `client` is the sender's IP address.
     """
     has_proof = is_valid_proof(vault, request.proof, request.email)
     if has_proof:
@@ -118,10 +119,11 @@ def _store_form(
         raise Conflict("petition_reworded", message, {"revision": [message]})
     details["notice_version"] = resolve_version(session, request.notice_version)
     count_public_form(session, vault, "signature", client)
+    via = request.via if request.may_contact else None  # The token in a member's personal link.
     signature = Signature(
         id=new_id(),
         petition_id=petition.id,
-        personal=vault.encrypt(details | {"via": request.via if request.may_contact else None}),
+        personal=vault.encrypt(details | {"via": via}),
         token_digest=digest(request.token),
         link_digest=digest(details["link_token"]),
         mailbox_index=vault.index("signer", f"{petition.id} {mailbox}"),
@@ -166,8 +168,10 @@ def _link_token(session: Session, vault: Vault, signer_index: bytes) -> str:
     earlier = session.scalar(
         select(Signature.personal).filter_by(signer_index=signer_index).limit(1)
     )
+    if earlier:
+        return vault.decrypt_as(SignerData, earlier)["link_token"]
     # Hexadecimal, since mail programs cut a final `-` or `_` off a link.
-    return vault.decrypt_as(SignerData, earlier)["link_token"] if earlier else secrets.token_hex(16)
+    return secrets.token_hex(16)
 
 
 def try_signature_code(

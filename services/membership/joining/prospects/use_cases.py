@@ -181,6 +181,7 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
     )
     first_name = _first_name(vault, requested)
     for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
+        # If either has no name, the contact details alone decide.
         if first_name is None or _first_name(vault, prospect) in (first_name, None):
             return prospect
     return None
@@ -202,7 +203,8 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     prospect.invited_by = prospect.invited_by or requested.invited_by
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
     prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
-    if prospect.consent_at == requested.consent_at:
+    is_request_latest_consent = prospect.consent_at == requested.consent_at
+    if is_request_latest_consent:
         prospect.notice_version = requested.notice_version
     prospect.heard_on = max(prospect.heard_on, requested.heard_on)
 

@@ -234,6 +234,7 @@ def store_units(
 
 
 def store_confirmations(session: Session, times: Iterable[tuple[UUID, datetime | None]]) -> None:
+    """Store each (member id, time of confirmation). Unconfirmed members, with None, are skipped."""
     rows = [{"member_id": member_id, "confirmed_at": at} for member_id, at in set(times) if at]
     insert_ignore(session, MemberConfirmation, rows, returning="member_id")
 

@@ -15,7 +15,7 @@ from infra.service import Service, http
 from infra.transport.api.arguments import UNLOCKED, check_related
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.campaign.campaigns import campaigns, topics
+from services.campaign.campaigns import campaigns, guides, topics
 from services.campaign.campaigns.campaigns import (
     Campaign,
     CampaignChange,
@@ -26,14 +26,8 @@ from services.campaign.campaigns.campaigns import (
     CampaignResponse,
     CampaignsQuery,
     OwnCampaign,
-    set_campaign_goal,
 )
-from services.campaign.campaigns.guides import (
-    GuideRequest,
-    GuideResponse,
-    list_guides,
-    replace_guide,
-)
+from services.campaign.campaigns.guides import GuideRequest, GuideResponse
 from services.campaign.campaigns.topics import (
     Topic,
     TopicChange,
@@ -137,7 +131,7 @@ class CampaignEntrypoints(Service):
         """Set or remove a unit's goal in a campaign."""
         # The caller's access to `unit` has been checked. The campaign's own row is not changed, so
         # it is loaded without a lock.
-        return set_campaign_goal(session, tree, campaign, unit, body.target)
+        return campaigns.set_campaign_goal(session, tree, campaign, unit, body.target)
 
     @http("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
@@ -173,12 +167,13 @@ class CampaignEntrypoints(Service):
     @http("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:
         """List the guides to roles and campaign methods. For officers and confirmed members."""
-        if not self.caller.require_person().roles:
+        is_officer = bool(self.caller.require_person().roles)
+        if not is_officer:
             signed_in_member(session, self.caller).require_confirmed_unit()
-        return list_guides(session, query)
+        return guides.list_guides(session, query)
 
     @http("PUT", "/guides/<word>", "campaign:write")
     def replace_guide(self, session: Session, word: str, body: GuideRequest) -> GuideResponse:
         """Replace a guide for the whole party."""
         self.authorise_unit(session, ROOT)
-        return replace_guide(session, word, body)
+        return guides.replace_guide(session, word, body)

@@ -21,8 +21,7 @@ from infra.security.caller import Caller
 from infra.service import Service, http, internal_rpc, timer
 from infra.transport.http import RawResponse, exports
 from infra.validation.schema import EmptyRequest, from_attributes
-from services.campaign.consultations import board_answers, drafts, schemas, use_cases
-from services.campaign.consultations.lists import list_consultations, list_own_questions
+from services.campaign.consultations import board_answers, drafts, lists, schemas, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import (
     describe_consultation,
@@ -57,7 +56,7 @@ class ConsultationEntrypoints(Service):
         self, session: Session, tree: Tree, query: schemas.ConsultationsQuery
     ) -> Page[schemas.ConsultationResponse]:
         """List the consultations addressed to a unit's members, latest opening time first."""
-        found = list_consultations(session, tree, query)
+        found = lists.list_consultations(session, tree, query)
         return Page(
             [describe_consultation(tree, consultation) for consultation in found.items], found.next
         )
@@ -174,7 +173,7 @@ class ConsultationEntrypoints(Service):
     ) -> schemas.ConsultationResponse:
         """Withdraw a consultation before it closes. Its answers are deleted."""
         use_cases.withdraw_consultation(session, consultation, body.reason)
-        release_proposals(session, consultation)
+        release_proposals(session, consultation)  # Its proposals return to the inbox.
         return describe_consultation(tree, consultation)
 
     @http(
@@ -289,7 +288,7 @@ class ConsultationEntrypoints(Service):
     ) -> Page[schemas.OwnQuestionResponse]:
         """List the caller's open consultations, and recent results with the board's answers."""
         member = signed_in_member(session, self.caller)
-        return Page(list_own_questions(session, tree, member), None)
+        return Page(lists.list_own_questions(session, tree, member), None)
 
     @http("POST", "/me/consultation-answers", "me", untraced=True)
     def answer_own_consultation(

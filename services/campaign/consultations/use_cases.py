@@ -88,7 +88,8 @@ def _check_request(tree: Tree, request: ConsultationRequest) -> None:
     tree.check_active_on(request.unit, clock.today())
     if request.options and request.statements:
         raise invalid("statements", "A consultation has options or statements. Leave one out.")
-    if request.options or request.opens_at or request.closes_at:
+    needs_both_times = bool(request.options or request.opens_at or request.closes_at)
+    if needs_both_times:
         for name in ("opens_at", "closes_at"):
             if getattr(request, name) is None:
                 raise invalid(name, "Is missing. Only a draft with statements has no times.")
@@ -187,7 +188,8 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
 
     The caller must hold the consultation's row lock.
     """
-    if consultation.withdraw(reason):
+    is_withdrawn_now = consultation.withdraw(reason)
+    if is_withdrawn_now:
         delete_ballots(session, consultation.id)
         outbox.append(
             session, ConsultationWithdrawn(consultation_id=consultation.id, unit=consultation.unit)

@@ -30,6 +30,7 @@ from services.campaign.conversations import (
     own_conversations,
     queries,
     schemas,
+    topic_counts,
     use_cases,
     workplaces,
 )
@@ -51,11 +52,7 @@ from services.campaign.conversations.permissions import (
     check_reference,
     is_volunteer,
 )
-from services.campaign.conversations.topic_counts import (
-    TopicMonthResponse,
-    TopicMonthsQuery,
-    list_topic_months,
-)
+from services.campaign.conversations.topic_counts import TopicMonthResponse, TopicMonthsQuery
 from services.campaign.conversations.workplaces import (
     ReachedQuery,
     ReachedResponse,
@@ -233,7 +230,7 @@ class ConversationEntrypoints(Service):
     @http("GET", "/me/conversation-topics", "me", response=TopicResponse)
     def list_own_conversation_topics(self, session: Session, query: Paging) -> Page[Topic]:
         """List the topics that the caller can choose from when reporting conversations."""
-        signed_in_member(session, self.caller)
+        signed_in_member(session, self.caller)  # Refuses a former member.
         return list_topics(session, query)
 
     @http("GET", "/conversations/topics", "campaign:read", response=TopicMonthResponse)
@@ -242,7 +239,7 @@ class ConversationEntrypoints(Service):
 
         Reports that are logged or voided today do not affect the counts until tomorrow.
         """
-        return list_topic_months(session, tree, query)
+        return topic_counts.list_topic_months(session, tree, query)
 
     @http("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
     def get_campaign_progress(
@@ -348,7 +345,7 @@ class ConversationEntrypoints(Service):
     def _log_as_caller(
         self, session: Session, tree: Tree, reports: list[schemas.ConversationRequest]
     ) -> list[CreateResult[Conversation]]:
-        """Log the reports. A volunteer's reports get their name, and count towards their limits."""
+        """Log the reports. For a volunteer, set `logged_by` and apply any daily limits."""
         if is_volunteer(self.caller):
             reports = [replace(report, logged_by=self.caller.subject) for report in reports]
         limits = DailyLimits.lock(session, self.caller, Conversation, reports)

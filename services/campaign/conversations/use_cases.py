@@ -7,9 +7,10 @@ counts is never edited, so a correction voids the report and logs a new one.
 `logged_by` is a "reference" to the volunteer: a text that holds a member's id, the id of a phone,
 or another system's name or number for the volunteer.
 
-Door-knocking creates reports too (`DoorConversations`), which have an `area_id`. Their topics are
-only added to the sums of a `topic_group` that many reports share, and are not stored in the report,
-so that nobody can tell what was said at one door.
+Topics are summed by `topic_group`. Voiding never subtracts from those sums. Instead, queries leave
+out a group once all its reports are voided. An ordinary report has a group of its own. The reports
+from door-knocking (`DoorConversations`, with an `area_id`) share a group and store no topics, so
+that nobody can tell what was said at one door.
 """
 
 import re
@@ -73,14 +74,15 @@ def log_conversations(
         batch.check(report)
         check_limits(report)
 
-    # `create_all` checks each report, and inserts the valid ones together. For the reports that it
-    # did not insert, it loads any stored report with the same id. If `is_replay` finds that the
-    # client merely sent that report again, it is the outcome. Otherwise the outcome is a problem.
     return create_all(
         reports,
+        # 1. Check each report.
         check=check,
+        # 2. Store, count and publish the valid reports whose ids are new.
         insert=batch.insert,
+        # 3. For the other reports, load any stored report with the same id.
         stored=partial(rows_by_id, session, Conversation),
+        # 4. If the client merely sent that report again, return it. Otherwise return a problem.
         is_replay=batch.is_replay,
     )
 
@@ -142,7 +144,9 @@ class _ReportBatch:
         inserted_ids = insert_ignore(self._session, Conversation, rows)
         inserted = [row for row in rows if row.id in inserted_ids]
         add_to_totals(self._session, inserted, sign=1)
-        count_topics(self._session, inserted, {report.id: report.topics for report in reports})
+        # The topics come from the requests, because a row from door-knocking has none.
+        topics_by_id = {report.id: report.topics for report in reports}
+        count_topics(self._session, inserted, topics_by_id)
         events = [
             from_attributes(ConversationLogged, row, conversation_id=row.id) for row in inserted
         ]
@@ -162,11 +166,10 @@ class _ReportBatch:
             # The report has brought its shared `topic_group`, and must not keep its own topics.
             conversation.topics = []
         elif report.topics:
-            # Any other report's topics are counted in a group of their own.
             conversation.topic_group = uuid5(report.id, "topics")
         if report.logged_by in new_references:
             conversation.logged_by = new_references[report.logged_by]
-            # This lets a retry, which still has the old reference, be recognised as a replay.
+            # A retry still has the old `logged_by`, so this tells `is_replay` not to compare it.
             conversation.logger_changed = True
         return conversation
 
@@ -284,12 +287,13 @@ def correct_conversation(
     session: Session, tree: Tree, conversation_id: UUID, report: ConversationRequest
 ) -> Created[Conversation]:
     """Void a conversation report as a mistake, and store `report` as its replacement."""
+    # Logging the replacement may need this lock, which must be taken before any row lock.
     lock_merges(session)
     mistake = _lock_conversation(session, conversation_id)
     if report.logged_by != mistake.logged_by:
-        # An unchanged reference is not validated. It may be the name of the system that sent the
-        # mistaken report, such as "atlas", which no other caller would be allowed to give.
-        report = _normalise_logged_by(report)
+        # Only a changed reference is validated, so that an officer can correct a report that the
+        # system "atlas" logged in its own name.
+        report = _validate_logged_by(report)
 
     stored = session.get(Conversation, report.id)
     if stored is not None:
@@ -317,7 +321,8 @@ def correct_conversation(
     return correction
 
 
-def _normalise_logged_by(report: ConversationRequest) -> ConversationRequest:
+def _validate_logged_by(report: ConversationRequest) -> ConversationRequest:
+    """Normalise `logged_by`. Raises Invalid unless it is an id, a number or the caller's name."""
     if not report.logged_by:
         return report
     try:

@@ -44,7 +44,7 @@ from services.campaign.conversations.schemas import (
     VoidRequest,
     with_dropped_topics,
 )
-from services.campaign.door_knocking import schemas, visits, void
+from services.campaign.door_knocking import hand_outs, retention, schemas, tallies, visits, void
 from services.campaign.door_knocking.area_limits import check_hand_out
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from services.campaign.door_knocking.hand_outs import (
@@ -53,10 +53,6 @@ from services.campaign.door_knocking.hand_outs import (
     HeldAreasQuery,
     TakeBackRequest,
     TakeBackResponse,
-    hand_out_area_of_activity,
-    hand_out_area_of_unit,
-    list_held_areas,
-    take_back_areas,
 )
 from services.campaign.door_knocking.limits import DailyLimits
 from services.campaign.door_knocking.results import (
@@ -64,8 +60,7 @@ from services.campaign.door_knocking.results import (
     DoorResultsResponse,
     door_results,
 )
-from services.campaign.door_knocking.retention import delete_outcomes
-from services.campaign.door_knocking.tallies import Tally, log_tally
+from services.campaign.door_knocking.tallies import Tally
 from services.campaign.known_members import lock_merges
 
 RETENTION_BATCH_SIZE = 10
@@ -93,7 +88,7 @@ class DoorKnockingEntrypoints(Service):
         check_reference(self.caller, "assignee", query.assignee)
         tree.check_known(self.caller.unit)
         assignee = query.assignee or self.caller.subject
-        return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
+        return Page(hand_outs.list_held_areas(session, tree, self.caller.unit, assignee), None)
 
     @http(
         "POST",
@@ -112,13 +107,13 @@ class DoorKnockingEntrypoints(Service):
         # The assignee may be a member, who must not leave or be merged until this has committed.
         lock_merges(session)
         if body.unit is not None:
-            return hand_out_area_of_unit(session, tree, body.unit, body)
+            return hand_outs.hand_out_area_of_unit(session, tree, body.unit, body)
         activity = session.get(Activity, body.activity_id)
         # A board meeting is confidential, so the error must not reveal that it exists.
         if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
         self.caller.require_access(tree, activity.unit)
-        return hand_out_area_of_activity(session, tree, activity, body)
+        return hand_outs.hand_out_area_of_activity(session, tree, activity, body)
 
     @http(
         "POST",
@@ -131,7 +126,7 @@ class DoorKnockingEntrypoints(Service):
         self, session: Session, tree: Tree, body: TakeBackRequest
     ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
-        return take_back_areas(session, tree, body)
+        return hand_outs.take_back_areas(session, tree, body)
 
     @http(
         "POST",
@@ -168,11 +163,12 @@ class DoorKnockingEntrypoints(Service):
         # The phone must be locked before the area, so this route loads the area itself instead of
         # receiving it as an argument.
         limits = DailyLimits.lock(session, self.caller, Tally, [body])
-        limits.count_tally(body)
+        limits.count_tally(body)  # Raises if the tally is over the phone's daily limit.
         area = get_area_summary(session, area_id, lock=True)
         self.caller.require_access(tree, area.unit)
-        created = log_tally(session, tree, area, body)
+        created = tallies.log_tally(session, tree, area, body)
         tally = created.value
+        # Only now is the tally's assignment known. A refusal rolls the new tally back.
         self._check_own(session, tally)
         dropped = find_dropped_topics(session, [(body, tally)])
         response = from_attributes(
@@ -245,7 +241,7 @@ class DoorKnockingEntrypoints(Service):
     @timer(interval=3600, eager=True)
     def delete_outcomes(self) -> bool:
         with self.database.transaction() as session:
-            return delete_outcomes(session, clock.now(), RETENTION_BATCH_SIZE) > 0
+            return retention.delete_outcomes(session, clock.now(), RETENTION_BATCH_SIZE) > 0
 
     def _store_visits(
         self, part: LoadedItems[schemas.VisitRequest], dropped_topics: dict[UUID, list[str]]

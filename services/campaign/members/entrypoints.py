@@ -1,3 +1,9 @@
+"""Handles membership's events about people, boards and units, and serves a person's export.
+
+An event can arrive after its member was erased. The handlers that copy facts about members
+therefore end with `forget_erased`, which deletes what they have just stored about an erased member.
+"""
+
 from collections.abc import Sequence
 from datetime import datetime
 
@@ -24,6 +30,7 @@ from services.campaign.known_members import (
     store_imposed_addresses,
     store_units,
 )
+from services.campaign.members import changes
 from services.campaign.members.changes import (
     AddressData,
     ConfirmedData,
@@ -32,11 +39,6 @@ from services.campaign.members.changes import (
     MemberJoinedData,
     TransferredData,
     WithdrawnData,
-    apply_membership_changes,
-    erase_members,
-    merge_members,
-    move_prospect_records,
-    undo_merge,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.signups import apply_board_changes
@@ -57,7 +59,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     def read_export(self, session: Session, request: PersonRequest) -> dict[str, Rows]:
         sections = super().read_export(session, request)
-        # Officers can read proposals, but must never learn who wrote them.
+        # Officers must never learn who wrote a proposal, so only a member's own export has them.
         if request.is_own:
             sections["proposals"] = export_own(session, self.data_cipher(), request.ids)
         return sections
@@ -72,7 +74,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     def store_new_memberships(
         self, session: Session, events: list[Event[MemberJoinedData]]
     ) -> None:
-        apply_membership_changes(session, events)
+        changes.apply_membership_changes(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
         store_confirmations(
             session, [(event.data.member_id, event.data.confirmed_at) for event in events]
@@ -81,7 +83,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "prospect_linked")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
-        move_prospect_records(
+        changes.move_prospect_records(
             session, [(event.data.prospect_id, event.data.member_id) for event in events]
         )
 
@@ -103,7 +105,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "member_left")
     def store_departures(self, session: Session, events: list[Event[LeftData]]) -> None:
-        apply_membership_changes(session, events)
+        changes.apply_membership_changes(session, events)
         forget_erased(session, {event.data.member_id for event in events})
 
     @event_handler("membership", "member_transferred")
@@ -125,18 +127,20 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     @event_handler("membership", "member_erased")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
         member_ids = {event.data.member_id for event in events}
-        erase_members(session, member_ids)
+        changes.erase_members(session, member_ids)
         erase_authors(session, self.data_cipher(), member_ids)
 
     @event_handler("membership", "prospect_erased")
     @event_handler("membership", "prospect_withdrawn")
     def forget_prospects(self, session: Session, events: list[Event[WithdrawnData]]) -> None:
-        erase_members(session, {event.data.prospect_id for event in events})
+        changes.erase_members(session, {event.data.prospect_id for event in events})
 
     @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
-            merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
+            changes.merge_members(
+                session, event.data.member_id, event.data.into_id, event.data.revision
+            )
             # A member who is merged into an erased member counts as erased too.
             if lock_and_check_erased(session, event.data.member_id):
                 erase_authors(session, self.data_cipher(), [event.data.member_id])
@@ -144,4 +148,6 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
-            undo_merge(session, event.data.member_id, event.data.into_id, event.data.revision)
+            changes.undo_merge(
+                session, event.data.member_id, event.data.into_id, event.data.revision
+            )

@@ -17,8 +17,8 @@ from sqlalchemy.orm import Session
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
 from infra.localisation import clock
+from services.campaign.activities import boards
 from services.campaign.activities.announcements import grouped_announcements
-from services.campaign.activities.boards import SeatData, store_seats
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.signups.use_cases import (
@@ -35,13 +35,13 @@ SEATED_CONDITION = Signup.status == "signed_up"
 
 
 def release_signups(
-    session: Session, member_ids: Collection[UUID], *, is_erased: bool = False
+    session: Session, person_ids: Collection[UUID], *, is_erased: bool = False
 ) -> None:
     """Cancel the upcoming sign-ups of these members or prospects, and pass their seats on.
 
     A person who loses a seat is told so, unless `is_erased` says that they are being erased.
     """
-    person_condition = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
+    person_condition = Signup.member_id.in_(person_ids) | Signup.prospect_id.in_(person_ids)
     with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, person_condition & ACTIVE_CONDITION):
             for signup in signups:
@@ -69,7 +69,8 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
 def reactivate_signups(session: Session, activity: Activity, signups: Sequence[Signup]) -> None:
     """Give these sign-ups of a locked activity seats again, as far as there are free seats.
 
-    They first join the waiting list, from which `fill_free_seats` hands out the free seats.
+    They first join the waiting list, from which `fill_free_seats` hands out the free seats. It also
+    announces each `restored` sign-up, whether that gets a seat or goes on waiting.
     """
     for signup in signups:
         signup.status = "waiting" if signup.needs_seat(activity.mode) else "signed_up"
@@ -82,26 +83,29 @@ def make_cancellations_final(session: Session, member_ids: Collection[UUID]) -> 
     session.execute(update(Signup).where(released_condition).values(cancelled_by_departure=False))
 
 
-def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
+def erase_signups(session: Session, person_ids: Collection[UUID]) -> None:
     """Remove these members' or prospects' ids from all sign-ups.
 
     Sign-ups for activities that have not ended are cancelled first.
     """
-    release_signups(session, member_ids, is_erased=True)
-    # `merged_from` is the member who made a sign-up that a merge has moved. It is cleared together
-    # with the holder's id too, because it is another id of the same person.
-    for id_column in (Signup.member_id, Signup.prospect_id, Signup.merged_from):
-        their_signups = update(Signup).where(id_column.in_(member_ids))
-        session.execute(their_signups.values({id_column: None, Signup.merged_from: None}))
+    release_signups(session, person_ids, is_erased=True)
+    # A sign-up that a merge has moved has the duplicate's id in `merged_from`. That is another id
+    # of the sign-up's holder, so it is cleared whichever of the two ids is erased.
+    for holder_column in (Signup.member_id, Signup.prospect_id):
+        held = update(Signup).where(holder_column.in_(person_ids))
+        session.execute(held.values({holder_column: None, Signup.merged_from: None}))
+    moved = update(Signup).where(Signup.merged_from.in_(person_ids))
+    session.execute(moved.values({Signup.merged_from: None}))
 
 
-def apply_board_changes(session: Session, events: Sequence[Event[SeatData]]) -> None:
+def apply_board_changes(session: Session, events: Sequence[Event[boards.SeatData]]) -> None:
     """Store who joined or left a unit's board, and tell those who are signed up for its meetings.
 
-    Only the board may see a board meeting. A treasurer who resigns keeps her sign-up for the next
-    meeting, but is told that she has lost her seat. If she is elected again, she is told that she
-    is signed up.
+    Only the board may see a board meeting. A treasurer who resigns is therefore told that she is
+    no longer signed up for the next one. Her sign-up stays `signed_up`, however, so if she is
+    elected again, she is told that she is signed up.
     """
+    # The lock keeps the resolved ids valid until the commit.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     board_meeting_condition = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))
@@ -112,7 +116,7 @@ def apply_board_changes(session: Session, events: Sequence[Event[SeatData]]) -> 
             was_on_board = holder_may_see(session, meeting, signup)
             before_change.append((meeting, signup, was_on_board))
 
-    store_seats(session, events)
+    boards.store_seats(session, events)  # Changes the boards, and no sign-up.
 
     with grouped_announcements(session):
         for meeting, signup, was_on_board in before_change:
@@ -128,6 +132,10 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
 
     If the member then has several sign-ups for one activity, only one is kept. Sign-ups made on the
     public page have the lowest priority. Among equals, the earliest is kept.
+
+    For example, Anna has a seat through the public page, and is on the waiting list as a member.
+    Her sign-up as a member is kept, and the seat goes to the first who waits. If that is somebody
+    else, Anna is told that she has lost her seat.
     """
     prospect_condition = Signup.prospect_id == prospect_id
     person_condition = prospect_condition | (Signup.member_id == member_id)
@@ -137,14 +145,14 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
                 Signup.activity_id == activity.id, person_condition, ACTIVE_CONDITION
             )
             kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
-            had_seat = any(signup.status == "signed_up" for signup in duplicates)
+            duplicate_had_seat = any(signup.status == "signed_up" for signup in duplicates)
             for signup in (kept, *duplicates):
                 signup.member_id = member_id
                 signup.prospect_id = None
             for duplicate in duplicates:
                 duplicate.status = "cancelled"
-            fill_free_seats(session, activity)
-            if had_seat and kept.status == "waiting":
+            fill_free_seats(session, activity)  # This may give `kept` a seat.
+            if duplicate_had_seat and kept.status == "waiting":
                 announce_release(session, activity, kept)
 
 

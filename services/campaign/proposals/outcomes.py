@@ -101,7 +101,7 @@ def include_proposals(
     _check_waiting(to_include)
     # A statement takes its origin, and by default its text, from an original.
     originals = [proposal for proposal in to_include if proposal.original_id is None]
-    if request.text and originals:
+    if request.text and originals:  # The officer has written one statement for all of them.
         statement = _find_or_add_statement(session, draft, request.text, made_from=originals[0])
         _link_to_statement(to_include, statement)
     else:

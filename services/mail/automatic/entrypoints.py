@@ -1,3 +1,8 @@
+"""The event handlers and jobs that queue automatic mail.
+
+`new_events` drops the events that are too old to cause mail, or that precede a restore.
+"""
+
 from sqlalchemy.orm import Session
 
 from infra.contracts.mail_requests import MailRequest
@@ -6,10 +11,9 @@ from infra.database.job_records import skip_failed_records
 from infra.events.event import Event
 from infra.programme.tree import ROOT
 from infra.service import event_handler, internal_rpc, timer
-from services.mail.automatic import schemas
+from services.mail.automatic import schemas, use_cases
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (
-    invite_panel,
     is_monday_mail_due,
     new_events,
     notify_participant,
@@ -48,9 +52,10 @@ class AutomaticMailEntrypoints(MailBase):
     @event_handler("membership", "member_joined")
     def welcome_members(self, session: Session, events: list[Event[schemas.JoinedData]]) -> None:
         joins = [event.data for event in events]
-        merge_joined_prospects(
-            session, {j.prospect_id: j.member_id for j in joins if j.prospect_id}
-        )
+        member_by_prospect = {
+            join.prospect_id: join.member_id for join in joins if join.prospect_id
+        }
+        merge_joined_prospects(session, member_by_prospect)
         queue_welcomes(session, events)
 
     @event_handler("membership", "mail_requested")
@@ -62,7 +67,7 @@ class AutomaticMailEntrypoints(MailBase):
     @event_handler("membership", "panel_sample_drawn")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
         for event in new_events(session, events):
-            invite_panel(session, event)
+            use_cases.invite_panel(session, event)
 
     @event_handler("campaign", "board_answer_published")
     def send_board_answers(
@@ -165,12 +170,12 @@ class AutomaticMailEntrypoints(MailBase):
                     session, event, kind, data.chair_ids, unit=ROOT, connection_name=data.name
                 )
 
-    # Not at the start, when the other services may not be listening yet.
+    # These two jobs are not `eager`, because at start-up the other services may not answer yet.
     @timer(interval=600)
     def remind_participants(self) -> bool:
         with self.database.read_only() as session:
             day = reminder_day(session)
-        if day is None:
+        if day is None:  # It is not the time for reminders.
             return False
         for source in skip_failed_records(("campaign", "training"), "source"):
             occasion_ids = self.lookups().occasions_on(source, day)

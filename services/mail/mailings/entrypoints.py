@@ -1,3 +1,9 @@
+"""The routes with which officers send and manage mailings, invitations and fee reminders.
+
+A route only stores the message, which the senders in `sending/` deliver later. A test mailing is
+the exception, and is sent at once. `self.lookups()` makes the calls to other services.
+"""
+
 from typing import Annotated
 from uuid import UUID
 
@@ -39,6 +45,7 @@ from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
 
 OfficersMessage = Annotated[Message, use_cases.check_visible]
+"""The message that a route's URL names. It is loaded, and refused unless the caller may see it."""
 
 
 class MailingEntrypoints(MailBase):
@@ -85,13 +92,14 @@ class MailingEntrypoints(MailBase):
             despite_bounce=True,
             sending_unit=body.unit,
         )
-        own = self.lookups().recipients(request).recipients
-        if not own:
+        reachable = self.lookups().recipients(request).recipients
+        if not reachable:
             raise Conflict("email_address_unreachable", use_cases.UNREACHABLE)
-        language = own[0].language
+        author = reachable[0]
+        language = author.language
         party = self.lookups().party_name(self.settings.mail.party)
         unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
-        use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
+        use_cases.send_test_mail(self.settings, templates[language], body, unit_name, author)
         return schemas.SentTestResponse(local_mailbox=self._is_local())
 
     @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, needs_recent_passkey=False)
@@ -125,7 +133,8 @@ class MailingEntrypoints(MailBase):
         its unit. A sent course invitation counts towards the party's duty to offer the member
         training. Invitations to the member survey are sent automatically instead.
         """
-        if body.member_ids is None or body.send_at:
+        is_to_whole_list = body.member_ids is None
+        if is_to_whole_list or body.send_at:
             self.caller.require("mail:send")
         with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
@@ -258,6 +267,7 @@ class MailingEntrypoints(MailBase):
             use_cases.hand_over(session, resolve_merge(session, event.data))
 
     def _create(self, tree: Tree, message: Message) -> Created[schemas.MessageResponse]:
+        """Store the message in the caller's name. A system that calls is no `creator`."""
         message.creator = self.caller.person.member_id if self.caller.person else None
         message.ordered_by = self.caller.subject
         is_to_board = (message.audience or {}).get("member_list") == "board"

@@ -1,4 +1,9 @@
-"""Deliveries: one for each message and recipient, with its state."""
+"""Deliveries: one for each message and recipient, with its state.
+
+A delivery starts as `waiting`. A sender leases it with `claim`, makes it `sending` with `begin`,
+and records the mail server's acceptance with `mark_sent`. `settle` records any other result, such
+as `failed`, or `waiting` again with the reason `deferred` if the delivery is to be retried.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -221,9 +226,10 @@ def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
     """Mark a delivery as sent. Returns False if a bounce or an erasure has changed its state."""
     values = {"state": "sent", "reason": reason, "secret": None, "sent_at": clock.now()}
     priority = session.connection().scalar(_MARK_SENT, {"delivery_id": delivery_id, **values})
-    if priority not in (None, CODE):
+    was_marked = priority is not None
+    if was_marked and priority != CODE:
         SETTLED.labels("sent").inc()
-    return priority is not None
+    return was_marked
 
 
 def settle(session: Session, delivery: Delivery, state: str, reason: str | None) -> None:
@@ -237,8 +243,14 @@ def settle(session: Session, delivery: Delivery, state: str, reason: str | None)
     if state == "unknown":
         delivery.sent_at = clock.now()
     elif reason == "deferred":
-        delivery.due_at = clock.now() + min(FIRST_RETRY * 3 ** min(delivery.attempts, 9), MAX_RETRY)
+        delivery.due_at = clock.now() + _retry_delay(delivery.attempts)
         delivery.attempts += 1
+
+
+def _retry_delay(attempts: int) -> timedelta:
+    """Return 10 seconds for the first retry, then 30, 90 and so on, up to 30 minutes."""
+    factor: int = 3 ** min(attempts, 9)  # The limit prevents an overflow.
+    return min(FIRST_RETRY * factor, MAX_RETRY)
 
 
 def settle_waiting(
@@ -292,7 +304,8 @@ def count_deliveries(session: Session, message_ids: Collection[UUID]) -> dict[UU
     query = select(*columns, func.count()).where(Delivery.message_id.in_(message_ids))
     counts: dict[UUID, Counts] = defaultdict(lambda: defaultdict(int))
     for message_id, state, reason, count in session.execute(query.group_by(*columns)):
-        counts[message_id]["waiting" if state == SENDING else state, reason] += count
+        shown_state = "waiting" if state == SENDING else state
+        counts[message_id][shown_state, reason] += count
     return counts
 
 
@@ -311,4 +324,5 @@ def measure_queue(session: Session) -> tuple[int, float]:
     count = session.scalar(select(func.sum(untried.c[1]))) or 0
     waiting_condition = or_(~Message.is_prepared, Message.id.in_(select(untried.c.message_id)))
     oldest = session.scalar(select(func.min(Message.due_at)).where(waiting_condition))
-    return int(count), max(0.0, (now - (oldest or now)).total_seconds())
+    age = now - oldest if oldest else timedelta(0)
+    return int(count), max(0.0, age.total_seconds())

@@ -119,7 +119,8 @@ class Composer:
         contact = _with_ascii_domain(content.values.get("contact_address", ""))
         email = self._new_email(address, contact, subject)
         site = self.settings.site
-        if kind.choice and not self.is_summons:
+        can_opt_out = bool(kind.choice) and not self.is_summons
+        if can_opt_out:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
         phrases = PHRASES[self.language]
@@ -153,8 +154,9 @@ class Composer:
         if email.get_content_subtype() != "mixed":
             email.make_mixed()
         email.set_boundary(BOUNDARY)
-        start, end, rest = email.as_bytes().rpartition(f"--{BOUNDARY}--".encode())
-        return b"".join((start, self.files, end, rest))
+        # The files are already encoded, so insert their bytes just before the closing boundary.
+        start, closing_boundary, rest = email.as_bytes().rpartition(f"--{BOUNDARY}--".encode())
+        return b"".join((start, self.files, closing_boundary, rest))
 
     def _return_address(self, delivery_id: UUID) -> str:
         bounces = self.settings.mail.bounce_address
@@ -234,11 +236,9 @@ def _set_body(
     email: EmailMessage, language: Language, text: str, words: Formatted, footer: Formatted
 ) -> None:
     plain = text.replace(OFFICER_TEXT_PLACEHOLDER, words.plain)
-    html = HTML.format(
-        language=language,
-        text=words.html.join(map(_as_paragraphs, text.split(OFFICER_TEXT_PLACEHOLDER))),
-        footer=footer.html,
-    )
+    # The officer's words are HTML already, so only the template's text around them is converted.
+    around_words = [_as_paragraphs(part) for part in text.split(OFFICER_TEXT_PLACEHOLDER)]
+    html = HTML.format(language=language, text=words.html.join(around_words), footer=footer.html)
     _set_alternatives(email, plain=f"{plain}\n\n-- \n{footer.plain}\n", html=html)
 
 

@@ -1,3 +1,8 @@
+"""The jobs that prepare and send mail and read bounces, and the routes that report on sending.
+
+A job returns True if more work may be waiting, and then runs again without its usual interval.
+"""
+
 from dataclasses import replace
 from functools import cache, partial
 
@@ -24,12 +29,11 @@ from services.mail.messages.priorities import (
     URGENT,
     VISITOR_PRIORITIES,
 )
-from services.mail.sending import local_mailbox, retention
+from services.mail.sending import local_mailbox, preparation, retention
 from services.mail.sending.bounces import record_notifications
 from services.mail.sending.claiming import next_priority
 from services.mail.sending.imap import Mailbox
 from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
-from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.probe import PROBE_TIMEOUT_SECONDS, SmtpRelayProbe
 from services.mail.sending.rate_limit import RateLimiter
 from services.mail.sending.schemas import StatusResponse, TransportResponse
@@ -113,7 +117,7 @@ class SendingEntrypoints(MailBase):
 
     @timer(interval=1, eager=True)
     def prepare_messages(self) -> bool:
-        return prepare_messages(self.database, self._lookups())
+        return preparation.prepare_messages(self.database, self._lookups_with_backoff())
 
     @timer(interval=24 * 3600, eager=True)
     def delete_old_messages(self) -> bool:
@@ -127,7 +131,7 @@ class SendingEntrypoints(MailBase):
 
     @timer(interval=1, eager=True)
     def send_visitor_mail(self) -> bool:
-        """Send the public forms' mail over its own connection, so that a robot delays no other."""
+        """Send the public forms' mail separately, so that a flood of it delays no other mail."""
         return self._send(*VISITOR_PRIORITIES)
 
     @timer(interval=1, eager=True)
@@ -186,7 +190,7 @@ class SendingEntrypoints(MailBase):
         deliveries.WAITING.set(waiting)
         deliveries.WAIT.set(seconds)
 
-    def _lookups(self) -> Lookups:
+    def _lookups_with_backoff(self) -> Lookups:
         """Return the client for calling other services. All jobs share its backoff state."""
         return replace(self.lookups(), backoff_until=_backoff_until)
 
@@ -196,7 +200,7 @@ class SendingEntrypoints(MailBase):
             if not is_due or self.limiter.is_holding(min(priorities)):
                 return False
             tree = self.units.tree(session)
-        lookups = self._lookups()
+        lookups = self._lookups_with_backoff()
         party = self.settings.mail.party
         reader = ContentReader(self.database, lookups, tree, self.settings.site, party)
         return Sender(self.settings, self.database, reader, self.limiter).send_batch(priorities)

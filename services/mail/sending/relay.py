@@ -5,14 +5,16 @@ the relay starts to answer "550 Relaying denied" during a mailing:
 
 1. The first four recipients are treated as bad addresses. Each is retried twice, and then fails.
 2. The fifth makes the relay the suspect, so sending pauses. Those of the four that have failed are
-   queued again, and nothing more in the run fails during the pause.
+   queued again, and no refusal fails a delivery for as long as the pause lasts.
 3. One delivery at a time, a *probe*, tests the relay. Each refused probe makes the pause longer.
 4. The first mail that is accepted ends the run and the pause. If the run was long, its deliveries
    are *restarted*: they are due at once, and their `attempts` start from 0.
 
-Three numbers decide this. The run's distinct recipients decide when to pause. `relay.refusals`,
-which also counts refused retries, decides for how long. `delivery.attempts` counts one delivery's
-earlier refusals, and decides when it fails.
+    this count                                   decides
+    the run's distinct recipients                whether to pause
+    `relay.refusals`, which includes retries     how long to pause, and whether the run is long
+    `delivery.attempts`, its earlier refusals    when the delivery fails
+    `delivery.restarts`                          whether it can be restarted once more
 
 Mail that a stranger can cause is never part of a run. With dead e-mail addresses in a public form,
 a stranger could otherwise pause all mail. And since only members are sent a sign-in code, a change
@@ -38,10 +40,10 @@ SUSPICIOUS_RUN = 5
 """After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
 LONG_RUN = 12
-"""After this many refused recipients in a row, even "no such address" is blamed on the relay.
+"""After this many refused recipients in a row, even "no such address" is blamed on the relay."""
 
-A run with more refusals than this also changes the choice of probes, and ends with a restart.
-"""
+LONG_RUN_REFUSALS = LONG_RUN
+"""With more refusals than this, a run is also probed with retries, and ends with a restart."""
 
 MAX_RESTARTS = 2
 """How many times a refused delivery gets a fresh set of attempts when the SMTP relay recovers.
@@ -57,6 +59,8 @@ MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
 
 NEVER_IN_RUN = (CODE, *VISITOR_PRIORITIES)
+"""The priorities of mail that a stranger can cause: sign-in codes, and the public forms' mail."""
+
 TRIED_DURING_PAUSE = (CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
 """The priorities of codes and links, which soon expire and which somebody is waiting for."""
 
@@ -64,8 +68,8 @@ TRIED_DURING_PAUSE = (CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
 class SmtpRelay(Base):
     """The current run. The table has this one row during a run, and is otherwise empty.
 
-    `paused_until` is set for as long as the relay is at fault, and is the time of the next probe.
-    When that time passes, the pause therefore goes on: it only allows one more probe.
+    A `relay` that is None therefore means that there is no run. Sending is paused for as long as
+    `paused_until` is set, even if that time has passed, because it is the time of the next probe.
 
     `reply` is the latest refusal's text, and `tried_at` the time of the latest refusal or probe.
     """
@@ -103,7 +107,7 @@ def _requeueable_condition() -> ColumnElement[bool]:
 
 
 def find_paused_relay(session: Session) -> SmtpRelay | None:
-    """Return the SMTP relay's state if sending is paused, and refused mail still waits."""
+    """Return the run if it `is_paused`, unless all its deliveries have ended, as by expiring."""
     relay = read_relay(session)
     if relay and relay.is_paused and _count_recipients(session, relay):
         return relay
@@ -133,8 +137,8 @@ def sendable_condition(relay: SmtpRelay | None) -> ColumnElement[bool]:
 
 
 def _awaits_next_probe(relay: SmtpRelay) -> bool:
-    # If the clock is set back an hour, `tried_at` lies in the future. Treat the pause as over then,
-    # or it would last for that hour too.
+    # If the clock is set back an hour, `tried_at` lies in the future. Allow a probe at once then,
+    # instead of waiting for that hour too.
     return relay.paused_until is not None and relay.tried_at <= clock.now() < relay.paused_until
 
 
@@ -143,15 +147,19 @@ def claim_probe(session: Session, relay: SmtpRelay, priorities: Collection[int])
     # Normally probe with the least tried delivery, since the refused ones may have dead addresses.
     # But a greylisting server refuses every first attempt, and accepts only a retry. In a long run,
     # every other probe is therefore the most tried delivery.
-    is_turn_of_retry = relay.refusals > LONG_RUN and relay.refusals % 2 == 1
+    is_turn_of_retry = relay.refusals > LONG_RUN_REFUSALS and relay.refusals % 2 == 1
     by_attempts = Delivery.attempts.desc() if is_turn_of_retry else Delivery.attempts.asc()
     order = (by_attempts, Delivery.due_at.desc())
     claimed = deliveries.claim(session, priorities, 1, sendable_condition(relay), order=order)
-    if any(delivery.priority not in NEVER_IN_RUN for delivery in claimed):
+    if claimed and _can_join_run(claimed[0]):
         # Keep the other senders from probing at the same time.
         relay.tried_at = clock.now()
         relay.paused_until = relay.tried_at + PROBE_INTERVAL
     return claimed
+
+
+def _can_join_run(delivery: Delivery) -> bool:
+    return delivery.priority not in NEVER_IN_RUN
 
 
 def record_refusal(
@@ -165,7 +173,9 @@ def record_refusal(
     delivery.state = "waiting"
     if _may_be_relays_fault(relay, delivery, refusal):
         relay = _add_to_run(session, relay, delivery, refusal)
-        relay.paused_until = None  # Each refusal decides anew whether to pause.
+        # Each refusal decides anew whether to pause. In a run of 7 recipients, "Relaying denied"
+        # pauses sending, whereas "no such address", which needs 12, lifts the pause.
+        relay.paused_until = None
         if _is_relay_at_fault(session, relay, refusal):
             _pause(session, relay)
     is_paused = relay is not None and relay.is_paused
@@ -173,12 +183,13 @@ def record_refusal(
     if refusal.is_permanent and delivery.attempts >= max_retries and not is_paused:
         _give_up(session, delivery, refusal)
     else:
+        # This schedules the retry, and adds 1 to `delivery.attempts`.
         deliveries.settle(session, delivery, "waiting", "deferred")
     return is_paused
 
 
 def _may_be_relays_fault(relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal) -> bool:
-    if delivery.priority in NEVER_IN_RUN:
+    if not _can_join_run(delivery):
         return False
     is_first_attempt = delivery.attempts == 0
     if is_first_attempt or refusal.names_limit:  # Such as "daily quota exceeded".
@@ -195,7 +206,7 @@ def record_acceptance(session: Session, message_id: UUID) -> None:
     relay = lock_relay(session)
     if relay is None:
         return
-    if relay.is_paused and relay.refusals > LONG_RUN:
+    if relay.is_paused and relay.refusals > LONG_RUN_REFUSALS:
         _restart_run(session, relay, message_id)
     session.delete(relay)
 
@@ -204,10 +215,10 @@ def _restart_run(session: Session, relay: SmtpRelay, accepted_message_id: UUID) 
     """Make the run's waiting deliveries due now, with fresh attempts up to MAX_RESTARTS times."""
     # Restarts are limited because a message's content may be what the relay refuses. The message
     # that has just been accepted is evidently fine, so its deliveries restart without counting.
-    cost = case((Delivery.message_id == accepted_message_id, 0), else_=1)
-    restarts = Delivery.restarts + cost
-    used_up_condition = restarts > MAX_RESTARTS
-    attempts = case((used_up_condition, Delivery.attempts), else_=0)
+    accepted_message_condition = Delivery.message_id == accepted_message_id
+    restarts = Delivery.restarts + case((accepted_message_condition, 0), else_=1)
+    # A delivery's first two restarts set its `attempts` to 0. From the third on, it keeps them.
+    attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
     refused = update(Delivery).where(relay.in_run_condition(), Delivery.state == "waiting")
     session.execute(refused.values(attempts=attempts, restarts=restarts, due_at=clock.now()))
 

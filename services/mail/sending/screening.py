@@ -194,7 +194,7 @@ def screen_secret(
     kind = KINDS[message.kind]
     if isinstance(kind, CodeKind):
         return _screen_code(reader, kind, person_id, stored)
-    screening = screen(reader, message, [person_id], set())
+    screening = screen(reader, message, [person_id], unsubscribed=set())
     if person_id not in screening.mails:
         return screening
     recipient, content = screening.mails[person_id]
@@ -242,6 +242,7 @@ def _find_recipients(
 
 def _find_sending_unit(lookups: Lookups, message: Message) -> str | None:
     """Return the unit that gets a message's replies, or None if each recipient's own unit does."""
+    # Mail that has no unit of its own, but is about an activity or course, uses that one's unit.
     if message.unit is None and message.source in GET_OCCASION and message.about_id:
         with suppress(NotFound):
             return lookups.occasion(message.source, message.about_id).unit
@@ -254,9 +255,10 @@ def _find_in_audience(
     """Return the recipients who still belong to the units, role or list that the mail is for."""
     audience = message.audience
     ids = {recipient.person_id for recipient in recipients}
+    if audience is None:  # The mail is for named people, or for an occasion's participants.
+        return ids
     # Mail about a consultation is also for those who have moved away since it opened.
-    includes_those_who_left = audience and audience.get("in_units_since")
-    if audience is None or includes_those_who_left:
+    if audience.get("in_units_since"):
         return ids
     if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.still_in_audience(audience, ids)

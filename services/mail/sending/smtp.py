@@ -18,6 +18,8 @@ from infra.core.concurrency import time_limit
 from services.mail.sending.refusals import Refusal, redact
 
 TIMEOUT_SECONDS = 60.0
+ACCEPTED = 250
+ACCEPTED_FOR_FORWARDING = 251
 START_CONTENT = 354  # The reply to DATA that asks for the content.
 LOGIN_REQUIRED = 530
 
@@ -164,10 +166,10 @@ class Smtp:
         down = ServerDown if self._is_first_mail else ConnectionExhausted
         with _as_server_down(down):
             code, reply = self._client.mail(envelope.sender, options)
-        if code == LOGIN_REQUIRED or (code != 250 and not self._is_first_mail):
+        if code == LOGIN_REQUIRED or (code != ACCEPTED and not self._is_first_mail):
             raise down(f"The server refused the sender with {code}.")
         self._is_first_mail = False
-        if code != 250:
+        if code != ACCEPTED:
             return Refusal(redact(code, reply, envelope.recipient), is_of_sender=True)
         return None
 
@@ -180,7 +182,7 @@ class Smtp:
             return CONNECTION_LOST
         if code == LOGIN_REQUIRED:
             raise ServerDown(f"The server answered {code}.")
-        if code not in (250, 251):
+        if code not in (ACCEPTED, ACCEPTED_FOR_FORWARDING):
             self._reset()
             return Refusal(redact(code, reply, envelope.recipient))
         return None
@@ -198,7 +200,7 @@ class Smtp:
             may_be_sent = self._client.last_code == START_CONTENT
             self._client.close()
             return Outcome("unknown", "interrupted") if may_be_sent else CONNECTION_LOST
-        if code == 250:
+        if code == ACCEPTED:
             return RELAYED
         if code < 400:  # Neither an acceptance nor a refusal, so the mail may have been sent.
             self._client.close()
@@ -207,7 +209,7 @@ class Smtp:
         return Refusal(redact(code, reply, envelope.recipient), is_of_content=True)
 
     def _reset(self) -> None:
-        # The next message notices a lost connection.
+        # A lost connection is ignored here, because the next mail's first command reports it.
         with suppress(OSError):
             self._client.rset()
 

@@ -169,8 +169,8 @@ class BatchKind(PersonKind):
     ) -> list[UUID]:
         concerned = super().find_concerned(reader, message, person_ids)
         if concerned and self.find_readers:
-            reader_ids = self.find_readers(reader, message)
-            return [person_id for person_id in concerned if person_id in reader_ids]
+            ids_with_content = self.find_readers(reader, message)
+            return [person_id for person_id in concerned if person_id in ids_with_content]
         return concerned
 
     def read_contents(
@@ -212,6 +212,7 @@ class OccasionKind(PersonKind):
         if message.is_to_prospects:
             occasions = [occasion for occasion in occasions if occasion.open]
         current = [occasion for occasion in occasions if not self.is_outdated(occasion)]
+        # An occasion without a start time, such as a self-paced course, sorts as if it began now.
         return sorted(current, key=lambda occasion: occasion.starts_at or clock.now())
 
 

@@ -39,11 +39,11 @@ def is_reminder_outdated(occasion: OccasionDetails) -> bool:
     """Whether the occasion has begun, is cancelled, or has been moved to after tomorrow."""
     if is_over_or_cancelled(occasion):
         return True
-    if occasion.starts_on is None:
+    if occasion.starts_on is None:  # A self-paced course.
         return False
     if occasion.starts_on > clock.today() + timedelta(days=1):
         return True
-    if occasion.starts_at is None:
+    if occasion.starts_at is None:  # It has a day, but no time of day.
         return occasion.starts_on <= clock.today()
     return occasion.starts_at <= clock.now()
 
@@ -260,7 +260,7 @@ def _find_signups(
     lists = [(occasion, reader.lookups.participants(source, occasion.id)) for occasion in occasions]
     # A guest has a path for withdrawing from each date. Keep that of their earliest date.
     guest_paths: dict[str, str] = {}
-    for _, people in reversed(lists):
+    for _, people in reversed(lists):  # Earlier dates overwrite later ones.
         guest_paths |= people.guest_paths
     signups = {}
     for recipient in recipients:

@@ -28,7 +28,9 @@ from infra.validation.fields import ChoiceField, Text
 from services.mail.messages.models import MAX_KIND_LENGTH
 from services.mail.texts.kinds import KINDS, names_where
 
-_LINKS = {
+log = structlog.get_logger(__name__)
+
+_EXAMPLE_LINKS = {
     "introduction_link": "https://party.example/me/introduction" if PROGRAMME.introduction else "",
     "signup_link": "https://party.example/me/calendar",
     "withdraw_link": "https://party.example/me/calendar",
@@ -36,9 +38,11 @@ _LINKS = {
     "payment_link": "https://pay.example/fee",
     "overview_link": "https://party.example/",
 }
-EXAMPLES = {language: texts["mail_examples"] | _LINKS for language, texts in CATALOGUES.items()}
+EXAMPLES = {
+    language: texts["mail_examples"] | _EXAMPLE_LINKS for language, texts in CATALOGUES.items()
+}
 
-REPLACEABLE = names_where(lambda kind: kind.own_template_variables)
+REPLACEABLE = names_where(lambda kind: len(kind.own_template_variables) > 0)
 """The kinds of message that the party may reword. None has a secret link or security warning."""
 
 
@@ -101,7 +105,10 @@ class Wording(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """An error in a template, which the web page describes from `code`, `line` and `name`."""
+    """An error in a template, which the web page describes from `code` and `line`.
+
+    Only the code `missing` has a `name`, which is the required variable that the template lacks.
+    """
 
     code: str
     message: str
@@ -112,6 +119,7 @@ class Fault(NamedTuple):
 def _read_built_in(language: Language) -> dict[str, Wording]:
     source = (files("services.mail.texts") / f"data/{language}.toml").read_text("utf-8")
     if PROGRAMME.introduction is None:
+        # Remove the passages about the digital introduction. They must contain no nested `if`.
         source = re.sub(r"(?s){% if introduction_link %}.*?{% endif %}", "", source)
     return {
         kind: Wording(*(fill_names(texts[part], PROGRAMME, language) for part in Wording._fields))
@@ -162,8 +170,6 @@ def render(template: Wording, values: Mapping[str, str | bool]) -> Wording:
 def _compile(source: str) -> jinja2.Template:
     return ENVIRONMENT.from_string(source)
 
-
-log = structlog.get_logger(__name__)
 
 EMPTY = Fault("empty", "The result is empty. Write something outside the conditions.")
 REQUIRED = {

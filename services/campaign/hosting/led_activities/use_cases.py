@@ -246,7 +246,7 @@ def report_sheet(
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
     _check_not_outdated(activity, sheet, report)
     record_attendance(session, activity, _attendance_of(activity, sheet, report))
-    count_own_action(session, "report_attendance", member_id)
+    count_own_action(session, "report_attendance", member_id)  # Raises if over the daily limit.
     return activity
 
 

@@ -50,7 +50,7 @@ class Unreachable(click.ClickException):
         *,
         embedded: bool = False,
     ) -> None:
-        # Embedded services exchange events only within one process.
+        # Embedded services exchange events only within one process, so they must start together.
         command = start_command() if embedded else start_command(service)
         remedy = f"It is stopped, or still starting. Start it with: {command}"
         if isinstance(error, requests.ReadTimeout):
@@ -76,7 +76,11 @@ class Refused(click.ClickException):
 
 
 class Retries:
-    """The retries of one request. `completed` counts all threads' answered requests, by service."""
+    """Decides whether one request is tried again, and waits before each retry.
+
+    `completed` is the client's live count of answered requests, by service. Other threads add to
+    it while this request waits.
+    """
 
     def __init__(self, completed: Counter[str], service: str) -> None:
         self._completed = completed

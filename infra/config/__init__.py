@@ -187,10 +187,12 @@ def _read(env: Env, decrypts: bool) -> Config:
         data_keys=_split(_read_secret(env, "SAMTAL_DATA_KEY")),
     )
     secrets = configured if amqp_uri else embedded_secrets(home, configured, decrypts=decrypts)
+    if database_url:
+        database_url = with_authorities(database_url)
     return Config(
         home=home,
         amqp_uri=amqp_uri,
-        database_url=database_url and with_authorities(database_url),
+        database_url=database_url,
         addresses={name: _read_address(env, name) for name in SERVICES},
         listen=env.str("SAMTAL_LISTEN_ADDRESS", None, validate=ADDRESS),
         broker_api=_read_secret(env, "SAMTAL_BROKER_API"),
@@ -230,7 +232,9 @@ def _read_public_broker(env: Env) -> str | None:
     host = urlsplit(env.str("SAMTAL_PUBLIC_URL", "")).hostname
     port = env.int("SAMTAL_BROKER_PORT", None)
     scheme = "amqps" if env.str("SAMTAL_TLS", "off") == "on" else "amqp"
-    return f"{scheme}://{host}:{port}" if host and port and not is_external("rabbitmq") else None
+    if not host or not port or is_external("rabbitmq"):
+        return None
+    return f"{scheme}://{host}:{port}"
 
 
 def _read_openid_client(env: Env) -> OpenIdClient | None:
@@ -271,7 +275,7 @@ def _read_networks(networks: list[str]) -> tuple[str, ...]:
 
 
 def _check_mode(amqp_uri: str | None, database_url: str | None) -> None:
-    nodes = filter(None, (amqp_uri or "").split(";"))
+    nodes = [uri for uri in (amqp_uri or "").split(";") if uri]
     if any("?" in uri or not uri.startswith(("amqp://", "amqps://")) for uri in nodes):
         raise ConfigError(
             "SAMTAL_AMQP_URI must begin with amqp:// or amqps://, and have no ?options"
@@ -281,7 +285,7 @@ def _check_mode(amqp_uri: str | None, database_url: str | None) -> None:
             "SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL go together: "
             "set both, or neither for embedded mode"
         )
-    if database_url is None:
+    if database_url is None:  # Embedded mode.
         return
     if not database_url.startswith("postgresql://"):
         raise ConfigError("SAMTAL_DATABASE_URL must begin with postgresql://")

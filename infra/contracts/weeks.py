@@ -75,6 +75,7 @@ class WeekRequest:
     """
 
     def units(self, tree: Tree) -> list[str]:
+        """Return the codes of `unit` and, if they are asked for, of its open child units."""
         below = tree.children(self.unit) if self.children else ()
         return [self.unit, *(code for code in below if tree.check_known(code).open)]
 

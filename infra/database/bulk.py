@@ -52,12 +52,12 @@ def insert_ignore(
     """
     if not rows:
         return set()
-    ordered = _prepare(session, model, rows)
+    ordered = _flush_and_sort(session, model, rows)
     statement = _insert_ignore(model, tuple(ordered[0]), returning, _is_postgresql(session))
     connection = session.connection()
-    inserted = {
-        new for batch in _batches(session, ordered) for new in connection.scalars(statement, batch)
-    }
+    inserted: set[Any] = set()
+    for batch in _batches(session, ordered):
+        inserted.update(connection.scalars(statement, batch))
     note_written(session, model, (row for row in ordered if row[returning] in inserted))
     return inserted
 
@@ -106,7 +106,7 @@ def update_all(
         return
     if watched:
         note_written(session, model, rows, columns)
-    ordered = _prepare(session, model, rows)
+    ordered = _flush_and_sort(session, model, rows)
     if _is_postgresql(session):
         for batch in _batches(session, ordered):
             session.connection().execute(_update_from_json(model, columns), batch)
@@ -140,17 +140,19 @@ def _upsert_all(
     *,
     add: bool,
 ) -> None:
-    if rows:
-        ordered = _prepare(session, model, rows)
-        # We cannot tell which rows will be inserted and which updated, so each is noted as both.
-        note_written(session, model, ordered)
-        note_written(session, model, ordered, columns)
-        statement = _upsert(model, tuple(ordered[0]), columns, stamps, add, _is_postgresql(session))
-        for batch in _batches(session, ordered):
-            session.connection().execute(statement, batch)
+    if not rows:
+        return
+    ordered = _flush_and_sort(session, model, rows)
+    # We cannot tell which rows will be inserted and which updated, so each is noted as both.
+    note_written(session, model, ordered)  # As inserted.
+    note_written(session, model, ordered, columns)  # As updated.
+    inserted_columns = tuple(ordered[0])
+    statement = _upsert(model, inserted_columns, columns, stamps, add, _is_postgresql(session))
+    for batch in _batches(session, ordered):
+        session.connection().execute(statement, batch)
 
 
-def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
+def _flush_and_sort(session: Session, model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
     """Flush the session, and sort the rows by primary key so that all writers lock in one order."""
     session.flush()
     return sorted(_as_dicts(model, rows), key=itemgetter(*_keys(model)))
@@ -226,6 +228,7 @@ def _upsert(
     add: bool,
     is_postgresql: bool,
 ) -> Any:
+    """Insert the columns in `names`. On a conflict, add to `columns`, or else overwrite them."""
     table = _table(model)
     insert = _insert(model, names, is_postgresql)
     values = {name: insert.excluded[name] for name in columns + stamps}

@@ -168,9 +168,9 @@ def create_one(
             return Created(item, is_new=True)
         # Another transaction inserted it first, and has committed by now.
         stored = session.get(model, key)
-    if stored is None or not was_created_by_caller(stored) or not is_replay(stored):
-        raise Conflict("id_in_use", ID_IN_USE)
-    return Created(stored, is_new=False)
+    if stored is not None and was_created_by_caller(stored) and is_replay(stored):
+        return Created(stored, is_new=False)
+    raise Conflict("id_in_use", ID_IN_USE)
 
 
 def create_all(
@@ -198,6 +198,8 @@ def create_all(
     If an id occurs several times in the batch, only its first valid request is inserted. For
     example, (id 1, "a"), (id 1, "a") and (id 1, "b") give "created", "exists" and a Conflict.
     """
+    # `problems` has the errors from `check`, with None for a valid request. `refusals`, further
+    # down, has the errors from `insert`.
     problems = [_find_problem(check, request) for request in requests]
     first_valid: dict[UUID, Request] = {}
     for request, problem in zip(requests, problems, strict=True):

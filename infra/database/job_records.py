@@ -38,11 +38,14 @@ MAX_SKIPPED = 1000
 Record = TypeVar("Record")
 Column = InstrumentedAttribute[Any]
 Key = tuple[str, Hashable]
-"""The name of a column, or of another kind of id, and the value that identifies a record."""
+"""A record's kind of id, and that id, such as ("Message.id", a UUID) or ("year", 2026)."""
 
 
 class JobRecords:
-    """The records that one job has in hand, and those that it skips."""
+    """The records that one job has in hand, and those that it skips.
+
+    The job never sees this object. The functions below the class find it in CURRENT and update it.
+    """
 
     def __init__(self) -> None:
         self.in_hand: set[Key] = set()
@@ -66,6 +69,7 @@ class JobRecords:
         self.batch_size = None
         has_more = True
         while has_more:
+            # The job sets these two during `call()`, when it uses `take_batch` or `take`.
             self.in_hand = set()
             self.has_held_back = False
             try:
@@ -73,11 +77,12 @@ class JobRecords:
             except Exception as error:
                 if is_outage(error) or not self._can_blame_a_record():
                     raise
-                has_failed_alone = len(self.in_hand) == 1
                 self.batch_size = max(len(self.in_hand) // 2, 1)
-                if has_failed_alone:
+                if len(self.in_hand) == 1:
                     self.skipped[self.in_hand.pop()] = time.monotonic() + RETRY_SECONDS
-                yield error if has_failed_alone else None
+                    yield error
+                else:
+                    yield None  # There is nothing to log until one record fails alone.
             else:
                 self._grow_batch()
                 yield None
@@ -94,9 +99,10 @@ class JobRecords:
 
     def _grow_batch(self) -> None:
         """After a success, double the limit, or remove it if it no longer holds records back."""
-        if self.batch_size is None:
-            return
-        self.batch_size = self.batch_size * 2 if self.has_held_back else None
+        if self.batch_size is not None and self.has_held_back:
+            self.batch_size *= 2
+        else:
+            self.batch_size = None  # No limit.
 
 
 CURRENT: ContextVar[JobRecords | None] = ContextVar("job_records", default=None)
@@ -115,7 +121,7 @@ def take_batch(session: Session, query: Select[Record], *, id_column: Column) ->
     rows = found[: records.batch_size]
     if len(rows) < len(found):
         records.has_held_back = True
-    # If a job's second query finds nothing, the records of its first query remain the suspects.
+    # If a job takes several batches, an error is blamed on the latest batch that was not empty.
     if rows:
         records.in_hand = {(str(id_column), value) for _, value in rows}
     return [record for record, _ in rows]
@@ -131,8 +137,9 @@ def skip_failed_records(
     kind: Column | str,
     id_of: Callable[[Record], Hashable] = lambda item: item,
 ) -> Iterator[Record]:
-    """Yield the items that are not skipped. `kind` is their id column, or a name for their ids.
+    """Yield the items that are not skipped.
 
+    `kind` says what the ids are: a column, such as `Message.id`, or a word, such as "year".
     The latest item gets the blame for any error, so commit or flush its work before the next item.
     """
     records = _current()
@@ -140,6 +147,7 @@ def skip_failed_records(
         if (str(kind), id_of(item)) not in records.skipped:
             take(kind, id_of(item))
             yield item
+    # The caller's loop has handled every item, so none of them is to blame for a later error.
     records.in_hand = set()
 
 
@@ -151,9 +159,9 @@ def take(kind: Column | str, record_id: Hashable) -> None:
     _current().in_hand = {(str(kind), record_id)}
 
 
-def not_skipped_condition(key: Column) -> ColumnElement[bool]:
-    values = [value for kind, value in _current().skipped if kind == str(key)]
-    return key.not_in(values) if values else true()
+def not_skipped_condition(id_column: Column) -> ColumnElement[bool]:
+    skipped_ids = [record_id for kind, record_id in _current().skipped if kind == str(id_column)]
+    return id_column.not_in(skipped_ids) if skipped_ids else true()
 
 
 def job_has_failed_records() -> bool:

@@ -211,9 +211,12 @@ def lock(session: Session, dead_letter_id: UUID, *, only_if_due: bool) -> DeadLe
 def record_failure(dead_letter: DeadLetter, error: Exception) -> None:
     """Record a failed retry and schedule the next one, if any retries remain."""
     now = clock.now()
-    # After attempt 1, `store` used the first delay. Attempt 2 is followed by the second, and so on.
-    can_retry = dead_letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError)
-    dead_letter.retry_at = now + RETRY_DELAYS[dead_letter.attempts] if can_retry else None
+    # `attempts` does not include this failure yet. At the first retry it is 1, which selects the
+    # second delay, since `store` has used the first.
+    if dead_letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError):
+        dead_letter.retry_at = now + RETRY_DELAYS[dead_letter.attempts]
+    else:
+        dead_letter.retry_at = None  # No more automatic retries.
     dead_letter.attempts += 1
     dead_letter.failed_at = now
     dead_letter.error = _error_text(error)
@@ -300,7 +303,8 @@ def list_dead_letters(
 ) -> Page[DeadLetter]:
     query = select(DeadLetter).where(*_conditions(subscription, Selection(type=event_type)))
     if exhausted is not None:
-        query = query.where(DeadLetter.retry_at.is_(None) == exhausted)
+        exhausted_condition = DeadLetter.retry_at.is_(None)
+        query = query.where(exhausted_condition == exhausted)
     key = (DeadLetter.first_failed_at, DeadLetter.id)
     return page(session, query.options(defer(DeadLetter.body, raiseload=True)), key, paging)
 

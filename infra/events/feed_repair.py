@@ -72,10 +72,13 @@ class RepairAttempts:
         self._database = subscription.database
         self._update_cursors = update(Cursor).filter_by(subscription=subscription.name)
         self._own_attempts: dict[str, int] = {}
-        """This process's number, for each source whose repair it has begun but not finished."""
+        """For each source with an unfinished repair, which attempt this process is making."""
 
     def begin(self, source: str) -> int:
-        """Return this process's number. Trying again after an outage keeps the same number."""
+        """Count this process's attempt, and return its number: 1 if no process has tried before.
+
+        If the same process tries again, as after an outage, that is not a new attempt.
+        """
         if source not in self._own_attempts:
             cursor = self._update_cursors.filter_by(source=source)
             increment = cursor.values(attempts=Cursor.attempts + 1).returning(Cursor.attempts)
@@ -129,17 +132,17 @@ class FeedRepair:
 
     def _run_round(self) -> bool:
         """Catch up, and check the feeds if that is due. Return whether the round was finished."""
-        database = outages.database(self._database.service)
+        outage_tracker = outages.database(self._database.service)
         try:
             has_caught_up = self.catch_up()
             if self._is_check_due():
                 self.check()
         except (*DATABASE_ERRORS, ProgrammingError) as error:
             # ProgrammingError means that the service has started before its tables were created.
-            database.failed(error, self)
+            outage_tracker.failed(error, self)
             self._checked_at = NEVER
             return False
-        database.succeeded(self)
+        outage_tracker.succeeded(self)
         return has_caught_up
 
     def catch_up(self) -> bool:
@@ -176,6 +179,7 @@ class FeedRepair:
         gap = self._move_to_gap(source)
         watched = self._gaps.get(source)
         if gap and watched and gap.position == watched.gap.position:
+            # The cursor has not moved since the last check.
             if time.monotonic() - watched.found_at < GRACE_SECONDS:
                 return  # Keep waiting, counted from when the gap was first seen.
             # Events that were published since the gap was found may still be on their way, so
@@ -208,7 +212,8 @@ class FeedRepair:
         about = {"subscription": self._subscription.name, "source": source}
         ids_by_type: dict[str, list[str]] = defaultdict(list)
         for event in events:
-            # An anonymous event has no correlation id, and the log must not say when it came.
+            # Leave out anonymous events, which have no correlation id, because the log must not
+            # reveal when they came.
             if event.correlation_id:
                 ids_by_type[event.type].append(event.correlation_id)
         for event_type, all_ids in ids_by_type.items():

@@ -80,11 +80,13 @@ def mark_processed(
 
     The marks stay locked until the commit, so only one replica sees an event as new.
     """
-    places = [(event, *_place(event.source, event.epoch, event.position)) for event in events]
-    blocks = _lock_or_create_blocks(session, subscription, {key for _, key, _, _ in places})
+    # Each marker is (event, its row's key, the index of its byte, the mask of its bit).
+    markers = [(event, *_locate_bit(event.source, event.epoch, event.position)) for event in events]
+    keys = {key for _, key, _, _ in markers}
+    blocks = _lock_or_create_blocks(session, subscription, keys)
     new: list[Event[Any]] = []
     changed: set[Key] = set()
-    for event, key, byte, mask in places:
+    for event, key, byte, mask in markers:
         if not blocks[key][byte] & mask:
             blocks[key][byte] |= mask
             changed.add(key)
@@ -102,7 +104,7 @@ def processed(
     session: Session, subscription: str, events: Sequence[Event[Any]]
 ) -> list[Event[Any]]:
     """Return the events that are already processed. This locks the marker rows that it reads."""
-    keys = {_place(event.source, event.epoch, event.position)[0] for event in events}
+    keys = {_locate_bit(event.source, event.epoch, event.position)[0] for event in events}
     blocks = _lock_stored_blocks(session, subscription, keys)
     return [e for e in events if is_processed(blocks, e.source, e.epoch, e.position)]
 
@@ -110,7 +112,7 @@ def processed(
 def is_processed(
     blocks: Mapping[Key, bytes | bytearray], source: str, epoch: str, position: int
 ) -> bool:
-    key, byte, mask = _place(source, epoch, position)
+    key, byte, mask = _locate_bit(source, epoch, position)
     return key in blocks and bool(blocks[key][byte] & mask)
 
 
@@ -126,7 +128,11 @@ def unprocessed(
 
 
 def marked_until(session: Session, subscription: str, feed: Feed, after: int) -> int:
-    """Return a position such that every position between `after` and it has been processed."""
+    """Return the last of the processed positions that follow `after` without a gap.
+
+    If 4, 5 and 7 are processed, that is 5 for `after=3`. If 4 is not processed, it is 3. A very
+    long run is cut short after MAX_SKIPPED_BLOCKS rows.
+    """
     positions = range(after + 1, after + MAX_SKIPPED_BLOCKS * BLOCK_POSITIONS)
     blocks = _read_blocks(session, subscription, feed, positions)
     while is_processed(blocks, *feed, after + 1):
@@ -139,6 +145,7 @@ def count_after(session: Session, subscription: str, feed: Feed, after: int) -> 
     count = 0
     blocks = _read_blocks(session, subscription, feed, range(after + 1, END_OF_FEED))
     for (_, _, block), bits in blocks.items():
+        # Shift out the bits of the positions up to `after`, and count the rest.
         earlier_positions = max(0, after - block * BLOCK_POSITIONS)
         count += (int.from_bytes(bits, "little") >> earlier_positions).bit_count()
     return count
@@ -174,16 +181,16 @@ def merge_markers(session: Session, subscription: str, rows: Sequence[ProcessedE
     changed = []
     for key, bits in added.items():
         before = bytes(blocks.get(key, _BLANK))
-        after = bytes(a | b for a, b in zip(before, bits, strict=True))
-        if after != before:
-            changed.append(_row(subscription, key, after))
+        merged = bytes(a | b for a, b in zip(before, bits, strict=True))
+        if merged != before:
+            changed.append(_row(subscription, key, merged))
     upsert_all(session, ProcessedEvents, changed, overwrite=["bits"])
 
 
-def _place(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
+def _locate_bit(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
     """Return the block key, byte index and bit mask for a feed position."""
     block, bit = divmod(position - 1, BLOCK_POSITIONS)
-    return (source, epoch, block), bit // 8, 1 << bit % 8
+    return (source, epoch, block), bit // 8, 1 << (bit % 8)
 
 
 def _read_blocks(
@@ -191,7 +198,8 @@ def _read_blocks(
 ) -> dict[Key, bytes]:
     """Return the stored bitmaps that cover these positions, without locking them."""
     source, epoch = feed
-    first, last = ((position - 1) // BLOCK_POSITIONS for position in (positions[0], positions[-1]))
+    first = (positions[0] - 1) // BLOCK_POSITIONS
+    last = (positions[-1] - 1) // BLOCK_POSITIONS
     chosen = {"subscription": subscription, "source": source, "epoch": epoch}
     rows = session.execute(BLOCKS_BETWEEN, {**chosen, "first": first, "last": last})
     return {(source, epoch, row.block): row.bits for row in rows}

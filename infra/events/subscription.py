@@ -33,6 +33,7 @@ BATCH_SIZE = 12_000
 SPOOFED = "the event did not come from the service that publishes its type"
 
 MATCHES_NO_TYPE = ""
+"""A value for `sent_as` with which `Subscription.read` takes every event to be spoofed."""
 
 Handle = Callable[[Session, list[Event[Any]]], None]
 ByType = dict[str, list[Event[Any]]]
@@ -172,6 +173,7 @@ class Subscription:
                 spans.handling(self.name, events) as traced,
                 self.database.transaction() as session,
             ):
+                # This keeps the commit from emptying caches, such as the goal board's.
                 session.info[BACKGROUND] = True
                 new = self._handle_new(session, traced)
         except Exception as error:
@@ -186,7 +188,7 @@ class Subscription:
         return [event for events_of_type in new.values() for event in events_of_type]
 
     def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
-        """Handle the events that are not duplicates, and return them."""
+        """Mark the events as processed, then handle and return those that are not duplicates."""
         new = inbox.mark_processed(session, self.name, events)
         # Group by type first, which is faster than hashing a handler for each event.
         by_type: ByType = {}

@@ -92,7 +92,8 @@ class FailedWork:
                 self.settling_until[reporter] = now + SETTLE_SECONDS
 
     def remove(self, reporter: Hashable) -> None:
-        # Two tries without a reporter may be different work, so one cannot clear the other.
+        # None stands for any work that gave no reporter. A success under None may therefore be
+        # other work than what failed under None, so it removes nothing.
         if reporter is not None:
             self.awaited_until.pop(reporter, None)
             self.settling_until.pop(reporter, None)
@@ -168,7 +169,8 @@ class Dependency:
 
         A deadlock is logged separately, because a database that detects one is running.
         """
-        if isinstance(getattr(error, "orig", None), DeadlockDetected):
+        driver_error = getattr(error, "orig", None)  # SQLAlchemy wraps the driver's errors.
+        if isinstance(driver_error, DeadlockDetected):
             log.warning(
                 "transaction_deadlocked", service=self._fields["service"], error=summary(error)
             )
@@ -398,6 +400,9 @@ def _describe(error: Exception) -> str:
     """
     cause = getattr(error, "orig", None) or error
     is_safe = isinstance(error, (OSError, AMQPError, *DATABASE_ERRORS))
-    text = getattr(cause, "sqlite_errorname", None) or (str(cause) if is_safe else "")
+    text = getattr(cause, "sqlite_errorname", None) or ""
+    if not text and is_safe:
+        text = str(cause)
     text = re.sub(r"\?\S+", "", text)  # The query of a feed's URL would crowd out the cause.
-    return text.strip().partition("\n")[0][:300] or type(cause).__name__
+    first_line = text.strip().partition("\n")[0]
+    return first_line[:300] or type(cause).__name__

@@ -138,7 +138,8 @@ def _units(programme: Programme) -> Iterator[Fault]:
     merged = {unit.code for unit in programme.units if unit.merged_into}
     codes = set()
     for unit in programme.units:
-        parent_kind = PARENT_LEVEL.get(unit.kind)
+        parent_kind = PARENT_LEVEL.get(unit.kind)  # None for the party, which has no parent.
+        actual_parent_kind = kinds.get(unit.parent or "")
         if unit.code in codes:
             yield Fault(f"{unit.code}.code", "Is used twice. Give each unit its own.", UNITS_FILE)
         codes.add(unit.code)
@@ -147,15 +148,15 @@ def _units(programme: Programme) -> Iterator[Fault]:
             yield Fault(f"{unit.code}.kind", message, UNITS_FILE)
         if parent_kind is None and unit.parent is not None:
             yield Fault(f"{unit.code}.parent", "Leave it empty for the party.", UNITS_FILE)
-        elif kinds.get(unit.parent or "") != parent_kind:
+        elif actual_parent_kind != parent_kind:
             problem = f'"{unit.parent}" cannot be its parent' if unit.parent else "Is missing"
             message = f"{problem}. Write the code of a {parent_kind} in this file."
             yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
         elif unit.parent in merged and not unit.merged_into:
             message = f'"{unit.parent}" is merged. Write the code of its successor.'
             yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
-        into = unit.merged_into
-        if into and (kinds.get(into) != unit.kind or into in merged):
+        successor = unit.merged_into
+        if successor and (kinds.get(successor) != unit.kind or successor in merged):
             message = f"Write the code of another {unit.kind} in this file, which is not merged."
             yield Fault(f"{unit.code}.merged_into", message, UNITS_FILE)
 
@@ -165,14 +166,14 @@ def _roles(programme: Programme) -> Iterator[Fault]:
         yield Fault(
             "roles", f'No role can appoint. Add "{LEADERSHIP}" to the responsibilities of one.'
         )
-    owners: dict[str, str] = {}
+    first_role_by_spelling: dict[str, str] = {}
     for key, role in programme.roles.items():
         if key in BUILT_IN_ROLES:
             yield Fault(f"roles.{key}", "Samtal has a role with this key. Choose another key.")
-        for spelling in sorted(
-            {role_name.casefold() for role_name in (*role.name.values(), *role.spellings)}
-        ):
-            if (owner := owners.setdefault(spelling, key)) != key:
+        spellings = {name.casefold() for name in (*role.name.values(), *role.spellings)}
+        for spelling in sorted(spellings):
+            owner = first_role_by_spelling.setdefault(spelling, key)
+            if owner != key:
                 message = f'"{spelling}" also means roles.{owner}. Give each role its own names.'
                 yield Fault(f"roles.{key}", message)
         if "union" in role.responsibilities and not programme.features.trade_unions:
@@ -196,7 +197,8 @@ def _goals(programme: Programme) -> Iterator[Fault]:
     counters = available_counts(programme)
     for key, goal in programme.goals.items():
         # A goal that counts all courses has the same value as the figure, so it may share its key.
-        if key in FIGURES and (key, goal.counts) != ("courses_completed", "courses"):
+        is_same_as_figure = key == "courses_completed" and goal.counts == "courses"
+        if key in FIGURES and not is_same_as_figure:
             message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
             yield Fault(f"goals.{key}", message)
         if goal.counts not in counters:
@@ -242,7 +244,9 @@ def _main_goals(programme: Programme) -> Iterator[Fault]:
     if not main:
         yield Fault("goals", "No goal is a main goal. Add main = true to at least one.")
     # The number of main goals can rise only in a goal's first year, so check only those years.
+    # A goal without a first year has always applied, so it is checked in the year 0.
     years = {goal.first_year or 0 for goal in main}
-    if any(sum(goal.applies_in(year) for goal in main) > MAX_MAIN_GOALS for year in years):
+    goals_per_year = [sum(goal.applies_in(year) for goal in main) for year in years]
+    if any(count > MAX_MAIN_GOALS for count in goals_per_year):
         message = f"A year can have at most {MAX_MAIN_GOALS} main goals. Remove main from some."
         yield Fault("goals", message)

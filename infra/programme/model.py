@@ -208,20 +208,21 @@ class Goal:
         return self.counts.partition(".")[0]
 
     def applies_in(self, year: int) -> bool:
+        """Whether `year` is within the goal's years. Without a limit, that end is open."""
         return (self.first_year or year) <= year <= (self.last_year or year)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Commitment:
     text: Translated
-    levels: list[Annotated[str, one_of(*LEVELS[:3])]]
+    levels: list[Annotated[str, one_of(*LEVELS[:3])]]  # Party, district or branch.
     yearly: bool = False
     fact: str | None = None
-    """The event that automatically marks this required task as done, such as `course.academy`."""
+    """The event that automatically marks this commitment as fulfilled, such as `course.academy`."""
     fulfilled_by: Translated | None = None
-    """A text that tells users what automatically marks this required task as done."""
+    """A text that tells users what automatically marks this commitment as fulfilled."""
     about_targets: bool = False
-    """Whether this required task is to set goal targets. If so, it links to the targets page."""
+    """Whether this commitment is to set goal targets. If so, it links to the targets page."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -383,9 +384,9 @@ class Programme(Decisions, Templates, Guides, Courses, Privacy):
         """Return a role's responsibilities. Leadership implies all; an unknown role has none."""
         responsibilities = self.roles[role].responsibilities if role in self.roles else []
         if LEADERSHIP in responsibilities:
-            return frozenset(
-                a for a in RESPONSIBILITIES if a != "union" or self.features.trade_unions
-            )
+            if self.features.trade_unions:
+                return frozenset(RESPONSIBILITIES)
+            return frozenset(name for name in RESPONSIBILITIES if name != "union")
         return frozenset(responsibilities)
 
     def roles_with(self, responsibility: str) -> tuple[str, ...]:

@@ -182,7 +182,7 @@ class Service(DeadLetters, UnitAccess):
             if not migrate.is_ready(session.connection(), self.name):
                 raise Unavailable("The database is not migrated: run samtal migrate.")
             self.check_settings(self.settings, session)
-        # The service copies the units from membership's events.
+        # The units come from membership's events, so the tree is incomplete until those are read.
         is_loading = self.settings.embedded and self.subscription.is_catching_up("membership")
         with self.database.read_only() as session:
             unit_count = len(self.units.tree(session))
@@ -241,8 +241,8 @@ class Service(DeadLetters, UnitAccess):
         """List what this process cannot use now, with the errors. This needs no database."""
         return OutagesReport(outages=outages.list_current(self.name, self.database.shortage))
 
-    # The calls in LIST_CHANGES differ only in whom they go to, which the decorator ignores, so any
-    # of them will do. `person:export` is the scope that membership's own token has for its calls.
+    # Every service serves this call, although the next line names membership's: the decorator
+    # ignores which service a Call is for. `person:export` is the scope of membership's own token.
     @internal_rpc(LIST_CHANGES["membership"], "person:export")
     def internal_list_changes(self, body: ChangesRequest) -> Changes:
         """List this service's changes in a unit and its descendants, newest first."""

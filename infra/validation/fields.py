@@ -45,6 +45,14 @@ def _is_invisible(character: str) -> bool:
     return character.isspace() or unicodedata.category(character) == "Cf"
 
 
+def _is_blank(text: str) -> bool:
+    """Whether a text has characters, but only invisible ones."""
+    # The first character settles this for most texts, so the others need not be looked at.
+    if not text or not _is_invisible(text[0]):
+        return False
+    return all(map(_is_invisible, set(text)))
+
+
 class Text(fields.String):
     """A string with a minimum and a maximum length.
 
@@ -60,13 +68,15 @@ class Text(fields.String):
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
-        if text and _is_invisible(text[0]) and all(map(_is_invisible, set(text))):
+        if _is_blank(text):
             raise ValidationError("Is blank. Write something or leave the field out.")
         if self._is_line and NOT_IN_A_LINE.search(text):
             raise ValidationError("Contains a line break or a control character. Remove it.")
         if not self._is_line and NOT_IN_A_TEXT.search(text):
             raise ValidationError("Contains a control character. Remove it.")
-        return DIRECTION_MARKS.sub("", text) if self._is_line and not text.isascii() else text
+        if self._is_line and not text.isascii():
+            return DIRECTION_MARKS.sub("", text)
+        return text
 
 
 class ChoiceField(fields.String):

@@ -127,9 +127,9 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
         declared[attribute.name] = field
     schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
     schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
-    # Input from outside can be huge, so other requests may run while it is validated. What comes
-    # from Samtal's own services is loaded without a pause. The consumer relies on that: if it took
-    # a batch while an event was being added to its list, the event would be lost.
+    # Input from outside can be huge, so its validation pauses to let other requests run. Events and
+    # internal calls, which are loaded with `ignore_unknown`, must not pause. During a pause, the
+    # consumer could take the batch to which the event was about to be added, and lose the event.
     is_from_outside = not ignore_unknown
     for field in schema.fields.values():
         _limit_cost(field, lets_others_run=is_from_outside)
@@ -279,8 +279,11 @@ def _flatten(messages: Any, prefix: str) -> Iterator[tuple[str, list[str]]]:
     if isinstance(messages, Mapping):
         for key, value in messages.items():
             # marshmallow puts the errors about a whole object under the key `_schema`.
-            name = prefix if key == "_schema" else f"{prefix}.{safe_field_name(key)}".lstrip(".")
-            yield from _flatten(value, name)
+            if key == "_schema":
+                yield from _flatten(value, prefix)
+            else:
+                dotted_name = f"{prefix}.{safe_field_name(key)}".lstrip(".")
+                yield from _flatten(value, dotted_name)
     else:
         texts = messages if isinstance(messages, list) else [messages]
         yield prefix or "body", [str(text) for text in texts]

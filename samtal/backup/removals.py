@@ -267,7 +267,8 @@ def _repeat_revocations(
 def _repeat_opt_outs(settings: Config, removals: Removals) -> list[str]:
     """Turn off the mail and calls that people have declined. Return any warning."""
     opt_outs.reapply(settings, removals["recorded_opt_outs"], removals["choices"] or [])
-    if removals["choices"] is None:
+    were_choices_unreadable = removals["choices"] is None
+    if were_choices_unreadable:
         return ["People who unsubscribed may get mail again: their choices could not be read."]
     return []
 
@@ -314,7 +315,7 @@ def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -
     - The backup has [k1, k2], and the replaced data [k1, k3] or unreadable keys: the result is
       None. The indexes cannot be converted, and the replaced data has another history.
     """
-    if encrypted is None:
+    if encrypted is None:  # The replaced data never indexed anybody.
         return BlindIndex()
     try:
         saved = cipher.decrypt_as(IndexKeys, encrypted.encode())
@@ -322,9 +323,10 @@ def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -
         return None
     restored = read_index_keys(session, cipher)
     restored_keys = restored["keys"] if restored else []
-    if any(one != other for one, other in zip(restored_keys, saved["keys"], strict=False)):
+    key_pairs = zip(restored_keys, saved["keys"], strict=False)
+    if any(restored_key != saved_key for restored_key, saved_key in key_pairs):
         return None
-    advance_indexes(session, cipher, saved)
+    advance_indexes(session, cipher, saved)  # Stores any later keys, and rehashes with them.
     keys_only_in_backup = restored_keys[len(saved["keys"]) :]
     return blind_index_of_keys(keys_only_in_backup)
 
@@ -337,11 +339,11 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             continue
         keep_officer_name(session, vault, member)
         if member.status == "member":
-            # The departure also came after the backup, and must be repeated before the erasure.
-            if reason is None:  # Only pseudonymising erases a member who has not left.
+            if reason is None:  # The member never left, so the erasure was a pseudonymisation.
                 pseudonymise(session, load_tree(session), vault, member)
                 count += 1
                 continue
+            # The departure also came after the backup, and must be repeated before the erasure.
             left_on = date.fromisoformat(day)
             # The backup may lack a later correction of the day on which the member joined.
             if left_on <= member.joined_on:
@@ -349,7 +351,8 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             with without_notice(member):
                 end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
         erased = erase_member(session, vault, member, allow_all_units)
-        count += erased.has_changed
+        if erased.has_changed:
+            count += 1
     return count
 
 
@@ -393,14 +396,15 @@ def _revoke_passkeys_and_links(session: Session, valid: set[UUID], known_until: 
     """
     passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
     removed = set(session.scalars(passkeys)) - valid
-    owners = set(session.scalars(select(Passkey.member_id)))
+    owners_before = set(session.scalars(select(Passkey.member_id)))
     remove_passkeys(session, Passkey.id.in_(removed))
     links = select(CanvassLink).where(CanvassLink.created_at <= known_until, valid_link_condition())
     ended = [link for link in session.scalars(links) if link.id not in valid]
     for link in ended:
         link.revoked_at = clock.now()
     # A member who lost all passkeys was reset, which also revokes their calendar and mail links.
-    for member_id in owners - set(session.scalars(select(Passkey.member_id))):
+    owners_after = set(session.scalars(select(Passkey.member_id)))
+    for member_id in owners_before - owners_after:
         revoke_tokens(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)
 
@@ -416,7 +420,8 @@ def _delete_removed_pictures(settings: Config, removals: Removals) -> list[str]:
             for picture in session.execute(select(Picture.id, Picture.version)).all():
                 if kept.get(str(picture.id)) != picture.version:
                     session.execute(delete(Picture).filter_by(id=picture.id))
-    if len(removals["pictures"]) < len(PICTURE_SERVICES):
+    was_a_database_unreadable = len(removals["pictures"]) < len(PICTURE_SERVICES)
+    if was_a_database_unreadable:
         return ["Removed pictures may be back: the replaced data was damaged."]
     return []
 

@@ -82,6 +82,7 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
     try:
         with archive.decrypted(path, Cipher(settings.secrets.data_keys), settings.home) as file:
             manifest = archive.read_manifest(path, file)
+            # The first check was for the archive, and this one is for the encrypted data inside it.
             data_key.check(settings, header, manifest.key_samples)
             _check_engine(settings, manifest)
             if subscribers_only:
@@ -154,7 +155,8 @@ def _announce(manifest: Manifest, *, replaces_data: bool) -> None:
 def describe_age(age: timedelta) -> str:
     """Return an age as rounded text, such as "36 hours" or "3 days"."""
     for unit in ("days", "hours", "minutes"):
-        if (count := age // timedelta(**{unit: 1})) > 1:
+        count = age // timedelta(**{unit: 1})
+        if count > 1:
             return f"{count} {unit}"
     return "less than two minutes"
 
@@ -246,7 +248,8 @@ def _restore_subscribers(settings: Config, file: ZipFile) -> None:
             for connection in session.scalars(select(Connection).filter_by(suspended_at=None))
         }
     saved = json.loads(file.read(archive.SUBSCRIBERS))
-    for name in subscribers.restore(ManagementApi(settings), saved, allowed):
+    not_restored = subscribers.restore(ManagementApi(settings), saved, allowed)
+    for name in not_restored:
         click.echo(
             f"The subscriber {name} was not restored, because its connection has been revoked or "
             f"changed since the backup. If you still need it, run samtal connection revoke "

@@ -57,7 +57,9 @@ class Grant:
 
     def exceeds(self, other: "Grant") -> bool:
         """Return whether this grant allows anything that `other` does not."""
-        return bool(self.events - other.events) or (self.is_trusted and not other.is_trusted)
+        has_more_events = not self.events.issubset(other.events)
+        has_more_trust = self.is_trusted and not other.is_trusted
+        return has_more_events or has_more_trust
 
 
 @dataclass(frozen=True)
@@ -229,8 +231,8 @@ def _clear(management: ManagementApi, name: str) -> None:
         for owned in _list_owned(management, kind, name):
             management.delete(kind, vhost, owned)
     # A trusted subscriber could keep its events by binding a standalone client's reply queue to
-    # them. Such a name does not show its owner, but there is no proper reason for that binding, so
-    # delete every reply queue or exchange that has one.
+    # them. A reply queue's name does not show its owner, but no reply queue needs events. So we
+    # delete every reply queue or exchange that is bound to events, whoever owns it.
     for binding in management.get("bindings", vhost) or []:
         target = binding["destination"]
         if binding["source"] in EVENT_EXCHANGES and re.search(users.STANDALONE_REPLIES, target):

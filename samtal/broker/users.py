@@ -133,7 +133,7 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
             f"{name!r} can't be a user. Use small letters, digits and _, but none of "
             f"{', '.join(sorted(RESERVED_NAMES))}."
         )
-    # A default user cannot bind at all, but its topic permissions still record what was granted.
+    # An untrusted user cannot bind at all. It gets topic permissions only to record its grant.
     topics = []
     for source in SERVICES:
         keys = sorted(
@@ -142,7 +142,7 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
         if keys:
             topics.append(Topics(exchange_of(source), write=NOTHING, read=_names(*keys)))
     if not is_trusted:
-        return User(name, NOTHING, NOTHING, _names(name), topics)
+        return User(name, configure=NOTHING, write=NOTHING, read=_names(name), topics=topics)
     own = f"{owned_by(name)}|{STANDALONE_REPLIES}"
     read = "|".join([own, *(_names(topic.exchange) for topic in topics)])
     calls = Topics(
@@ -152,7 +152,8 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
         # Calls to the subscriber's own services, and replies to its calls.
         read=rf"^{name}[.:-]|^{REPLY_KEY}$",
     )
-    return User(name, own, own, read, [*topics, calls], owns_exchanges=True)
+    all_topics = [*topics, calls]
+    return User(name, configure=own, write=own, read=read, topics=all_topics, owns_exchanges=True)
 
 
 def names_in(pattern: str) -> list[str]:
@@ -195,8 +196,9 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
     # Each spare queue is fed by an exchange with the same name as the queue.
     exchanges += [SPARE_RPC_EXCHANGE, *map(spare_queue_of, SERVICES)]
+    users_section = {"users": created} if created else {}
     return {
-        **({"users": created} if created else {}),
+        **users_section,
         "vhosts": [{"name": vhost}],
         "permissions": [permissions(user, vhost) for user in users],
         "topic_permissions": [

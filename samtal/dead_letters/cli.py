@@ -81,9 +81,11 @@ def list_dead_letters(
     except click.ClickException as error:
         in_broker = {}
         errors.append(error)
+    # If errors are all that we got, the text "There are no dead letters" could be untrue.
+    has_only_errors = bool(errors) and not dead_letters and not in_broker
     if as_json:
         _print_json(dead_letters, limit, in_broker)
-    elif dead_letters or in_broker or not errors:
+    elif not has_only_errors:
         _print_text(dead_letters, limit, in_broker)
     for service_error in errors:
         service_error.show()
@@ -153,10 +155,11 @@ def discard(
     selections = _selections(ids, subscription, event_type, every)
     client = Client(config.load(), ["ops"])
     services = _services(subscription)
-    is_many = not ids or len(ids) > MAX_UNCONFIRMED_IDS
+    selects_by_filter = not ids
+    is_many = selects_by_filter or len(ids) > MAX_UNCONFIRMED_IDS
     if not yes and (is_many or sys.stdin.isatty()):
         selected = len(ids)
-        if not ids:
+        if selects_by_filter:
             for service in services:
                 selected += len(list(client.pages(service, "/dead-letters", type=event_type)))
         confirm_discard(format_count(selected))
@@ -179,9 +182,9 @@ def _selections(
     if selectors.count(True) > 1:
         raise click.UsageError("Use only one of IDs, --type and --all.")
     if ids:
-        texts = list(dict.fromkeys(map(str, ids)))
-        starts = range(0, len(texts), MAX_IDS_PER_REQUEST)
-        return [{"ids": texts[start : start + MAX_IDS_PER_REQUEST]} for start in starts]
+        distinct_ids = list(dict.fromkeys(map(str, ids)))
+        starts = range(0, len(distinct_ids), MAX_IDS_PER_REQUEST)
+        return [{"ids": distinct_ids[start : start + MAX_IDS_PER_REQUEST]} for start in starts]
     if event_type is not None:
         return [{"type": event_type}]
     if every or subscription:

@@ -1,8 +1,11 @@
 """The branches' activities, from planning to attendance, and the party's yearly conference.
 
 `generate` invents the calendar. `planning` then creates each activity eight weeks ahead, and
-`reports` records its attendance afterwards. A Count whose name has a dot, such as
-`planning.open_activity`, is not a counter, but a commitment that the activity fulfils.
+`reports` records its attendance afterwards.
+
+A Count predicts what the services will count, so that `check.py` can compare the two. For example,
+`Count("guests", day, branch.path, 3)` expects three more guests on that day, in the branch and in
+each unit above it. A name with a dot, such as `planning.open_activity`, is a fulfilled commitment.
 
 The "demo branch" is the one that visitors sign in to. `plan.started_on` is the day of the demo's
 first run, and `plan.day(14)` is two weeks after it.
@@ -26,7 +29,10 @@ from samtal.demo.story_events import Count, Request, StoryEvent
 
 
 class Template(NamedTuple):
-    """A kind of demo activity, and how many members and guests attend it in the demo branch."""
+    """A kind of demo activity, and how many members and guests attend it in the demo branch.
+
+    It is not one of the annual plan's templates. `_body` links an activity to those by its `kind`.
+    """
 
     kind: str
     title: str
@@ -82,6 +88,10 @@ SERIES_COUNT = 6
 PLANNED_AHEAD = timedelta(days=56)
 MAX_YEARS_OF_GROWTH = 2
 NEW_MEMBER_DAYS = 120
+CANVASS_EVERY = 3
+"""In a branch that knocks doors, the second of every three regular activities is a canvass."""
+LATE_SIGNUP_SHARE = 0.8
+"""The share of an activity's sign-ups that come evenly over the weeks after it was planned."""
 TO_REPORT = 2
 """How many of the demo branch's latest activities are left for visitors to report attendance."""
 
@@ -93,9 +103,7 @@ WISHES = ("come", "come", "join", "come")
 def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
     """Return each branch's number of activities. Most have none in the demo's first year."""
     reporting = [
-        reporting_branch
-        for reporting_branch in plan.branches
-        if year > plan.years[0] or reporting_branch.code in FEATURED
+        branch for branch in plan.branches if year > plan.years[0] or branch.code in FEATURED
     ]
     return {branch: usual_count(plan, branch, year) for branch in reporting}
 
@@ -104,7 +112,7 @@ def usual_count(plan: Plan, branch: Branch, year: int) -> int:
     """Return how many activities a branch holds in `year`, given its size and profile.
 
     The profile gives the number for 50 members, and four times the members hold twice as many.
-    Luck changes that by up to about half, and the profile's yearly growth is then added.
+    Luck, which is from 75 to 125, multiplies that by 0.56 to 1.56. Yearly growth is then added.
     """
     for_size = branch.profile.activities * sqrt(branch.size / 50)
     luck_factor = (plan.luck(branch.code, "activities", year) / 100) ** 2
@@ -118,8 +126,10 @@ def generate(plan: Plan) -> list[Activity]:
     activities: list[Activity] = []
     for year in years:
         activities += _regular_activities(plan, year)
-    # Only an activity that is over can be reported, so these end on the day before the first run.
-    for branch, day in plan.recent_days(plan.day(-1)).items():
+    # Some branches get an activity just before the first run. Its day is the day before that run
+    # at the latest, because only an activity that is over can be reported.
+    recent_day_by_branch = plan.recent_days(last=plan.day(-1))
+    for branch, day in recent_day_by_branch.items():
         _turn_nearest_into_coffee(activities, branch, day)
     activities += [_new_years_coffee(plan, year) for year in years]
     activities += _canvasses(plan)
@@ -132,7 +142,7 @@ def _regular_activities(plan: Plan, year: int) -> Iterator[Activity]:
     # `number` counts each branch's activities of the year, from 0.
     for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
         activity_id = plan.id("meeting", branch.code, year, number)
-        if branch.profile.knocks_doors and number % 3 == 1:
+        if branch.profile.knocks_doors and number % CANVASS_EVERY == 1:
             yield Activity(activity_id, branch, _next(SATURDAY, day), DOORS)
         else:
             yield Activity(activity_id, branch, _next(TUESDAY, day), _evening(branch, number))
@@ -141,8 +151,9 @@ def _regular_activities(plan: Plan, year: int) -> Iterator[Activity]:
 def _evening(branch: Branch, number: int) -> Template:
     """Return the next of EVENINGS in rotation. The demo branch begins with the second."""
     first = 1 if branch.is_demo else 0
-    # Two of three activities are evenings, so the activities 0, 2, 3, 5 are evenings 0, 1, 2, 3.
-    evening_number = number * 2 // 3
+    # Canvasses don't advance the rotation, so the activities 0, 2, 3, 5 are evenings 0, 1, 2, 3.
+    # A branch that knocks no doors has evenings as activities 1 and 4 too, which repeat 0 and 3.
+    evening_number = number * (CANVASS_EVERY - 1) // CANVASS_EVERY
     return EVENINGS[(first + evening_number) % len(EVENINGS)]
 
 
@@ -193,7 +204,8 @@ def _avoid_clashes(activities: list[Activity]) -> list[Activity]:
 
 def _activity_weight(day: date) -> float:
     """Return a day's relative number of activities, which is zero in July and over Christmas."""
-    return float(day.month != 7 and (1, 7) <= (day.month, day.day) <= (12, 12))
+    is_in_season = date(day.year, 1, 7) <= day <= date(day.year, 12, 12)
+    return 1.0 if is_in_season and day.month != 7 else 0.0
 
 
 def _next(weekday: int, day: date) -> date:
@@ -230,9 +242,10 @@ def _body(plan: Plan, activity: Activity) -> dict[str, object]:
 
 
 def _signups(plan: Plan, activity: Activity, members: list[Member], as_of: date) -> list[Request]:
-    """Return the members' sign-ups so far. An activity eight weeks ahead has a fifth of them."""
-    share_not_signed_up = 0.8 * (activity.day - as_of) / PLANNED_AHEAD
-    usual = activity.template.members * (1 - share_not_signed_up)
+    """Return the members' sign-ups so far: 20 % eight weeks ahead, 60 % four weeks ahead."""
+    time_left = activity.day - as_of
+    share_still_to_come = LATE_SIGNUP_SHARE * time_left / PLANNED_AHEAD
+    usual = activity.template.members * (1 - share_still_to_come)
     staying = [member for member in members if not member.left_on]
     path = f"/activities/{activity.id}/signups"
     return [
@@ -258,6 +271,8 @@ def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -
 
 def series(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Plan a weekly series that avoids the holidays. The first meeting has a waiting list."""
+    # Christmas Eve, Christmas Day and the two days of New Year fall on only two weekdays, so one
+    # of three weekdays is always free of holidays.
     first_days = (_next(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
     day = next(first_day for first_day in first_days if not _series_meets_holiday(first_day))
     activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
@@ -352,8 +367,8 @@ def _counts(activity: Activity, member_count: int, guest_count: int) -> list[Cou
     }
     if activity.template.kind == "union_meeting":
         changes["union.activity"] = 1
-    path = activity.branch.path
-    return [Count(name, activity.day, path, change) for name, change in changes.items()]
+    unit_path = activity.branch.path
+    return [Count(name, activity.day, unit_path, change) for name, change in changes.items()]
 
 
 def conferences(plan: Plan) -> Iterator[StoryEvent]:
@@ -377,6 +392,7 @@ def conferences(plan: Plan) -> Iterator[StoryEvent]:
             Request("campaign", "/activities", body),
             Request("campaign", f"/conferences/{conference_id}/attendance", attendance),
         ]
+        # The party holds the conference, and each unit that attends is counted too.
         counts = [Count(name, day, (ROOT,)) for name in ("local_activities", "planning.conference")]
         for name in ("conference_attendance", "planning.attend_conference"):
             counts += [Count(name, day, path) for path in paths]

@@ -35,7 +35,7 @@ OWN_SESSIONS = (
 
 
 class Obligation(NamedTuple):
-    """A kind of training that a new member must be offered. `offered_on` is None if nobody does."""
+    """Training that a new member must be offered. `offered_on` is None if no offer is made."""
 
     kind: str
     due_on: date
@@ -135,7 +135,7 @@ def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent
 
 
 def _first_elected_roles(plan: Plan, roles: list[HeldRole]) -> list[HeldRole]:
-    """Return each member's earliest elected role, in whose unit alone the member counts."""
+    """Return each member's earliest elected role. The member counts only in that role's unit."""
     latest_first = sorted(roles, key=lambda role: (role.started_on, role.id_in(plan)), reverse=True)
     earliest_by_member = {}
     for held_role in latest_first:
@@ -205,6 +205,7 @@ def _completions_by_new_members(plan: Plan, members: list[Member]) -> Iterator[S
         for kind, due_on, offered_on in _obligations(plan, member):
             if offered_on is None or rng.random() >= share:
                 continue
+            # Member education waits for a course session, whereas the introduction is self-study.
             day = _next_session(offered_on) if kind == EDUCATION else offered_on + timedelta(days=4)
             if member.is_member_on(day):
                 yield _completion(plan, member, kind, offered_on, day)
@@ -224,9 +225,9 @@ def _recent_completions(plan: Plan, members: list[Member]) -> Iterator[StoryEven
 
 
 def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> StoryEvent:
-    """Return a completion, which counts for the unit that held the course session.
+    """Return a completion, which counts for the party, because the party held the course session.
 
-    That is the party. The self-study introduction has no such unit, and counts for the member's.
+    Nobody holds the self-study introduction, so that counts for the member's own unit.
     """
     body = {"id": plan.id("completion", member.id, kind, day), "completed_on": day}
     item = BatchItem("training", "/completions/batch", body | _seat(plan, member, kind, offered_on))

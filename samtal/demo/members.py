@@ -150,8 +150,10 @@ def yearly_new_members(plan: Plan, year: int) -> dict[Branch, int]:
 
 def _joining_weight(day: date) -> float:
     """Return a day's relative number of new members: high at New Year and around an election."""
-    is_campaign = is_election_year(day.year) and -14 <= (election_day(day.year) - day).days <= 60
-    return 1.6 if is_campaign or (day.month, day.day) < (1, 15) else 1.0
+    days_to_election = (election_day(day.year) - day).days
+    is_campaign = is_election_year(day.year) and -14 <= days_to_election <= 60
+    is_new_year = day < date(day.year, 1, 15)
+    return 1.6 if is_campaign or is_new_year else 1.0
 
 
 def _draw_member(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date) -> Member:
@@ -170,7 +172,8 @@ def _draw_member(plan: Plan, rng: Random, number: int, branch: Branch, joined_on
         paid_until = min(paid_until, date(last_paid_year, 12, 31))
     member_id = plan.id("member", number)
     member = Member(member_id, person, branch, path, joined_on, source, paid_until, left_on, reason)
-    if source in ("conversation", "activity") and rng.random() < (0.7 if branch.is_demo else 0.1):
+    share_who_were_prospects = 0.7 if branch.is_demo else 0.1
+    if source in ("conversation", "activity") and rng.random() < share_who_were_prospects:
         member.prospect_id = plan.id("prospect", number)
     return member
 
@@ -219,7 +222,8 @@ def _give_email_addresses(plan: Plan, members: list[Member]) -> None:
     """Give an address to most members, and to all whom a visitor to the demo could sign in as."""
     for number, member in enumerate(members):
         is_established_in_demo = member.branch.is_demo and member.joined_on < plan.day(-180)
-        if member.is_active or is_established_in_demo or number % WITHOUT_EMAIL_EVERY != 0:
+        can_be_signed_in_as = member.is_active or is_established_in_demo
+        if can_be_signed_in_as or number % WITHOUT_EMAIL_EVERY != 0:
             member.person["email"] = people.address_of(member.person["name"], number)
 
 
@@ -293,8 +297,8 @@ def welcome_calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
             continue
         delay_days = rng.choice((1, 1, 2, 2, 3, 3, 4, 5, 6, 10))
         day = member.joined_on + timedelta(days=delay_days)
-        # A call counts for the day of joining. A late call changes no counter, because `check.py`
-        # stops counting a member as waiting when the deadline passes.
+        # The counters change for the day of joining, not for the day of the call. A late call
+        # changes none, because `check.py` stops counting a member as waiting at the deadline.
         counts = []
         if delay_days <= WELCOME_DAYS:
             counts.append(Count("welcome_call.on_time", member.joined_on, member.path))
@@ -348,10 +352,11 @@ def _prospect(plan: Plan, person: Person, path: Path, day: date, answer: str | N
     body = {key: person.get(key) for key in ("id", "source", "name", "phone", "interests")}
     body |= {"unit": path[0], "birth_year": {"year": person["birth_date"].year, **consent}}
     steps = [Request("membership", "/prospects", body | consent)]
-    counts = ["prospects"]
-    if answer is not None:
+    counter_names = ["prospects"]
+    was_asked_to_join = answer is not None
+    if was_asked_to_join:
         ask = {"id": plan.id("ask", person["id"]), "by": plan.id("volunteer"), "answer": answer}
         url = f"/prospects/{person['id']}/asks"
         steps.append(Request("membership", url, {**ask, "asked_on": day}))
-        counts.append("prospects_asked")
-    return StoryEvent(day, steps, [Count(name, day, path) for name in counts])
+        counter_names.append("prospects_asked")
+    return StoryEvent(day, steps, [Count(name, day, path) for name in counter_names])

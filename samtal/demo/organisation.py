@@ -156,7 +156,8 @@ def _first_activity_targets(plan: Plan) -> Iterator[StoryEvent]:
             for unit in branch.path:
                 held_year_before[unit] += held
         for unit, held in held_year_before.items():
-            steps = [_target("local_activities", year, unit, held + 1 if held else 0)]
+            target = held + 1 if held else 0
+            steps = [_target("local_activities", year, unit, target)]
             if year == second_year:
                 # A target that was set carries over to later years. None restores the default.
                 change = {"key": "local_activities", "target": None}
@@ -176,18 +177,16 @@ def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
         for key, target in party_targets(plan, year).items():
             if key == "members_total" and year < plan.started_on.year:
                 continue
-            parts = apportion(target, sizes)
-            shares = {
-                district: {branch.code: parts[branch.code] for branch in branches}
+            branch_targets = apportion(target, sizes)
+            parts_by_district = {
+                district: {branch.code: branch_targets[branch.code] for branch in branches}
                 for district, branches in plan.districts.items()
             }
-            sums = {
-                district: sum(branch_shares.values()) for district, branch_shares in shares.items()
+            district_targets = {
+                district: sum(parts.values()) for district, parts in parts_by_district.items()
             }
-            steps = [
-                _parts(key, year, unit, unit_shares)
-                for unit, unit_shares in {ROOT: sums, **shares}.items()
-            ]
+            parts_by_unit = {ROOT: district_targets, **parts_by_district}
+            steps = [_parts(key, year, unit, parts) for unit, parts in parts_by_unit.items()]
             yield StoryEvent(day, steps)
 
 
@@ -208,18 +207,22 @@ def commitments(plan: Plan) -> Iterator[StoryEvent]:
         *(("district", (district, ROOT), 0.2) for district in plan.districts),
         *(("branch", branch.path, 0.7) for branch in plan.featured),
     ]
-    for unit_kind, path, share in reporting:
-        for kind in CATALOGUE.values():
-            is_detected_automatically = kind.fact is not None
-            if is_detected_automatically or unit_kind not in kind.levels:
+    for level, path, usual_share in reporting:
+        unit = path[0]
+        # The demo branch and the units above it tick off more than the others.
+        share = 0.85 if unit in plan.demo.path else usual_share
+        for commitment in CATALOGUE.values():
+            is_detected_automatically = commitment.fact is not None
+            if is_detected_automatically or level not in commitment.levels:
                 continue
-            for year in plan.years if kind.yearly else plan.years[:1]:
-                rng = plan.random(path[0], kind.key, year)
+            years = plan.years if commitment.yearly else plan.years[:1]
+            for year in years:
+                rng = plan.random(unit, commitment.key, year)
                 day = date(year, 1, 10) + timedelta(days=rng.randrange(300))
-                if rng.random() < (0.85 if path[0] in plan.demo.path else share):
-                    url = f"/units/{path[0]}/commitments/{kind.key}"
+                if rng.random() < share:
+                    url = f"/units/{unit}/commitments/{commitment.key}"
                     request = Request("membership", url, {"fulfilled_on": day})
-                    yield StoryEvent(day, [request], [Count(kind.key, day, path)])
+                    yield StoryEvent(day, [request], [Count(commitment.key, day, path)])
 
 
 def agreements(plan: Plan) -> Iterator[StoryEvent]:

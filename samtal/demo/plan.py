@@ -95,7 +95,7 @@ class Plan:
         return self.day(offset)
 
     def luck(self, code: str, *about: object) -> int:
-        """Return a percentage around 100, so that similar branches get different figures."""
+        """Return a percentage from 75 to 125, so that similar branches get different figures."""
         return 100 if code == DEMO_BRANCH else self.random("luck", code, *about).randint(75, 125)
 
     def scaled(self, figure: int) -> int:
@@ -152,7 +152,7 @@ class Plan:
     def welcomes_from(self, branch: Branch) -> date:
         """Return the day from which a branch has an officer who calls new members."""
         if not branch.profile.welcomes:
-            return date.max
+            return date.max  # Never.
         return self.first_day if branch.code in FEATURED else self.day(-365)
 
     @cached_property
@@ -167,13 +167,15 @@ class Plan:
 
         The days are `last` and the four days before it, but never in the year before `last`.
         """
-        busy: dict[str, Branch] = {}
+        first_by_district: dict[str, Branch] = {}
         for branch in self.branches[1:]:
             if branch.profile.welcomes and branch.profile.knocks_doors:
-                busy.setdefault(branch.district, branch)
+                first_by_district.setdefault(branch.district, branch)
+        busy_branches = list(first_by_district.values())[:BUSY_DISTRICTS]
+        new_year = date(last.year, 1, 1)
         return {
-            branch: max(last - timedelta(days=number % RECENT_DAYS), date(last.year, 1, 1))
-            for number, branch in enumerate(list(busy.values())[:BUSY_DISTRICTS])
+            branch: max(last - timedelta(days=number % RECENT_DAYS), new_year)
+            for number, branch in enumerate(busy_branches)
         }
 
     def busy_days(self, year: int) -> dict[Branch, date]:
@@ -220,7 +222,8 @@ class Plan:
             dates.setdefault(branch, []).append(day)
         for branch, day in self.busy_days(year).items():
             if branch in dates:
-                dates[branch][_index_of_nearest(dates[branch], day)] = day
+                nearest = _index_of_nearest(dates[branch], day)
+                dates[branch][nearest] = day
         for branch, number in queue:
             yield dates[branch][number], branch, number
 
@@ -273,4 +276,5 @@ def _branches_by_priority() -> list[Unit]:
     largest: dict[str | None, str] = {}
     for unit in branches:
         largest.setdefault(unit.parent, unit.code)
-    return [by_code[code] for code in dict.fromkeys([*FEATURED, *largest.values(), *by_code])]
+    codes_without_repeats = dict.fromkeys([*FEATURED, *largest.values(), *by_code])
+    return [by_code[code] for code in codes_without_repeats]

@@ -30,9 +30,8 @@ Binding = tuple[str, str]
 
 def findings(settings: Config) -> Iterator[Finding]:
     if settings.broker_api is None:
-        yield Finding(
-            True, "bindings", "not checked. Set SAMTAL_BROKER_API to RabbitMQ's management API"
-        )
+        text = "not checked. Set SAMTAL_BROKER_API to RabbitMQ's management API"
+        yield Finding(ok=True, name="bindings", text=text)
         return
     management = ManagementApi(settings)
     for service in SERVICES:
@@ -80,7 +79,8 @@ def check_users(management: ManagementApi, client: Client) -> str:
         for connection in connections
         if not connection["suspended_at"]
     }
-    names = [name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, Grant()))]
+    no_access = Grant()
+    names = [name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, no_access))]
     if names:
         commands = "; ".join(f"samtal subscriber remove {name}" for name in names)
         raise click.ClickException(
@@ -99,7 +99,7 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
         outdated = [user["name"] for user in find_outdated(settings, management)]
         broker_users = set(rabbitmq_subscribers.load_grants(management))
     except click.ClickException as error:
-        yield Finding(False, "subscribers", error.message)
+        yield Finding(ok=False, name="subscribers", text=error.message)
         return
     # If the access service does not answer, other checks report that.
     with suppress(click.ClickException):
@@ -111,7 +111,7 @@ def subscriber_findings(settings: Config) -> Iterator[Finding]:
             f"rotation locks them out. To get new ones, run: samtal subscriber add {name} (with "
             "--trusted if it is trusted)"
         )
-        yield Finding(True, f"subscriber {name}", text, remark="note")
+        yield Finding(ok=True, name=f"subscriber {name}", text=text, remark="note")
     yield from map(_queue_finding, queues)
 
 
@@ -123,7 +123,7 @@ def _queue_finding(queue: SubscriberQueue) -> Finding:
         text += ". The queue drops its oldest events. Restart the subscriber to read the feed"
     elif not is_below_half:
         text += ". Check that the subscriber is running"
-    return Finding(is_below_half, f"subscriber {queue.name}", text, summary=summary)
+    return Finding(ok=is_below_half, name=f"subscriber {queue.name}", text=text, summary=summary)
 
 
 def find_cut_off(
@@ -147,18 +147,22 @@ def find_cut_off(
             ". Then restart the system with the printed settings, and have it read what it missed "
             "from the feeds"
         )
-        yield Finding(False, f"subscriber {name}", text, summary=f"has lost its {lost}")
+        yield Finding(
+            ok=False, name=f"subscriber {name}", text=text, summary=f"has lost its {lost}"
+        )
 
 
 def _has_lost_bindings(connection: Json, queues: Sequence[SubscriberQueue]) -> bool:
     # Bindings name version 1 of an event without a suffix, and later versions with theirs.
     granted = {event.removesuffix(".v1") for event in connection["events"]}
     bound = {event for queue in queues for event in queue.events}
-    if TRUSTED_SCOPE in connection["scopes"]:
-        # It chooses which events to bind, and may need no queue. Only queues of which none is bound
-        # are a sign of loss.
-        return bool(granted and queues) and not bound
-    return not granted.issubset(bound)
+    if TRUSTED_SCOPE not in connection["scopes"]:
+        return not granted.issubset(bound)
+    # A trusted subscriber may bind only some of its events, or have no queue at all. So we report
+    # a loss only if it has queues, and no event is bound to any of them.
+    if not granted or not queues:
+        return False
+    return not bound
 
 
 def _check_bindings(management: ManagementApi, service: str) -> str:

@@ -88,11 +88,12 @@ class Arguments:
         self.rows = _find_rows(method.__name__, hints, route.path_variables)
         self.locks_tree = LOCKED in get_args(hints.get("tree"))
         self.takes_session = "session" in self.parameter_names
-        self.checks_unit = route.scope is not None and "unit" not in route.handler_authorises
+        needs_token = route.scope is not None
+        self.checks_unit = needs_token and "unit" not in route.handler_authorises
         # These two checks run at import, so a route that is declared wrongly stops the service.
         self._check_session()
         # The scope `ops` needs a party-wide token, which may access every row.
-        if route.scope not in (None, "ops"):
+        if needs_token and route.scope != "ops":
             self._check_ids()
 
     def _check_session(self) -> None:
@@ -146,7 +147,8 @@ class Arguments:
 
     def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
         """Describe the request for the change log, unless the route is not logged there."""
-        if self.route.change_log_retention is None:
+        is_logged = self.route.change_log_retention is not None
+        if not is_logged:
             return None
         units = self._units_to_check(request)
         name = self.method.__name__
@@ -205,7 +207,11 @@ def _find_rows(
     """
     rows = {}
     for name, hint in hints.items():
-        model, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
+        if get_origin(hint) is Annotated:
+            model, *marks = get_args(hint)
+        else:
+            model = hint
+            marks = []
         is_row = name != "return" and isinstance(model, type) and issubclass(model, Base)
         if not is_row:
             continue

@@ -10,12 +10,13 @@ from marshmallow import ValidationError
 
 from infra.core.errors import Forbidden, Invalid, Problem, TooLarge, invalid
 from infra.formats import json
-from infra.observability.refusals import describe_refusal
+from infra.observability import refusals
 from infra.security import context
 from infra.security.caller import Caller
 from infra.security.scopes import STABLE_ONLY
 from infra.validation.fields import SubtreeFilter
-from infra.validation.schema import load, schema_of
+from infra.validation.schema import load as load_dataclass
+from infra.validation.schema import schema_of
 
 SMALL_BODY = 64_000
 """The size limit in bytes for a request body about a single object."""
@@ -111,17 +112,18 @@ class Route:
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
-        # Only routes with a scope are authorised. No token has the scope "", so any other fails.
+        # This is called only for routes with a scope. Without one, "" would refuse every token.
         caller.require(self.scope or "")
         if STABLE_ONLY in caller.scopes and not self.in_stable_api:
             raise Forbidden("The operation is internal. A connection can call those at /docs.")
 
     def check_headers(self, names: Container[str]) -> None:
         """Raise Invalid if a write has an unsupported header. `names` are in lower case."""
-        if self.method == "GET" or (self.method == "POST" and not self.writes):
+        only_reads = self.method == "GET" or (self.method == "POST" and not self.writes)
+        if only_reads:
             return
         for name, remedy in UNSUPPORTED_HEADERS.items():
-            # Some versions of Firefox add a key to a page's requests without being asked.
+            # Some versions of Firefox add an Idempotency-Key unasked, so browsers may send it.
             is_from_browser = name == "Idempotency-Key" and "origin" in names
             if name.lower() in names and not is_from_browser:
                 raise invalid(name, f"{name} is not supported, so leave it out. {remedy}")
@@ -135,20 +137,20 @@ class Route:
         """
         loaded: dict[str, Any] = {}
         if self.query is not None:
-            # A `SubtreeFilter` filter that the query leaves out defaults to the token's unit.
+            # A `SubtreeFilter` that the query leaves out defaults to the token's unit.
             if caller and isinstance(schema_of(self.query).fields.get("unit"), SubtreeFilter):
                 query = {"unit": caller.unit, **query}
-            loaded["query"] = load(self.query, query)
+            loaded["query"] = load_dataclass(self.query, query)
         if self.headers is not None:
             loaded["headers"] = _load_headers(self.headers, headers)
         if self.body is not None:
-            loaded["body"] = load(self.body, body, ignore_unknown=self.ignores_unknown)
+            loaded["body"] = load_dataclass(self.body, body, ignore_unknown=self.ignores_unknown)
         return loaded
 
     def describe_refusal(self, problem: Problem) -> dict[str, Any]:
         """Return the log fields that say why a request to this route was refused."""
         names = [*self.path_variables, *UNSUPPORTED_HEADERS]
-        return describe_refusal(problem, (self.query, self.headers, self.body), names)
+        return refusals.describe_refusal(problem, (self.query, self.headers, self.body), names)
 
 
 def _load_headers(cls: type[Any], headers: Mapping[str, str]) -> Any:

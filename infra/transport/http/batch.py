@@ -156,7 +156,8 @@ def _store_with_wait(
         for index, item in parsed_items.items()
         if _may_be_due_to_late_event(part.problems.get(index))
     }
-    if _wait_for_events([part.problems[index] for index in maybe_late], wait):
+    has_waited = _wait_for_events([part.problems[index] for index in maybe_late], wait)
+    if has_waited:
         retry = LoadedItems(part.items, valid=dict(maybe_late), problems={})
         outcomes |= _store_once(retry, store)
         for index in maybe_late:
@@ -218,7 +219,8 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
 
 def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
     """Log one line for each error code, with the names of all the fields that were wrong."""
-    for code, count in Counter(problem.code for problem in problems).items():
+    counts_by_code = Counter(problem.code for problem in problems)
+    for code, count in counts_by_code.items():
         alike = [problem for problem in problems if problem.code == code]
         merged = Problem(errors={name: [] for problem in alike for name in problem.errors})
         merged.code = code

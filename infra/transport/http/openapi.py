@@ -132,9 +132,8 @@ def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
         operation = _operation(route, method, schemas)
         if stable:
             add_example(operation, method)
-        spec.path(
-            PATH_VARIABLE.sub(r"{\2}", route.url), operations={route.method.lower(): operation}
-        )
+        path = PATH_VARIABLE.sub(r"{\g<name>}", route.url)  # `<uuid:id>` becomes `{id}`.
+        spec.path(path, operations={route.method.lower(): operation})
     return spec.to_dict()
 
 
@@ -181,6 +180,7 @@ def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
 
 
 def _tag(route: Route) -> str:
+    """Return the URL's first word, such as `events` for both `/events` and `/events.jsonl`."""
     return route.url.split("/")[1].partition(".")[0]
 
 
@@ -191,10 +191,12 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         if route.scope in INCLUDED_SCOPES.get(wider, ()):
             access += f" The scope `{wider}` includes it."
     if route.in_stable_api and route.many:
-        # If a list were sorted by name, a renamed row could move to a page that was already read.
+        # Other systems page by id or code, because in a list by name, a renamed row could move to a
+        # page that they have already read.
         access += " A connection gets the rows by id or code if their usual order could change."
     if route.takes_link_token:
         access += " A `token` in the query replaces the access token."
+    success_statuses = ("201", "200") if route.creates else ("200",)
     done = {"description": "Done", "content": _content(route, schemas)}
     problem = {"application/problem+json": {"schema": "Problem"}}
     operation: dict[str, Any] = {
@@ -208,7 +210,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
             *schemas.parameters(route.headers, "header"),
         ],
         "responses": {
-            **dict.fromkeys(("201", "200") if route.creates else ("200",), done),
+            **dict.fromkeys(success_statuses, done),
             "4XX": {"description": "Refused", "content": problem},
             "503": {**UNAVAILABLE, "content": problem},
         },

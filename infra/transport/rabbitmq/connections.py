@@ -44,9 +44,9 @@ def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
 class Nodes:
     """The nodes of a broker: one URI, or several separated by semicolons.
 
-    A node can accept a connection and then hang. The owner therefore waits for its first real
-    answer for only `answer_timeout` seconds. It calls `note_answer` if the answer comes, and
-    otherwise connects again, which leads to the next node.
+    A node can accept a connection and then hang. The caller therefore waits for the node's first
+    real answer for only `answer_timeout` seconds. If the answer comes, the caller reports that with
+    `note_answer`. Otherwise it connects again, and then gets the next node.
     """
 
     def __init__(self, uri: str) -> None:
@@ -57,6 +57,7 @@ class Nodes:
 
     def connect(self, heartbeat: int = 0) -> amqp.Connection:
         """Open a connection for kombu to the first node that responds."""
+        # The inner `connect` is the module's function, which connects to a single node.
         return self.connect_with(lambda uri, seconds: connect(uri, heartbeat, seconds))
 
     def connect_with(self, open_connection: Callable[[str, float], Opened]) -> Opened:
@@ -106,7 +107,7 @@ class Nodes:
 
     @property
     def awaits_first_answer(self) -> bool:
-        """Whether the owner has connected, but has not yet seen that the node works."""
+        """Whether the caller has connected, but has not yet seen that the node works."""
         return self._connects_since_answer > 0
 
     def note_answer(self) -> None:

@@ -65,7 +65,7 @@ MAX_CONCURRENT_REPLIES = 2
 """How many replies are published at once. Each needs a connection to the broker of its own."""
 
 REBIND_INTERVAL_SECONDS = 8.0
-"""How often the queue's binding is renewed. A silent or isolated node fails to confirm that."""
+"""How often the queue's binding is renewed. A failed renewal reveals a hung or isolated node."""
 
 
 class RpcServer(SharedExtension):
@@ -84,7 +84,7 @@ class RpcServer(SharedExtension):
 
     def start(self) -> None:
         uri = self.resources.settings.amqp_uri
-        if uri is None:
+        if uri is None:  # Embedded mode has no broker.
             embedded_servers[self.container.service_name] = self
         else:
             self._nodes = Nodes(uri)
@@ -106,7 +106,7 @@ class RpcServer(SharedExtension):
     def answer(self, method: str | None, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run a call, and return the reply in nameko's format. Errors are part of the reply.
 
-        A `method` of None is answered like an unknown method.
+        `method` is None if `_permitted_method` has refused the call. It then counts as unknown.
         """
         context.begin(context.Context(service=self.container.service_name))
         try:
@@ -116,7 +116,7 @@ class RpcServer(SharedExtension):
             result = self.methods[method].handle_call(payload, headers)
         except Exception as error:
             return json.dumps({"result": None, "error": _serialise(error)})
-        return b'{"error":null,"result":%s}' % result
+        return b'{"error":null,"result":%s}' % result  # `result` is JSON already.
 
     def _run(self) -> None:
         while not self._stopping:

@@ -39,7 +39,7 @@ from services.membership.organisation.units import (
 from services.membership.roles.models import HeldRole
 
 UNIT_FIELDS = ("name", "parent", "population")
-START_AGAIN = "or start an empty installation, with another SAMTAL_HOME or new databases."
+START_AGAIN_ADVICE = "or start an empty installation, with another SAMTAL_HOME or new databases."
 
 
 class AppliedProgramme(Base):
@@ -93,6 +93,7 @@ def apply_programme(session: Session, programme: Programme, *, adds_branches: bo
     applied.units = {unit.code: asdict(unit) for unit in programme.units}
     applied.roles = {key: sorted(programme.responsibilities_of(key)) for key in programme.roles}
     applied.country = asdict(programme.country)
+    # A commitment with a `fact` is fulfilled automatically, so a new rule needs a new check.
     rules = {
         key: [commitment.fact, commitment.yearly, commitment.levels]
         for key, commitment in programme.commitments.items()
@@ -112,7 +113,7 @@ def find_faults(session: Session, programme: Programme) -> list[Fault]:
     if root != programme.root.code:
         message = (
             f'The data belongs to the party "{root}". Set SAMTAL_PROGRAMME to its programme, '
-            f"use that code, {START_AGAIN}"
+            f"use that code, {START_AGAIN_ADVICE}"
         )
         return [Fault(f"{programme.root.code}.code", message, UNITS_FILE)]
     return [
@@ -132,7 +133,8 @@ def _compare(tree: Tree, applied: AppliedProgramme, rows: Sequence[ListedUnit]) 
     """Compare each row of `units.csv` with the row that was last applied, and the stored unit."""
     changes = UnitChanges()
     open_codes = {node.code for node in tree if node.open}
-    for row in sorted(rows, key=lambda row: (KINDS.index(row.kind), row.code)):
+    parents_first = sorted(rows, key=lambda row: (KINDS.index(row.kind), row.code))
+    for row in parents_first:
         stored = tree.get(row.code)
         last_row = applied.units.get(row.code)
         if row.merged_into is not None:
@@ -260,6 +262,7 @@ def _country_faults(
 ) -> Iterator[Fault]:
     """Yield an error for each changed country setting (such as time zone) that members rely on."""
     members = select(Member.id).limit(1)
+    # For each setting, a query that finds a member whose record relies on it.
     dependants = {
         "code": members,
         "time_zone": members,
@@ -267,6 +270,7 @@ def _country_faults(
     }
     for key, query in dependants.items():
         before = applied.country.get(key)
-        if before not in (None, getattr(programme.country, key)) and session.scalar(query):
-            message = f'The register was written with "{before}". Keep that, {START_AGAIN}'
+        is_changed = before is not None and before != getattr(programme.country, key)
+        if is_changed and session.scalar(query):
+            message = f'The register was written with "{before}". Keep that, {START_AGAIN_ADVICE}'
             yield Fault(f"country.{key}", message)

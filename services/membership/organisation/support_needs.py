@@ -121,12 +121,12 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
     vacancies = vacancies_of_units(session, [node.code for node in described])
     facts = _read_facts(session, tree, unit, today)
     own_need, *child_needs = [
-        _need(tree, node, facts, vacancies.get(node.code, []), today) for node in described
+        _score_unit(tree, node, facts, vacancies.get(node.code, []), today) for node in described
     ]
     return UnitNeedResponse(**vars(own_need), children=sorted(child_needs, key=_neediest_first))
 
 
-def _need(
+def _score_unit(
     tree: Tree, node: Node, facts: Mapping[str, UnitFacts], vacancies: list[str], today: date
 ) -> NeedResponse:
     """Score one unit. Its members, activity and agreements include those of the units below it."""
@@ -188,7 +188,8 @@ def _read_facts(session: Session, tree: Tree, top: str, today: date) -> dict[str
         if last_joined_on:
             facts[unit].active_days.append(last_joined_on)
 
-    for unit, has_chair, is_established, *days in _read_chairs_and_work(session, units, today):
+    chairs_and_work = _read_chairs_and_work(session, units, today)
+    for unit, has_chair, is_established, *days in chairs_and_work:
         facts[unit].has_chair = has_chair
         facts[unit].is_established = is_established
         facts[unit].active_days += [day for day in days if day]

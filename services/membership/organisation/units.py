@@ -149,7 +149,8 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> Created
     known = session.get(Unit, request.code)
     if known is not None:
         is_same = all(getattr(known, name) == getattr(request, name) for name in UNIT_FIELDS)
-        if not (is_same and known.open and request.on in (None, known.valid_from)):
+        is_replay = is_same and known.open and request.on in (None, known.valid_from)
+        if not is_replay:
             raise Conflict("unit_code_in_use", "Another unit has this code. Choose another.")
         return Created(known, is_new=False)
     if request.kind == "party":
@@ -217,7 +218,8 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
 def get_unit(session: Session, code: str) -> Unit:
     """Return the unit with this code. Raises NotFound if there is none."""
     # Skip the query for malformed codes, because PostgreSQL rejects NUL characters.
-    unit = session.get(Unit, code) if code.replace("-", "").isalnum() else None
+    is_well_formed = code.replace("-", "").isalnum()
+    unit = session.get(Unit, code) if is_well_formed else None
     if unit is None:
         raise NotFound("There is no such unit.")
     return unit
@@ -239,13 +241,13 @@ def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
 def _check_closable(session: Session, tree: Tree, unit: Unit) -> None:
     if unit.parent is None:
         raise Conflict("party_not_closable", "The party cannot be closed.")
-    units = sum(tree.check_known(child).open for child in tree.children(unit.code))
+    open_children = sum(tree.check_known(child).open for child in tree.children(unit.code))
     query = select(func.count()).where(Member.unit == unit.code, Member.status == "member")
     members = session.scalar(query) or 0
-    if members or units:
+    if members or open_children:
         conflict = Conflict(
             "unit_not_empty",
-            f"Only an empty unit can close: {members} members, {units} open units. "
+            f"Only an empty unit can close: {members} members, {open_children} open units. "
             "Transfer the members, and move or close the units below.",
         )
         conflict.more["members"] = members
@@ -267,7 +269,10 @@ def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day:
 
 
 def update_unit(session: Session, unit: Unit, day: date, **values: object) -> None:
-    """Store and publish a new version. Closing deletes the contact address. Lock the tree first."""
+    """Store and publish a new version of the unit. The unit tree must be locked.
+
+    Closing a unit also deletes its contact address.
+    """
     for name, value in values.items():
         setattr(unit, name, value)
     unit.version = next_version(session, unit.version)  # One higher, or more after a failover.
@@ -329,6 +334,7 @@ def places_for_move(history: Sequence[Place], on: date, parent: str) -> list[Pla
         # The next recorded move goes to the same parent, so this earlier move replaces it.
         later_moves = later_moves[1:]
     versions = [Place(on, parent), *later_moves]
-    if history[-1].parent == parent:
+    would_be_ignored = history[-1].parent == parent  # By rule 2.
+    if would_be_ignored:
         return [Place(on, parent_on_day), *versions]
     return versions

@@ -1,3 +1,9 @@
+"""The routes of the member panel, an anonymous survey. Each round of the survey is a wave.
+
+Head office plans a wave and invites a random sample, whom the mail service sends their links. The
+answers are published when the wave is closed, by head office or by the job `close_waves`.
+"""
+
 from typing import Annotated
 
 from sqlalchemy.orm import Session
@@ -24,12 +30,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.panel import schemas, use_cases
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
-from services.membership.panel.use_cases import (
-    close_finished_wave,
-    list_waves,
-    question_of,
-    waves_with_counts,
-)
 
 
 def check_party_wide(caller: Caller, tree: Tree, _: Wave) -> None:
@@ -54,8 +54,8 @@ class PanelEntrypoints(EntrypointsBase):
     def list_waves(self, session: Session, query: Paging) -> Page[schemas.WaveResponse]:
         """List the survey waves, latest opening date first."""
         self.authorise_unit(session, ROOT)
-        waves = list_waves(session, query)
-        return Page(waves_with_counts(session, waves.items), waves.next)
+        waves = use_cases.list_waves(session, query)
+        return Page(use_cases.waves_with_counts(session, waves.items), waves.next)
 
     @http("GET", "/panel/waves/<uuid:wave_id>", "membership:read")
     def get_wave(self, session: Session, wave: PartyWave) -> schemas.WaveResponse:
@@ -105,7 +105,7 @@ class PanelEntrypoints(EntrypointsBase):
         """Return the details of a survey round that the mail service needs for invitations."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return question_of(get_row(session, Wave, body.id))
+            return use_cases.question_of(get_row(session, Wave, body.id))
 
     @internal_rpc(CREATE_ANSWER_LINKS["membership"], "membership:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
@@ -118,8 +118,8 @@ class PanelEntrypoints(EntrypointsBase):
     @timer(interval=60, eager=True)
     def close_waves(self) -> bool:
         with self.database.transaction() as session:
-            return close_finished_wave(session, clock.today())
+            return use_cases.close_finished_wave(session, clock.today())
 
 
 def _with_counts(session: Session, wave: Wave) -> schemas.WaveResponse:
-    return waves_with_counts(session, [wave])[0]
+    return use_cases.waves_with_counts(session, [wave])[0]

@@ -74,35 +74,37 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.support import delete_expired_notes
-from services.membership.privacy import expiry, history, log_expiry
+from services.membership.privacy import (
+    audit,
+    erasure,
+    expiry,
+    export,
+    history,
+    large_reads,
+    log_expiry,
+    references,
+)
 from services.membership.privacy.audit import (
     AuditResponse,
     GatheredAuditPage,
     describe_changes,
-    list_audit,
     name_changed_members,
 )
 from services.membership.privacy.erasure import (
     ErasedProspectResponse,
     EraseRequest,
     ErasureResponse,
-    erase_member,
-    erase_prospect,
 )
 from services.membership.privacy.export import (
     ExportResponse,
     ProspectExportResponse,
     all_ids_of,
     check_exportable,
-    export_member,
-    export_prospect,
     unit_names,
 )
 from services.membership.privacy.history import HistoryResponse
-from services.membership.privacy.large_reads import check_readings
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
-from services.membership.privacy.references import anonymise_expired_calls
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.register.merges import has_voidable_merge
@@ -112,7 +114,10 @@ OWN_EXPORT = "Eget registerutdrag"
 
 
 def _own_ids(session: Session) -> list[UUID]:
-    """Return the caller's ids. While a merge can be undone, a duplicate may be somebody else."""
+    """Return the ids of the caller and of the duplicates that were merged into them.
+
+    While a merge can be undone, its duplicate may be somebody else, so only the own id is returned.
+    """
     own_id = get_own_member(session).id
     return [own_id] if has_voidable_merge(session, own_id) else merged_ids_of(session, own_id)
 
@@ -145,7 +150,8 @@ class PrivacyEntrypoints(EntrypointsBase):
             check_exportable(self.caller, self.unit_tree(session), member)
             self._log_access(session, member.id, headers.purpose, "export")
             record(session, "member_exported", member.unit, [member.id])
-            return self._combine_exports(session, export_member(session, vault, member.id), others)
+            own = export.export_member(session, vault, member.id)
+            return self._combine_exports(session, own, others)
 
     @http("GET", "/me/export", "me", response=ExportResponse)
     def export_me(self, vault: Vault) -> Mapping[str, object]:
@@ -159,13 +165,14 @@ class PrivacyEntrypoints(EntrypointsBase):
             member_id = get_own_member(session).id
             count_own_action(session, "export", member_id)
             ids = all_ids_of(session, member_id)
-            is_own = not has_voidable_merge(session, member_id)
-        others = self._export_from_others(PersonRequest(ids=ids, is_own=is_own))
+            shows_confidential = not has_voidable_merge(session, member_id)
+        others = self._export_from_others(PersonRequest(ids=ids, is_own=shows_confidential))
         with self.database.transaction() as session:
             self._log_access(session, member_id, OWN_EXPORT, "export")
             # The member may have been merged while the other services answered.
-            is_own = is_own and not has_voidable_merge(session, member_id)
-            own = export_member(session, vault, member_id, is_own=is_own)
+            if shows_confidential and has_voidable_merge(session, member_id):
+                shows_confidential = False
+            own = export.export_member(session, vault, member_id, is_own=shows_confidential)
             return self._combine_exports(session, own, others)
 
     @http(
@@ -192,8 +199,10 @@ class PrivacyEntrypoints(EntrypointsBase):
             prospect = get_prospect(session, prospect.id)
             prospect.check_not_joined()
             self._log_access(session, prospect.id, headers.purpose, "export")
+            # The audit entry names no person, so it has None in place of an id.
             record(session, "prospect_exported", prospect.unit, [None])
-            return self._combine_exports(session, export_prospect(session, vault, prospect), others)
+            own = export.export_prospect(session, vault, prospect)
+            return self._combine_exports(session, own, others)
 
     @http(
         "POST",
@@ -213,7 +222,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         lock_identities(session)
         prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
         self.caller.require_recent_auth()
-        erase_prospect(session, vault, prospect)
+        erasure.erase_prospect(session, vault, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
     @http(
@@ -246,7 +255,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         can_access = partial(self.caller.can_access, self.unit_tree(session))
         # If the member was an officer, the logs show their name for another year.
         keep_officer_name(session, vault, member)
-        erase_member(session, vault, member, can_access)
+        erasure.erase_member(session, vault, member, can_access)
         day = planned_erasure_day(session, member)
         return ErasureResponse(**vars(describe_member(member)), erases_on=day)
 
@@ -289,7 +298,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     @timer(interval=3600, eager=True)
     def anonymise_expired_calls(self) -> bool:
         with self.database.transaction() as session:
-            return anonymise_expired_calls(session)
+            return references.anonymise_expired_calls(session)
 
     @timer(interval=3600, eager=True)
     def delete_expired_notes(self) -> bool:
@@ -357,7 +366,8 @@ class PrivacyEntrypoints(EntrypointsBase):
         calls = {name: call for name, call in LIST_CHANGES.items() if name != self.name}
         replies = self.rpc.ask_each(calls, request)
         with self.database.transaction() as session:
-            page = list_audit(session, vault, tree, query, self.caller, [own, *replies.values()])
+            changes = [own, *replies.values()]
+            page = audit.list_audit(session, vault, tree, query, self.caller, changes)
             view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
             items = name_changed_members(view, page.items)
         missing = sorted(name for name in calls if name not in replies)
@@ -395,7 +405,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             if session.scalar(select(UncheckedReading.id).limit(1)) is None:
                 return False
         with self.database.transaction() as session:
-            return check_readings(session, self.unit_tree(session))
+            return large_reads.check_readings(session, self.unit_tree(session))
 
     def _log_access(self, session: Session, person_id: UUID, purpose: str, what: str) -> None:
         log_access(
@@ -415,8 +425,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     def _combine_exports(
         self, session: Session, own: Mapping[str, object], others: Mapping[str, object]
     ) -> Mapping[str, object]:
-        export = {**own, **others}
-        return {**export, "unit_names": unit_names(self.unit_tree(session), export)}
+        sections = {**own, **others}
+        return {**sections, "unit_names": unit_names(self.unit_tree(session), sections)}
 
     def _complete_history(
         self, tree: Tree, entries: list[HistoryEntry], ids: list[UUID]

@@ -144,7 +144,7 @@ def erase_member(
 
 
 def _must_wait(session: Session, member: Member) -> bool:
-    """Return whether an officer asks while the departure or a merge may still prove a mistake."""
+    """Return whether an officer's request must wait, as the departure or a merge may be undone."""
     is_officer = context.current().person is not None
     if not is_officer or member.status != "left":
         return False
@@ -199,9 +199,9 @@ def erase_records(
         session, *(MemberErased(member_id=member_record.id) for member_record in not_erased)
     )
     if not_erased:
-        # Publish `member_changed` for every record, even one that did not change. `pseudonymise`
-        # calls this function and then changes them all, so other systems could otherwise recognise
-        # a pseudonymising by its additional events.
+        # `pseudonymise` calls this function and then changes all the records, which publishes
+        # `member_changed` for each. Other systems must not be able to tell that from an ordinary
+        # erasure, so we publish the event for every record, even for one that did not change.
         note_changed(session, Member, (member_record.id for member_record in members))
     return bool(not_erased)
 
@@ -214,6 +214,7 @@ def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
         erase_signatures(session, vault, prospect)
         delete_prospect(session, prospect.id)
         erase_from_changes(session, without_members(session, [prospect.id]))
+        # The audit entry names no person, so it has None in place of an id.
         record(session, "prospect_erased", prospect.unit, [None])
 
 

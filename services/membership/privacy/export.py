@@ -147,7 +147,8 @@ EXPORTS: Mapping[str, ExportRows] = {
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
     caller.require_access(tree, member.unit)
-    if member.status == "erased" and member.left_on is None:  # Erased while still a member.
+    is_pseudonymised = member.status == "erased" and member.left_on is None  # Erased, never left.
+    if is_pseudonymised:
         raise Conflict(
             "member_pseudonymised", "The member was pseudonymised, and cannot be exported."
         )
@@ -202,9 +203,9 @@ def _export_forms(
 def _hide_from_officers(rows: Mapping[str, Rows]) -> dict[str, Rows]:
     """Leave out what only the member may see.
 
-    That is their nominations, their requests for a new e-mail address, and the readings by
-    themselves, by other ordinary members and by Samtal's services. `by_day` also reduces all times
-    to dates, so that the officer cannot see when the member was online.
+    The officer gets neither the member's nominations nor their requests for a new e-mail address.
+    The access log has only the readings by external systems and officers other than the member.
+    `by_day` reduces all times to dates, so that the officer cannot see when the member was online.
     """
     readings = [access for access in rows["access_log"] if is_by_officer(access)]
     return by_day({**rows, "access_log": readings, "address_requests": [], "nominations": []})

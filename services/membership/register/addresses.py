@@ -159,7 +159,7 @@ def record_change(
     """
     is_by_member = context.current().caller == str(member.id)
     change = _new_change(member.id, cause)
-    # A registrar who imports a file can thereby change their own e-mail address too.
+    # "import" counts too, because a registrar's own record can be in the file that they import.
     is_own_address = is_by_member and cause in ("edit", "import")
     if not is_own_address:
         _require_recent_auth_and_audit(session, member, cause)
@@ -205,10 +205,10 @@ def _redirect_earlier_notices(session: Session, member: Member, former_address: 
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
-    """Flag the officers who still use `former`, the e-mail address that this member gave up.
+    """Store an UNSHARED change for each officer who has `former`, the address this member gave up.
 
-    The member may still be able to read their mail. Only the member's unit is searched, because a
-    caller could otherwise register a fake member to learn who in another unit has an address.
+    The member may still be able to read those officers' mail. Only the member's unit is searched,
+    or else a caller could register a fake member to learn who in another unit has an address.
     """
     query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
@@ -251,9 +251,8 @@ def record_change_without_notice(
     Nothing is recorded if the caller may appoint officers in the whole party.
     """
     if _appoints_in(cause) != ROOT:
-        insert_ignore(
-            session, AddressChange, [_new_change(member_id, cause) for member_id in member_ids]
-        )
+        changes = [_new_change(member_id, cause) for member_id in member_ids]
+        insert_ignore(session, AddressChange, changes)
 
 
 def _new_change(member_id: UUID, cause: EmailCause | NumberCause | NoNoticeCause) -> AddressChange:

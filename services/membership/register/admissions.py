@@ -59,8 +59,9 @@ def apply_to_join(
 ) -> JoiningResponse:
     """Store a joining form, and confirm it at once if it has a valid proof. It is idempotent.
 
-    A mailbox gets only a few mails a day. Over that limit, `submit_form` mails nothing and leaves
-    even a valid proof unused, so that nobody joins without being told.
+    `client` is the sender's IP address. A mailbox gets only a few mails a day. Over that limit,
+    `submit_form` mails nothing and leaves even a valid proof unused, so that nobody joins without
+    being told.
     """
     has_proof = is_valid_proof(vault, request.proof, request.email)
     if has_proof:
@@ -83,8 +84,8 @@ def confirm_form(
     application = get_row(session, Application, application_id, lock=True)
     if application.status != "unconfirmed":
         return application
-    if application.personal is None:
-        # The applicant has been erased since sending the form.
+    is_applicant_erased = application.personal is None
+    if is_applicant_erased:
         raise wrong_code()
     invalidate_codes(session, application)
     application.token_digest = digest(token)
@@ -171,13 +172,13 @@ def _admit(
 ) -> bool:
     """Register the applicant as a new member, and note existing members who may be duplicates.
 
-    Returns False if that was already done. Raises Conflict if the person is already registered or
-    was erased, but only within `visible_unit` (None for the whole party), because a refusal would
-    reveal the record to that unit's officers.
+    Returns False if that was already done. Raises Conflict if the person is already registered, or
+    was erased, within `visible_unit` (None for the whole party). A record outside that unit causes
+    no refusal, because the refusal would reveal it to the unit's officers.
     """
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
-    source, recruiter = _origin(session, vault, details, prospects)
+    source, recruiter = _source_and_recruiter(session, vault, details, prospects)
     interests = [interest for prospect in prospects for interest in prospect.interests]
     request = MemberRequest(
         id=application.id,
@@ -208,7 +209,7 @@ def _admit(
     return True
 
 
-def _origin(
+def _source_and_recruiter(
     session: Session, vault: Vault, details: Details, prospects: list[Prospect]
 ) -> tuple[str, str | None]:
     """Return the applicant's source, such as `digital`, and the member who recruited them.
@@ -248,7 +249,7 @@ def _readmit(
     details = details_of(vault, application)
     member = get_row(session, Member, member_id, lock=True)
     prospects = lock_own_prospects(session, vault, details)
-    source, recruiter = _origin(session, vault, details, prospects)
+    source, recruiter = _source_and_recruiter(session, vault, details, prospects)
     request = RejoinRequest(unit=application.unit, joined_on=clock.today(), source=source)
     rejoin_member(session, tree, member, request)
     member.notice_version = application.notice_version

@@ -206,9 +206,9 @@ def _check_joined_on(
     check_not_future("joined_on", joined_on)
     if member.previous_left_on is not None:
         check_not_before("joined_on", joined_on, member.previous_left_on, "the member left")
-    days = [member.left_on or clock.today(), *(transfer.on for transfer in transfers)]
-    days += [held_role.started_on for held_role in _roles_since_joining(session, member)]
-    if min(days) < joined_on:
+    later_days = [member.left_on or clock.today(), *(transfer.on for transfer in transfers)]
+    later_days += [held_role.started_on for held_role in _roles_since_joining(session, member)]
+    if min(later_days) < joined_on:
         message = "The day is after the member's first role, transfer or departure."
         raise invalid("joined_on", message)
 
@@ -245,7 +245,8 @@ def _correct_joined_unit(
     check_open_unit(tree, unit, HOME_KINDS)
     _check_transfers_are_complete(member, transfers)
     member.joined_unit = unit
-    # If the wrong unit was merged into another, that did not really move the member.
+    # If the wrong unit was merged into another, the member was moved with it. They never belonged
+    # to that unit, so we delete such transfers.
     while transfers and is_unit_merge(session, transfers[0]):
         session.delete(transfers[0])
         transfers = transfers[1:]

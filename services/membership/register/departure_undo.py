@@ -97,7 +97,8 @@ def void_departure(
             raise invalid("left_on", "Use the day on which the member last left.")
         member.check_home(tree)
     elif member.previous_left_on != left_on:
-        # A voided departure leaves no trace, so take this for a repeat of a request that succeeded.
+        # The member did not last leave on that day. A voided departure leaves no trace, so we
+        # assume that the request is a repeat of one that succeeded.
         return {}
     # Reopening a role is like appointing to it, so the caller must be allowed to do that.
     check_may_change(session, member, moves_roles=True, left_on=left_on)
@@ -224,8 +225,8 @@ def _delete_transfers_after(session: Session, earlier: PastMembership) -> list[T
     query = select(Transfer).filter_by(member_id=earlier.member_id)
     query = query.where(Transfer.on >= first_day(earlier.joined))
     transfers = session.scalars(query.order_by(Transfer.on, Transfer.id)).all()
-    kept = _count_moves_before_leaving(earlier, transfers)
-    deleted = [transfer for transfer in transfers[kept:] if transfer.on >= earlier.left_on]
+    kept_count = _count_moves_before_leaving(earlier, transfers)
+    deleted = [transfer for transfer in transfers[kept_count:] if transfer.on >= earlier.left_on]
     for transfer in deleted:
         session.delete(transfer)
     return deleted
@@ -242,5 +243,5 @@ def _count_moves_before_leaving(earlier: PastMembership, transfers: Sequence[Tra
         if transfer.from_unit != route[-1]:
             break
         route.append(transfer.to_unit)
-    arrivals = [moves for moves, unit in enumerate(route) if unit == earlier.left_unit]
-    return max(arrivals, default=len(until_last_day))
+    move_counts = [count for count, unit in enumerate(route) if unit == earlier.left_unit]
+    return max(move_counts, default=len(until_last_day))

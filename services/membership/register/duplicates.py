@@ -143,7 +143,8 @@ def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row
 
 
 def count_duplicates(session: Session, tree: Tree, query: PairsQuery) -> int:
-    # Planning the search for pairs is slow, and most units have expelled nobody.
+    # The database is slow to plan the search for pairs. Most units have expelled nobody, so we
+    # check that first, and skip the search for expelled members if there are none.
     expelled_condition = (Member.departure_reason == EXPELLED) & subtree_condition(
         Member.unit, tree, query.unit
     )
@@ -216,8 +217,8 @@ def log_comparison(
 
     Members read their own access logs, and the entry reveals that a similar record exists somewhere
     in `unit`. Somebody could therefore join under Eva's name, and learn from the log whether Eva is
-    a member. So the entry is withheld from unconfirmed members, and also if it could be about a
-    record outside the member's own unit.
+    a member. So an entry is stored but hidden from the member (`is_withheld`) if the member is
+    unconfirmed, or if the similar record could be outside the member's own unit.
 
     For example, the district lists a pair. If both are in Malmö, both see the entry. If one is in
     Malmö and one in Lund, neither does. If Malmö makes the list, its own members always see it.

@@ -30,9 +30,9 @@ from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
+from services.membership.member_details import confirmation
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.identities import Duplicate, lock_identities
 from services.membership.member_details.member import Member, scope_to_update
 from services.membership.member_details.permissions import (
@@ -57,6 +57,8 @@ from services.membership.register import (
     corrections,
     departure_undo,
     duplicates,
+    memberships,
+    merge_undo,
     merges,
     movers,
     union_contacts,
@@ -74,11 +76,7 @@ from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
     TransferRequest,
-    end_membership,
-    rejoin_member,
-    transfer_member,
 )
-from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import MergeRequest, delete_old_details
 from services.membership.register.new_memberships import check_joined_recently, join, join_all
 from services.membership.register.union_contacts import (
@@ -88,7 +86,7 @@ from services.membership.register.union_contacts import (
 )
 from services.membership.register.updates import changes_personal_data, update_member
 
-COMPARING = "Looking for duplicates"
+COMPARISON_PURPOSE = "Looking for duplicates"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -119,6 +117,7 @@ class RegisterEntrypoints(EntrypointsBase):
                 self.caller.require(PERSONAL_SCOPE)
             check_joined_recently(body)
         try:
+            # This is the use case `new_memberships.join`, and not this method.
             created = join(session, tree, body, vault, partial(self.caller.can_access, tree))
         except Duplicate as duplicate:
             if PERSONAL_SCOPE in self.caller.scopes:
@@ -177,7 +176,8 @@ class RegisterEntrypoints(EntrypointsBase):
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
         """Mark a member who joined through the public form as verified, as paying the fee does."""
-        if confirm_member(session, member):
+        is_newly_confirmed = confirmation.confirm_member(session, member)
+        if is_newly_confirmed:
             record(session, "member_confirmed", member.unit, [member.id])
         return describe_member(member)
 
@@ -189,7 +189,7 @@ class RegisterEntrypoints(EntrypointsBase):
         transferred afterwards, the record stays in the new `unit`.
         """
         check_revision(member, body.revision)
-        end_membership(session, member, body)
+        memberships.end_membership(session, member, body)
         return describe_member(member)
 
     @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
@@ -232,8 +232,8 @@ class RegisterEntrypoints(EntrypointsBase):
             self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)
         corrections.correct_membership(session, tree, member, body, vault.decrypt(member.personal))
-        # Moving a member or changing a departure needs a recent passkey. Only the correction shows
-        # whether it does either, so check afterwards. A refusal rolls the correction back.
+        # Moving a member or changing a departure needs a recent passkey. We only know afterwards
+        # whether the correction did either, so we check now. A refusal rolls the correction back.
         if before != (member.unit, member.left_on, member.departure_reason):
             self.caller.require_recent_auth()
         return describe_member(member)
@@ -247,7 +247,7 @@ class RegisterEntrypoints(EntrypointsBase):
         To undo a transfer, move the member back with the same day.
         """
         check_revision(member, body.revision)
-        transfer_member(session, tree, member, body)
+        memberships.transfer_member(session, tree, member, body)
         return describe_member(member)
 
     @http("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
@@ -278,7 +278,7 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Start a new membership for a former member."""
         check_revision(member, body.revision)
-        rejoin_member(session, tree, member, body)
+        memberships.rejoin_member(session, tree, member, body)
         return describe_member(member)
 
     @http(
@@ -322,7 +322,8 @@ class RegisterEntrypoints(EntrypointsBase):
             log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
         # `awaits_reinstatement` shows that the membership was ended as unpaid. The reason for
         # leaving is private, so only a caller who has just recorded a payment is told.
-        awaits = bool(body.paid_until) and member.awaits_reinstatement
+        has_sent_payment = bool(body.paid_until)
+        awaits = has_sent_payment and member.awaits_reinstatement
         return ChangedMemberResponse(**vars(describe_member(member)), awaits_reinstatement=awaits)
 
     @http("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
@@ -354,13 +355,14 @@ class RegisterEntrypoints(EntrypointsBase):
             vault_for_names = vault if headers.purpose else None
             pairs = duplicates.describe_pairs(session, vault_for_names, query, page.items)
         with self.database.transaction() as session:
+            # This writes the access logs, but hides an entry that would reveal the other record.
             duplicates.log_comparison(
                 session,
                 who=self.caller.subject,
                 members={member_id for pair in pairs for member_id in (pair.first, pair.second)},
                 pairs=pairs,
                 unit=query.unit,
-                purpose=headers.purpose or COMPARING,
+                purpose=headers.purpose or COMPARISON_PURPOSE,
                 # Names count towards the daily limit for reading, as those in any list do.
                 what="list" if headers.purpose else "duplicate",
             )
@@ -438,7 +440,7 @@ class RegisterEntrypoints(EntrypointsBase):
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         require_access = partial(self.caller.require_access, tree)
-        member = void_merge(session, tree, vault, member_id, require_access).value
+        member = merge_undo.void_merge(session, tree, vault, member_id, require_access).value
         return describe_member(member)
 
     @http("GET", "/union-contacts", "membership:union")

@@ -5,6 +5,9 @@ already published, as when a death in December is reported after a transfer in J
 is then made in `republishing_history`, which voids the member's events and publishes them again.
 
 In both cases, the old values are remembered for the fee system, and the member gets a mail.
+
+`republish_if_outdated` normally does nothing. After a failover, it publishes the member's history
+again, because the database may have lost a correction that subscribers have seen.
 """
 
 from collections.abc import Iterator, Sequence
@@ -88,8 +91,10 @@ def end_membership(
     """End a membership, along with the member's roles and mentorships.
 
     The departure counts for the unit that the member belonged to on its day. `has_changed` is False
-    for a replayed request. The member must be locked. The audit log normally names the unit of the
-    caller's token. A member who leaves on their own pages is logged under `who_unit` instead.
+    for a replayed request. The member must be locked.
+
+    The audit log says in which unit the caller acted, which is normally the unit of their token.
+    For a member who leaves on their own pages, pass the member's unit as `who_unit`.
     """
     left_on = request.left_on
     reason = request.reason
@@ -333,9 +338,10 @@ def copy_transfers(session: Session, duplicate: Member, member: Member) -> None:
 def _past_membership(session: Session, member: Member) -> PastMembership:
     """Build the row that keeps a former member's ended membership when they rejoin."""
     query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
+    last_number = session.scalar(query) or 0
     return PastMembership(
         member_id=member.id,
-        number=(session.scalar(query) or 0) + 1,
+        number=last_number + 1,
         unit=member.joined_unit,
         source=member.source,
         joined=member.joined,

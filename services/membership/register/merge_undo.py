@@ -123,7 +123,8 @@ def _check_voidable(
         raise Conflict(
             "later_merge_exists", "The other member was merged, too. Void that merge first."
         )
-    if duplicate.left_on is None:
+    will_be_current_member = duplicate.left_on is None
+    if will_be_current_member:
         duplicate.check_home(tree)
     for member in (duplicate, target):
         check_may_change(session, member, moves_roles=True)
@@ -159,7 +160,10 @@ def _restore_personal(
 def _unmerged_personal(
     current: Mapping[str, object], before: Mapping[str, object], duplicate: Mapping[str, object]
 ) -> PersonalData:
-    """Return the target's `current` details, with the duplicate's values reset to `before`."""
+    """Return the target's `current` details, without what the merge copied from the duplicate.
+
+    Each such field goes back to its value in `before`, the target's details before the merge.
+    """
     personal = dict(current)
     # A postal address is copied whole, so also reset the parts that the duplicate's address lacks.
     duplicate_address = [duplicate.get(name) for name in POSTAL_ADDRESS]
@@ -196,7 +200,8 @@ def _restore_columns(
     of_target = _columns_of(snapshot["target"])
     of_duplicate = _columns_of(snapshot["member"])
     for name, value_after_merge in merged_values(of_target, of_duplicate).items():
-        if getattr(target, name) == value_after_merge:
+        is_unchanged_since_merge = getattr(target, name) == value_after_merge
+        if is_unchanged_since_merge:
             setattr(target, name, of_target[name])
         setattr(duplicate, name, of_duplicate[name])
     _keep_other_payments(session, vault, duplicate, target, paid_until_while_merged)
@@ -214,7 +219,7 @@ def _keep_other_payments(
     For example, the target had paid for 2025 and the duplicate for 2027, so the merge gave the
     target 2027. The target then paid for 2026, which only `own_paid_until` shows. The snapshot
     restores 2025, and this function raises that to 2026. Payments of other duplicates, which remain
-    merged, count in the same way. But an undo never raises the day above what it was just before.
+    merged, count in the same way. The result is never later than `paid_until_while_merged`.
     """
     paid_without_duplicate = target.own_paid_until or NEVER_PAID
     snapshots = select(MergeDetails.details).filter_by(into_id=target.id)

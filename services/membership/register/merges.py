@@ -215,7 +215,7 @@ def merge_members(
     duplicate.merged_into = into_id
     if duplicate.confirmed_at is not None:
         # The target is confirmed as of now, and does not inherit the duplicate's `confirmed_at`.
-        # That could let it answer an open consultation that the duplicate has already answered.
+        # With that earlier time, the person might answer an open consultation a second time.
         confirm_member(session, target)
     return Updated(duplicate, has_changed=True)
 
@@ -354,7 +354,8 @@ def _move_details(session: Session, vault: Vault, duplicate: Member, target: Mem
     target.personal = vault.encrypt(merged)
     _merge_columns(duplicate, target)
 
-    # Remember what the fee system must be told: the changed details, and a number that is unused.
+    # The fee system must be told of the changed details, and of the duplicate's member number if
+    # that is no longer in use.
     note_details(session, vault, target.id, known_to_fee_system, details_of(target, merged))
     duplicate_number = duplicate_personal.get("member_number")
     retired_number = None if duplicate_number == merged.get("member_number") else duplicate_number
@@ -393,10 +394,12 @@ def _merge_columns(duplicate: Member, target: Member) -> None:
     if duplicate.status != "member":
         # An exemption from the fee ends with the membership, so the target must not inherit it.
         duplicate.is_fee_exempt = False
-    if target.own_paid_until is None:
+    is_first_merge = target.own_paid_until is None
+    if is_first_merge:
         # Remember how long the target had paid without any duplicate, in case of an undo.
         target.own_paid_until = target.paid_until or NEVER_PAID
-    for name, value in merged_values(mergeable_values(target), mergeable_values(duplicate)).items():
+    combined = merged_values(mergeable_values(target), mergeable_values(duplicate))
+    for name, value in combined.items():
         setattr(target, name, value)
     target.once_paid_until = latest(target.once_paid_until, duplicate.once_paid_until)
     if target.status == "left" and not target.erasure_unit:
@@ -408,7 +411,8 @@ def _merged_personal(target: Mapping[str, object], duplicate: Mapping[str, objec
     """Return the target's personal data, with gaps filled from the duplicate's."""
     personal = dict(target)
     # Copy the postal address whole or not at all, so that two addresses are never mixed.
-    skipped = POSTAL_ADDRESS if any(target.get(name) for name in POSTAL_ADDRESS) else ()
+    has_postal_address = any(target.get(name) for name in POSTAL_ADDRESS)
+    skipped = POSTAL_ADDRESS if has_postal_address else ()
     for name in duplicate.keys() - skipped:
         personal[name] = combine_field(name, personal.get(name), duplicate[name])
     return cast("PersonalData", personal)

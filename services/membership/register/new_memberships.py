@@ -141,7 +141,8 @@ def prepare_new_memberships(
         NewMembership(request, _new_member(vault, request, own_indexes))
         for request, own_indexes in zip(requests, indexes, strict=True)
     ]
-    correct_derived_ids(session, vault, [new for new in memberships if new.request.id is None])
+    with_derived_id = [new for new in memberships if new.request.id is None]
+    correct_derived_ids(session, vault, with_derived_id)
     return memberships
 
 
@@ -212,8 +213,8 @@ class NewMembershipRules:
         if member.id in self._prospect_ids and member.id != request.prospect_id:
             raise invalid("id", "This id is in use. Send a new one.")
         if request.prospect_id is not None:
-            # This refuses a prospect who is unknown, or has become another member. It gets a copy,
-            # so that the prospect stays free if a later check refuses the request.
+            # This refuses a prospect who is unknown, or has become another member. We make the
+            # claim in a copy, so that the prospect stays free if a later check refuses the request.
             claim_prospect(self._prospects.copy(), request.prospect_id, member.id)
 
     def _check_new_person(self, member: Member) -> None:
@@ -255,7 +256,9 @@ def store_new_memberships(
     if former_prospects:
         mark_joined(session, [member.id for member in former_prospects])
     # Former members imported from another register are never counted, so they get no event.
-    outbox.append(session, *(_joined(member) for member in members if member.status == "member"))
+    outbox.append(
+        session, *(_joined_event(member) for member in members if member.status == "member")
+    )
 
 
 def check_joined_recently(request: MemberRequest) -> None:
@@ -288,7 +291,7 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
     personal = personal_part(request)
     digest = digest_of(vault, request)
     columns = {name: getattr(request, name) for name in UPDATABLE_COLUMNS}
-    columns["paid_until"] = request.paid_until and last_day(request.paid_until)
+    columns["paid_until"] = last_day(request.paid_until) if request.paid_until else None
     # A day of joining that is only a month or a year, or unknown, must come from another register.
     began_elsewhere = not isinstance(request.joined_on, date)
     return Member(
@@ -316,7 +319,7 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
     )
 
 
-def _joined(member: Member) -> MemberJoined:
+def _joined_event(member: Member) -> MemberJoined:
     """Build the event. An optional flag is None rather than False, which leaves it out."""
     return from_attributes(
         MemberJoined,

@@ -4,6 +4,9 @@ Roles and tasks share their routes, which therefore declare only what a task nee
 officer's scope `membership:welcome`, and no recent passkey. For any other role, the method itself
 also requires `membership:appoint` and, to start, end or void it, a recently used passkey.
 
+`view.contacts` and `view.names` write the access log of each member whom they show. They give
+UNSET, which is falsy, for a member whom the caller may not see, and for all without a purpose.
+
 `/nominees` has the members' nominations of each other. `/nominations` is the nominating committee's
 overview of the terms of office that end soon.
 """
@@ -49,7 +52,7 @@ from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
 from services.membership.roles.shared_addresses import find_sharing
-from services.membership.roles.tasks import LocalTask, list_open_tasks
+from services.membership.roles.tasks import LocalTask
 from services.membership.roles.willingness import TaskConsent, list_willing, set_consent
 from services.membership.welcome.task_counts import TaskCounts, count_lists
 
@@ -147,7 +150,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     @timer(interval=60, eager=True)
     def expire_terms(self) -> bool:
         with self.database.transaction() as session:
-            return terms.expire_terms(session) == terms.BATCH_SIZE
+            expired_count = terms.expire_terms(session)
+            return expired_count == terms.BATCH_SIZE  # After a full batch, more may be waiting.
 
     @http("GET", "/roles", "membership:read", in_stable_api=True)
     def list_roles(
@@ -163,6 +167,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         contacts = self._holders_contacts(view, tree, page.items)
         named_ids = [member_id for member_id, contact in contacts.items() if contact]
         opt_outs = view.opt_outs(named_ids)
+        # Those who appoint officers are told which holders share an e-mail address with others.
         shares_address: dict[UUID, bool] = {}
         if headers.purpose and APPOINT_SCOPE in self.caller.scopes:
             sharing_ids = find_sharing(session, named_ids, self.caller.unit)
@@ -229,7 +234,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self, session: Session, tree: Tree, query: tasks.OpenTasksQuery
     ) -> Page[tasks.OpenTaskResponse]:
         """List the volunteer tasks that nobody holds, each with members whose interests match."""
-        return list_open_tasks(session, tree, query)
+        return tasks.list_open_tasks(session, tree, query)
 
     @http("GET", "/tasks/counts", "membership:read")
     def get_task_counts(self, session: Session, tree: Tree, query: UnitQuery) -> TaskCounts:

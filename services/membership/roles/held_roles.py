@@ -161,6 +161,7 @@ def _prepare_new_role(
     # The treasurer cannot also get an elected office with the title "Treasurer".
     if request.role == "elected_office" and _lock_same_office(session, held_role):
         raise Conflict("role_already_held", "The member already holds the role with this name.")
+    # `first` marks the member's first role ever.
     held_role.first = first_role_day(session, member.id) is None
     held_role.days_since_joined = member.days_since_joined(request.started_on)
 
@@ -172,7 +173,7 @@ def _lock_same_office(session: Session, held_role: HeldRole) -> list[HeldRole]:
     permissions, or as an elected office with the title "Treasurer", which grants none.
     """
     if programme_role_of(held_role) is None:
-        # A task, or a title that none of the programme's roles has, can be recorded in one way.
+        # A task, or an office that is none of the programme's roles, has no second kind of record.
         return []
     open_roles = lock_open_roles(session, held_role.member_id)
     others = [other for other in open_roles if other.id != held_role.id]
@@ -329,7 +330,8 @@ def _publish_again(session: Session, held_role: HeldRole) -> None:
 def flag_first_role(session: Session, member_id: UUID) -> None:
     """Make sure that exactly one of the member's roles is marked as their `first` role ever.
 
-    After a merge, two can have the flag, and after a void none. The earliest is then chosen.
+    After a merge, two roles can have the flag, and the earlier one keeps it. After a void, the flag
+    can be missing, and the member's earliest role gets it.
     """
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     ordered = query.order_by(HeldRole.started_on, HeldRole.id)

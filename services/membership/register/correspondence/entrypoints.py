@@ -1,4 +1,6 @@
-"""The calls with which mail finds its recipients and access signs members in, and their events.
+"""Answers the mail service's questions about recipients, and the access service's about sign-ins.
+
+The routes and event handlers at the end keep people's bounce flags and opt-outs current.
 
 `self.authorise_unit` refuses a caller who lacks access to the unit, and returns the unit tree.
 """
@@ -60,6 +62,7 @@ from services.membership.organisation.contact_addresses import (
     describe_contacts,
     find_contact_address,
 )
+from services.membership.register import notices
 from services.membership.register.correspondence.audience import (
     count_audience,
     list_audience,
@@ -86,7 +89,6 @@ from services.membership.register.correspondence.special_mails import (
     read_special_mails,
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
-from services.membership.register.notices import publish_notices
 from services.membership.register.single_sign_on import (
     SingleSignOnMatching,
     describe_matching,
@@ -138,7 +140,8 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         # Anybody can have a code mailed by sending a public form. Those reads are not logged, and
         # run read-only, so that a flood of forms cannot hold SQLite's write lock.
         is_logged = body.record_type in LOGGED_RECORD_TYPES
-        with self.database.transaction() if is_logged else self.database.read_only() as session:
+        begin = self.database.transaction if is_logged else self.database.read_only
+        with begin() as session:
             tree = self.authorise_unit(session, ROOT)
             contacts = UnitContacts(
                 email_of=lambda unit: find_contact_address(session, tree, vault, unit).email,
@@ -150,7 +153,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     @timer(interval=5, eager=True)
     def publish_notices(self) -> bool:
         with self.database.transaction() as session:
-            return publish_notices(session)
+            return notices.publish_notices(session)
 
     @internal_rpc(GET_AUTHORITY, "membership:mail")
     def internal_get_authority(self, body: AuthorityRequest) -> Authority:

@@ -47,8 +47,8 @@ from services.membership.register.addresses import (
     MembershipNotice,
 )
 
-REPORTING = "Reporting a change of address"
-NOTIFYING = "Sending mail: membership_changed"
+ADDRESS_CHANGE_PURPOSE = "Reporting a change of address"
+NOTICE_PURPOSE = "Sending mail: membership_changed"
 
 NOTHING_TO_PAY = Fee()
 """Has no text about the fee and no payment link, so that the mail does not ask for a payment."""
@@ -56,7 +56,8 @@ NOTHING_TO_PAY = Fee()
 MAX_HOUSEHOLD = 50
 """The most members at one e-mail address who count as a household.
 
-Above this, the address is taken for a placeholder, whose unsubscribe link must not affect them all.
+An address that more members share is taken for a placeholder. They then form no household, so that
+one unsubscribe link cannot affect them all.
 """
 
 
@@ -215,6 +216,7 @@ def _recipient_or_obstacle(
         email=personal["email"] or "",
         address_id=address_id(requested_id, person.email_index),
         language=known_language(personal.get("language")),
+        # These tokens are for the links in a prospect's mail.
         invitation_token=None if person.is_member else create_token("invitation"),
         subscription_token=None if person.is_member else create_token("subscription"),
     )
@@ -222,8 +224,9 @@ def _recipient_or_obstacle(
 
 def first_name(name: str) -> str | None:
     """Return the first name, from either "Åsa Öberg" or "Öberg, Åsa"."""
-    before, _, after = name.partition(",")
-    return next(iter(after.split() or before.split()), None)
+    before_comma, _, after_comma = name.partition(",")
+    words = after_comma.split() or before_comma.split()
+    return words[0] if words else None
 
 
 def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> Recipient:
@@ -237,7 +240,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
         raise NotFound("There is no such former address.")
     former = vault.decrypt_as(FormerAddressData, change.former)
     members = [change.member_id] if change.member_id else []
-    log_access(session, who=who, members=members, purpose=REPORTING, what="mail")
+    log_access(session, who=who, members=members, purpose=ADDRESS_CHANGE_PURPOSE, what="mail")
     return Recipient(
         person_id=change.id,
         unit=former["unit"],
@@ -265,7 +268,7 @@ def read_notice(
     personal = vault.decrypt(notice.address or current_details)
     if not (email := personal.get("email")):
         return None
-    log_access(session, who=who, members=[notice.member_id], purpose=NOTIFYING, what="mail")
+    log_access(session, who=who, members=[notice.member_id], purpose=NOTICE_PURPOSE, what="mail")
     recipient = Recipient(
         person_id=notice.id,
         unit=notice.unit,

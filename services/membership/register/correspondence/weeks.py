@@ -61,7 +61,7 @@ PARTY_ROLE_CONDITION = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct
 JUST_STARTED = timedelta(days=7)
 """A unit has just started if it got its first members this recently."""
 
-NEW_NOMINATION = timedelta(days=30)
+NOMINATION_IS_NEW_FOR = timedelta(days=30)
 
 GroupQuery = Select[str, int, Any]
 """A query with one row for each unit: its code, a number of people, and their earliest date."""
@@ -87,7 +87,8 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     if request.skip_branch_work:
         # The chores that remain have no officer below, so their branches pass them up to this unit.
         passed_up = {kind: _branches_of(tree, by_unit) for kind, by_unit in chores.items()}
-        # Hide the step of ending lapses. It would look done, as the branches' lapses are left out.
+        # The branches' lapses are left out of this list, so the step of ending lapses would look
+        # done. We hide that step by saying that the unit records no fees.
         records_fees = False
 
     return PeopleOfUnits(
@@ -105,15 +106,16 @@ def _describe_units(
     """Describe the requested units. Each fact is read once for all of them, and then shared out."""
     units = request.units(tree)
     vacancies = vacancies_of_units(session, units)
-    volunteers = _by_unit(session, _volunteers(tree, request.unit)) if vacancies else {}
+    volunteers = _read_groups(session, _volunteers(tree, request.unit)) if vacancies else {}
     role_ends = _latest_role_ends(session, vacancies)
 
     with_members = _units_with_members(session, tree, request.unit)
-    established = _units_with_members(session, tree, request.unit, clock.today() - JUST_STARTED)
+    week_ago = clock.today() - JUST_STARTED
+    established = _units_with_members(session, tree, request.unit, before=week_ago)
     just_started = with_members - established
 
     like_expelled = _count_matches_with_expelled(session, tree, request)
-    expired_terms = _by_unit(session, _expired_terms(tree, request.unit))
+    expired_terms = _read_groups(session, _expired_terms(tree, request.unit))
 
     items = []
     for unit in units:
@@ -142,7 +144,7 @@ def _count_chores(session: Session, tree: Tree, request: WeekRequest) -> dict[st
         queries |= _chores_without_due_dates(tree, request.unit)
     if request.skip_branch_work:
         queries = _without_staffed_units(session, tree, request.unit, queries)
-    return {kind: _by_unit(session, query) for kind, query in queries.items()}
+    return {kind: _read_groups(session, query) for kind, query in queries.items()}
 
 
 def _without_staffed_units(
@@ -183,7 +185,7 @@ def _vacated_on(
 
 def _count_matches_with_expelled(session: Session, tree: Tree, request: WeekRequest) -> int:
     """Count the pairs of a current and an expelled member who may be the same person."""
-    if request.children:
+    if request.children:  # The overview of overdue work leaves these out, as they have no due date.
         return 0
     return count_duplicates(session, tree, PairsQuery(unit=request.unit, expelled=True))
 
@@ -206,7 +208,7 @@ def _count_nominations(session: Session, unit: str) -> int:
     Nominations cannot be marked as read, so they would otherwise stay on the list for a year.
     """
     days = session.scalars(select_nominations(unit).with_only_columns(Nomination.made_on)).all()
-    has_new = any(day > clock.today() - NEW_NOMINATION for day in days)
+    has_new = any(day > clock.today() - NOMINATION_IS_NEW_FOR for day in days)
     return len(days) if has_new else 0
 
 
@@ -229,7 +231,7 @@ def _expired_terms(tree: Tree, unit: str) -> GroupQuery:
 def _units_with_members(
     session: Session, tree: Tree, unit: str, before: date | None = None
 ) -> set[str]:
-    """Return the units with members in or below them. With `before`, those that had any then."""
+    """Return the units with members in or below them, or that had members before a given day."""
     query = select(Unit.code).where(
         subtree_condition(Unit.code, tree, unit), with_members_condition(before)
     )
@@ -331,7 +333,7 @@ def _count_by_unit(
     return query.with_only_columns(*columns).group_by(unit_column)
 
 
-def _by_unit(session: Session, query: GroupQuery) -> GroupsByUnit:
+def _read_groups(session: Session, query: GroupQuery) -> GroupsByUnit:
     rows = session.execute(query)
     return {unit: Group(count=count, first_on=_day(first)) for unit, count, first in rows}
 

@@ -160,18 +160,18 @@ def send_changes(
     members = page(session, statement, (Member.id,), query, ascending=True)
     ids = [member.id for member in members.items]
     joiners = set(session.scalars(select(Member.id).where(Member.id.in_(ids), joiner_condition())))
-    sent_condition = UnsentChange.member_id.in_(ids) & _pending_change_condition(
+    to_send_condition = UnsentChange.member_id.in_(ids) & _pending_change_condition(
         fields, query.since
     )
     changed_fields = defaultdict(set)
     retired_numbers: dict[UUID, list[str]] = defaultdict(list)
-    for change in session.scalars(select(UnsentChange).where(sent_condition)):
+    for change in session.scalars(select(UnsentChange).where(to_send_condition)):
         changed_fields[change.member_id].add(change.field)
         if change.field == RETIRED_NUMBERS:
             # For this field, `former` is the id of the merged duplicate that had the number.
             duplicate_id = UUID(change.former)
             retired_numbers[change.member_id] += read_retired_numbers(session, vault, duplicate_id)
-    session.execute(update(UnsentChange).where(sent_condition).values(status="sent"))
+    session.execute(update(UnsentChange).where(to_send_condition).values(status="sent"))
     opt_outs = show_opt_outs(session, ids)
     items = []
     for member in members.items:
@@ -209,7 +209,8 @@ def columns_of(fields: Sequence[str]) -> list[str]:
     if _shows_departures(fields):
         columns.append("reason")
     columns.insert(columns.index("unit"), "unit_name")
-    if PROGRAMME.country.personal_number is None and "personal_number" in columns:
+    uses_personal_numbers = PROGRAMME.country.personal_number is not None
+    if not uses_personal_numbers and "personal_number" in columns:
         columns.remove("personal_number")
     return [*columns, "id"]
 

@@ -199,9 +199,8 @@ def start_ending(session: Session, tree: Tree, request: EndingRequest) -> Create
 
     def check() -> None:
         check_open_unit(tree, request.unit, KINDS)
-        if session.scalar(
-            select(LapseEnding.id).filter_by(unit=request.unit).where(_RUNNING_CONDITION)
-        ):
+        running = select(LapseEnding.id).filter_by(unit=request.unit).where(_RUNNING_CONDITION)
+        if session.scalar(running):
             raise Conflict("ending_running", "An earlier request is still running. Wait for it.")
         if to_end > request.count:
             raise Conflict(
@@ -225,8 +224,8 @@ def _list_members(
 ) -> None:
     """Store an `EndedLapse` for each member whose membership the job is to end.
 
-    A member can have only one such row. This ending therefore takes over the members for whom
-    another is still waiting, such as their district's, and that ending then ends fewer.
+    A member can have only one such row. If the district's ending has listed Eva but not reached her
+    yet, her branch's new ending takes her over, and the district's ends one membership fewer.
     """
     members = select(Member.id).where(endable_condition)
     session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(members)))
@@ -249,7 +248,7 @@ def undo_ending(session: Session, ending: LapseEnding) -> None:
 def find_running(session: Session) -> LapseEnding | None:
     """Return the oldest ending for which the job still has work to do."""
     query = select(LapseEnding).where(_RUNNING_CONDITION).order_by(LapseEnding.started_at)
-    if job_has_failed_records():
+    if job_has_failed_records():  # Only then can an ending be stuck.
         query = query.where(_not_stuck_condition())
     return take_first(session, query, id_column=LapseEnding.id)
 
@@ -285,10 +284,10 @@ def advance_endings(session: Session, tree: Tree) -> bool:
     members = session.scalars(query.order_by(Member.id).with_for_update()).all()
     if is_ending:
         with _logged_for_requester(session, ending, route_name="end_lapses"):
-            _end(session, tree, ending, members, rows)
+            _end_memberships(session, tree, ending, members, rows)
     else:
         with _logged_for_requester(session, ending, route_name="undo_ended_lapses"):
-            _restore(session, tree, ending, members, rows)
+            _restore_memberships(session, tree, ending, members, rows)
     return True
 
 
@@ -313,7 +312,7 @@ def _logged_for_requester(
     return on_behalf_of(session, route_name, session.scalar(request_entry))
 
 
-def _end(
+def _end_memberships(
     session: Session,
     tree: Tree,
     ending: LapseEnding,
@@ -328,7 +327,7 @@ def _end(
     for member in members:
         row = rows[member.id]
         day = last_paid_days.get(member.id)
-        if day is None:
+        if day is None:  # The member has paid, moved, left or been appointed since.
             session.delete(row)
             continue
         if day == member.previous_left_on:
@@ -339,7 +338,7 @@ def _end(
         ending.ended += 1
 
 
-def _restore(
+def _restore_memberships(
     session: Session,
     tree: Tree,
     ending: LapseEnding,

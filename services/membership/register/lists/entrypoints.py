@@ -1,3 +1,19 @@
+"""The routes that list, search and export members, and that read and record their fees.
+
+Every reading of a person goes into their access log, in one of two ways:
+
+- A route that may read many people uses a read-only transaction, so that it blocks no writer, and
+  then calls `_log_listed`.
+- A route that reads a few people uses `self.member_view`. The view logs each person whose details
+  it returns, and `view.log` logs anybody else.
+
+An export also calls `report_export`, which writes the audit log and has a chair mailed.
+
+A search is a POST, so that no name is in the URL. It changes no member, and therefore needs neither
+a recent passkey nor an entry in the change log. The `session` of a request with a purpose can write
+the access log even in a GET, or with `writes=False`.
+"""
+
 from collections.abc import Iterable
 from functools import partial
 from typing import Annotated, Any
@@ -34,7 +50,7 @@ from services.membership.member_details.views import contact_of
 from services.membership.register.correspondence import letters
 from services.membership.register.fee_system import outgoing
 from services.membership.register.fee_system.outgoing import FeeSystemQuery
-from services.membership.register.lists import fees, named_lists, profiles, voting_roll
+from services.membership.register.lists import fees, named_lists, profiles, search, voting_roll
 from services.membership.register.lists.fees import FEES_SCOPE
 from services.membership.register.lists.named_lists import describe_members
 from services.membership.register.lists.profiles import read_names
@@ -43,7 +59,6 @@ from services.membership.register.lists.search import (
     FoundMember,
     SearchRequest,
     SearchResponse,
-    search_members,
 )
 from services.membership.roles.oversight import report_export
 
@@ -96,7 +111,7 @@ class ListEntrypoints(EntrypointsBase):
         with_details = CONTACTS_SCOPE in self.caller.scopes
         unit = body.unit or self.caller.unit
         with self.database.read_only() as session:
-            hits = search_members(session, tree, vault, unit, body)
+            hits = search.search_members(session, tree, vault, unit, body)
             ids = [hit.id for hit in hits if with_details or hit.status == "member"]
             shown = ids[:MAX_FOUND]
             members = describe_members(session, tree, vault, shown, with_details=with_details)
@@ -160,7 +175,7 @@ class ListEntrypoints(EntrypointsBase):
         """
         caller = self.caller
         request = PaperRequest(message_id=message_id)
-        copy = self.rpc.ask(GET_PAPER_COPY, request).copy
+        copy = self.rpc.ask(GET_PAPER_COPY, request).copy  # The data for printing the letters.
         if copy is None or (copy.board_only and copy.unit not in boards_of_caller(caller)):
             raise NotFound("There is no such message, or its occasion is over or cancelled.")
         caller.require_access(tree, copy.unit)
@@ -196,12 +211,13 @@ class ListEntrypoints(EntrypointsBase):
             self.caller.require(PERSONAL_SCOPE)
         unit = body.unit or self.caller.unit
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
-        hits = search_members(session, tree, vault, unit, body)
+        hits = search.search_members(session, tree, vault, unit, body)
         members = hits[:MAX_FOUND]
         contacts = [contact_of(vault.decrypt(member.personal)) for member in members]
+        shown = view.show_members(members, "search")  # This also writes their access logs.
         results = [
             from_attributes(FoundMember, member, contact=contact)
-            for member, contact in zip(view.show_members(members, "search"), contacts, strict=True)
+            for member, contact in zip(shown, contacts, strict=True)
         ]
         return SearchResponse(items=results, truncated=len(hits) > MAX_FOUND)
 
@@ -267,11 +283,12 @@ class ListEntrypoints(EntrypointsBase):
         headers: RequiredPurpose,
     ) -> Page[fees.FoundFee]:
         """Find a member's id, status and fee by a number. The member's access log records it."""
-        if self.caller.person is not None:
+        is_officer = self.caller.person is not None  # Otherwise the caller is another system.
+        if is_officer:
             # A treasurer could otherwise look up the id's name, and learn whose number it is.
             self.caller.require(PERSONAL_SCOPE)
         unit = body.unit or self.caller.unit
-        hits = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
+        hits = search.search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
         view = self.member_view(session, headers.purpose, FEES_SCOPE)
         view.log([member.id for member in hits], "search")
         return Page([fees.describe_fee(member) for member in hits], None)
@@ -308,20 +325,24 @@ class ListEntrypoints(EntrypointsBase):
         self.caller.require_recent_auth()
         columns = outgoing.columns_of(outgoing.fields_for(self.caller.scopes))
 
-        def read(cursor: str | None) -> Page[list[Any]]:
+        def read_page(cursor: str | None) -> Page[list[Any]]:
             paging = FeeSystemQuery(unit=query.unit, limit=exports.PAGE_ROWS, cursor=cursor)
-            page = self._send_changes(tree, vault, paging, headers.purpose, is_reported=not cursor)
-            return Page(
-                [outgoing.row_of(tree, member, columns) for member in page.items], page.next
+            # The caller cannot skip a page of the file, so one report to the chair is enough.
+            is_first_page = not cursor
+            page = self._send_changes(
+                tree, vault, paging, headers.purpose, is_reported=is_first_page
             )
+            rows = [outgoing.row_of(tree, change, columns) for change in page.items]
+            return Page(rows, page.next)
 
         with self.database.read_only() as session:
             outgoing.check_size(session, tree, query.unit, self.caller.scopes)
-        return exports.as_workbook([outgoing.HEADINGS[name] for name in columns], read)
+        return exports.as_workbook([outgoing.HEADINGS[name] for name in columns], read_page)
 
     def _send_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, purpose: str, *, is_reported: bool
     ) -> Page[outgoing.FeeSystemChange]:
+        """Return a page of changes, mark them as sent, and write the members' access logs."""
         caller = self.caller
         with self.database.transaction() as session:
             page = outgoing.send_changes(session, tree, vault, query, caller.scopes)
@@ -352,10 +373,11 @@ class ListEntrypoints(EntrypointsBase):
         The response has the stored fee, which an earlier day lowers only if you send `revision`.
         A payment for a merged duplicate goes to the remaining record, whose id the response has.
         """
+        # `fees.set_fee` updates the payer, who is `member` unless that is a merged duplicate.
         payer = remaining_record(session, member)
-        before = payer.paid_until
+        old_paid_until = payer.paid_until
         fee = fees.set_fee(session, vault, member, body)
-        if payer.paid_until != before:
+        if payer.paid_until != old_paid_until:
             self.member_view(session, headers.purpose, FEES_SCOPE).log([payer.id], "patch")
         return fee
 

@@ -1,4 +1,8 @@
-"""Lists members by the state of their fee, and records payments. No contact details are shown."""
+"""Lists members by the state of their fee, and records payments. No contact details are shown.
+
+`FeeCounts` explains each list. Apart from current members, the lists have only the former members
+whose membership was ended as unpaid, because they may still pay and be reinstated.
+"""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -268,7 +272,8 @@ def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> 
         update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
     else:
         _pay_through_duplicate(session, vault, member, payer, fee)
-    if payer.confirmed_at is not None and not was_confirmed:
+    is_confirmed_by_payment = payer.confirmed_at is not None and not was_confirmed
+    if is_confirmed_by_payment:
         record(session, "member_confirmed", payer.unit, [payer.id])
     return from_attributes(RecordedFee, payer, revision=revision_of(payer))
 
@@ -277,7 +282,7 @@ def _pay_through_duplicate(
     session: Session, vault: Vault, duplicate: Member, payer: Member, fee: FeeRequest
 ) -> None:
     """Credit `payer` with a payment under a merged duplicate's id. Refuse a correction."""
-    if fee.revision or not fee.paid_until:
+    if fee.revision or not fee.paid_until:  # The request corrects or removes the fee.
         raise Conflict(
             "member_erased_or_merged",
             "The member has been merged. To correct the fee, search for the member number, "

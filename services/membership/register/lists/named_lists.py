@@ -262,12 +262,14 @@ def _page_by_name(
         last = _key_of_cursor(session, tree, vault, query.unit, query.cursor)
         keys = [key for key in keys if key > last]
     ids = [member_id for _, member_id in sorted(keys)[: query.limit]]
-    return Page(ids, str(ids[-1]) if len(keys) > len(ids) else None)
+    has_more = len(keys) > len(ids)
+    return Page(ids, str(ids[-1]) if has_more else None)
 
 
 def _name_keys(
     session: Session, vault: Vault, *conditions: ColumnElement[bool]
 ) -> list[tuple[str, UUID]]:
+    """Return the sort key (name, id) of each member who meets the conditions."""
     rows = session.execute(select(Member.id, Member.personal).where(*conditions)).all()
     # Decrypting many names is slow, and `in_chunks` lets other requests run between the chunks.
     return [
@@ -286,8 +288,8 @@ def _key_of_cursor(
     pass the id of another unit's member, and learn where that name falls in the alphabet.
     """
     if HEX_ID.match(cursor):
-        seen_condition = subtree_condition(Member.unit, tree, unit)
-        keys = _name_keys(session, vault, Member.id == UUID(cursor), seen_condition)
+        in_unit_condition = subtree_condition(Member.unit, tree, unit)
+        keys = _name_keys(session, vault, Member.id == UUID(cursor), in_unit_condition)
         if keys:
             return keys[0]
     raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
@@ -328,7 +330,10 @@ def describe_members(
 
 
 def _next_step() -> Case[str | None]:
-    """Build SQL for a member's next step: paying the fee, or else an onboarding step."""
+    """Build SQL for a member's next step: paying the fee, or else an onboarding step.
+
+    The first case that applies gives the step. NULL means that no step is shown.
+    """
     # For each obligation that a programme can have: (the step is still to do, the step's name).
     owed = {
         "welcome_call": ((Member.joined_precision == "day") & ~talked_condition(), "welcome_call"),
@@ -401,4 +406,5 @@ def export_rows(
             }
             row = [values.get(column) for column in columns]
             rows.append((name_key(personal["name"]), member.id, row))
-    return {member_id: row for _, member_id, row in sorted(rows)}
+    in_name_order = sorted(rows)
+    return {member_id: row for _, member_id, row in in_name_order}

@@ -146,7 +146,7 @@ def describe_member_profile(
     """Return the profile of a member in the caller's units, and record it in the access log."""
     details = describe_personal(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
-    mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
+    mentor_query = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
     may_see_opt_out = has_contacts and not member.has_code_name
     opted_out_at = mail_opt_out_times(view.session, [member.id]).get(member.id)
     opted_out_on = opted_out_at.astimezone(TIME_ZONE).date() if opted_out_at else None
@@ -163,8 +163,8 @@ def describe_member_profile(
         erases_on=planned_erasure_day(view.session, member),
         name=details.name,
         held_roles=held_roles,
-        mentor=_named(view, tree, caller, view.session.scalar(mentor)),
-        recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
+        mentor=_related_member(view, tree, caller, view.session.scalar(mentor_query)),
+        recruiter=_related_member(view, tree, caller, recruiter_of(view.session, member)),
         reason=member.reason if has_contacts else None,
         # This field cannot be null, so it is false for a caller without the scope.
         is_fee_exempt=has_contacts and member.is_fee_exempt and member.status == "member",
@@ -181,13 +181,13 @@ def describe_prospect_profile(
 ) -> ProspectProfile:
     """Return the profile of a prospect in the caller's units, and record it in the access log."""
     member = view.session.get(Member, prospect.member_id) if prospect.member_id else None
-    is_seen = member is not None and caller.can_access(tree, member.unit)
+    may_see_member = member is not None and caller.can_access(tree, member.unit)
     return from_attributes(
         ProspectProfile,
         prospect,
         revision=prospect_revision(prospect),
         name=decrypt_prospect(vault, prospect)["name"],
-        member_id=prospect.member_id if is_seen else None,
+        member_id=prospect.member_id if may_see_member else None,
         to_call=_log_read_and_get_call_details(view, tree, caller, prospect),
     )
 
@@ -218,7 +218,7 @@ def _held_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
     return session.scalars(query.order_by(*order)).all()
 
 
-def _named(
+def _related_member(
     view: MemberView, tree: Tree, caller: Caller, member_id: UUID | None
 ) -> RelatedMember | None:
     """Return a mentor's or recruiter's name, or None if they are outside the caller's units."""

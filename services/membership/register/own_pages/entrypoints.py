@@ -1,3 +1,9 @@
+"""The routes of a member's own pages (`/me`), and those that name the leaders of activities.
+
+`get_own_member` returns the member who has signed in, and refuses a system or a former member. The
+campaign service knows who leads an activity, but only by id, so `LeaderEntrypoints` adds the names.
+"""
+
 from functools import partial
 from uuid import UUID
 
@@ -42,7 +48,10 @@ from services.membership.roles.willingness import TaskConsent, WillingnessReques
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
-"""The purpose in the access log when a member's edit is refused as duplicating another member."""
+"""The logged purpose when a member's edit is refused because another member has those details.
+
+The refusal reveals that the other member exists, so it is written to that member's access log.
+"""
 
 
 class OwnPageEntrypoints(EntrypointsBase):
@@ -97,7 +106,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     @http("GET", "/me/vocabulary", "me", response=WordResponse)
     def list_my_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the interests and competences that a member can choose from."""
-        get_own_member(session)
+        get_own_member(session)  # Refuses anybody but a current member.
         return list_words(session, query)
 
     @http("GET", "/me/contacts", "me")
@@ -134,7 +143,8 @@ class OwnPageEntrypoints(EntrypointsBase):
         """Agree to be asked about volunteer tasks and elected offices, or withdraw that consent."""
         member = get_own_member(session, lock=True)
         stored = session.get(TaskConsent, member.id)
-        if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
+        is_changed = stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices)
+        if is_changed:
             request = WillingnessRequest(**vars(body), consent_at=clock.now())
             set_consent(session, member, request, current_version(session))
         return body
@@ -199,8 +209,10 @@ class LeaderEntrypoints(EntrypointsBase):
             officer_unit=self.caller.unit if "campaign:calendar" in self.caller.scopes else None,
         )
         items = self.rpc.ask(LIST_LEADERS, request).items
+        # Only the name of a leader who has not accepted yet is written to the access log.
         is_logged = not all(leader.has_accepted for leader in items)
-        with (self.database.transaction if is_logged else self.database.read_only)() as session:
+        begin = self.database.transaction if is_logged else self.database.read_only
+        with begin() as session:
             view = self._view(session, vault, leaders.FINDING)
             can_access = partial(self.caller.can_access, tree)
             return Page(leaders.name_leaders(view, vault, can_access, items), None)
@@ -240,4 +252,5 @@ class LeaderEntrypoints(EntrypointsBase):
             return get_own_member(session).id
 
     def _view(self, session: Session, vault: Vault, purpose: str) -> MemberView:
+        """Return a view that shows names, and logs each reading with the route's fixed purpose."""
         return MemberView(session, self.caller.subject, purpose, vault, whole=False)

@@ -207,7 +207,8 @@ class Publication:
                 self._numbers[cell] = dict(by_district)
 
         # A group is a set of districts that are updated together: the pool, or one large district.
-        groups = [self._pooled_districts(current), *({district} for district in self._separate)]
+        groups = [self._pooled_districts(current)]
+        groups += [{district} for district in self._separate]
         bases = [cell for cell in current if cell.segment in BASES.values()]
         for base in bases:
             for group in groups:
@@ -301,7 +302,7 @@ def can_replace(published: Iterable[Numbers], current: Numbers, size_change: int
 
     # Holding back tells the reader something too. With MIN_PEOPLE = 5, a count of union members
     # that was held back had changed by at most 4. If 10 members then join and the count rises by
-    # 14, all 10 must be in a union.
+    # 14, all 10 must be in a union. So we hold back a change of exactly that size too.
     revealing_change = (MIN_PEOPLE - 1) + size_change
     if any(abs(change) == revealing_change for change in changes):
         return False

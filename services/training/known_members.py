@@ -46,7 +46,7 @@ class KnownMember(Base):
     is_erased: Mapped[bool] = mapped_column(server_default=false())
 
 
-# One row per member, which says whether they are a former member now. It decides about their seats.
+# One row per member, which says whether they are a former member now. Seats depend on this table.
 class MemberDeparture(Departure, Base):
     __tablename__ = "training_member_departure"
 
@@ -64,7 +64,7 @@ class MembershipStart(Base):
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
-# One row per departure, which says when each membership ended. It decides about their obligations.
+# One row per departure, which says when each membership ended. Obligations depend on this table.
 class MembershipEnd(Base):
     __tablename__ = "membership_end"
 
@@ -153,11 +153,9 @@ class Member:
         `previous_left_on` is the day the member's previous membership ended. It is needed because a
         member can leave and rejoin on the same day.
         """
-        ends = [
-            day
-            for day in self.departure_days
-            if day >= joined_on and (previous_left_on is None or day > previous_left_on)
-        ]
+        ends = [day for day in self.departure_days if day >= joined_on]
+        if previous_left_on is not None:
+            ends = [day for day in ends if day > previous_left_on]
         return min(ends, default=NOT_ENDED)
 
     def _end_of(self, start: MembershipStart) -> date:
@@ -258,7 +256,8 @@ def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeD
 
     Data from lower revisions is then ignored. The members must already be locked.
     """
-    if revised := [event.data for event in events if event.data.revision]:
+    revised = [event.data for event in events if event.data.revision]  # 0 means never corrected.
+    if revised:
         members = load_members(session, {change.member_id for change in revised})
         highest = {member_id: member.revision for member_id, member in members.items()}
         for change in revised:
@@ -273,8 +272,8 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
     For example, if Bo was merged into Anna, asking for Bo locks both and returns `{Bo: Anna}`.
     Unknown ids get no row and no lock, and map to themselves.
     """
-    # The ORM session does not know of the savepoint below. Write its pending changes first, because
-    # they would be lost if they were written inside a savepoint that is rolled back.
+    # Flush now. The ORM does not know of the savepoint below, so it could otherwise write its
+    # pending changes inside the savepoint, and a rollback would lose them.
     session.flush()
     locked = set(members)
     while True:

@@ -143,8 +143,8 @@ def nominate(
         )
     if request.unit not in tree.path(member.unit):
         raise invalid("unit", "You do not belong to this unit. Use your own, or one above it.")
-    first = request.name.split()[0]
-    last = request.name.split()[-1]
+    first_name = request.name.split()[0]
+    last_name = request.name.split()[-1]
     nomination = Nomination(
         id=request.id,
         unit=request.unit,
@@ -155,12 +155,15 @@ def nominate(
             NominationContent(name=request.name, role=request.role, reason=request.reason)
         ),
         digest=vault.digest("nomination", sent_values(request)),
-        first_name_index=blind_index_of_prefix(vault, first),
-        last_name_index=blind_index_of_prefix(vault, last),
+        first_name_index=blind_index_of_prefix(vault, first_name),
+        last_name_index=blind_index_of_prefix(vault, last_name),
     )
 
     def check_limit() -> None:
-        if not count_attempt(session, vault, "nomination", str(member.id), MAX_DAILY_NOMINATIONS):
+        is_within_limit = count_attempt(
+            session, vault, "nomination", str(member.id), MAX_DAILY_NOMINATIONS
+        )
+        if not is_within_limit:
             raise TooManyRequests("You have nominated many in 24 hours. Try again tomorrow.")
 
     return create_one(
@@ -222,6 +225,7 @@ def match_nomination(
             "You made this nomination. Ask somebody else in the committee to match it.",
             code="own_nomination",
         )
+    # This raises Invalid unless the nominee is a current member of the nomination's unit.
     lock_eligible_member(session, tree, member_id, nomination.unit, "member_id", clock.today())
     nomination.nominee_id = member_id
 
@@ -249,7 +253,7 @@ def export_nominations(
     rows: list[Mapping[str, object]] = []
     for nomination in session.scalars(query.order_by(Nomination.made_on, Nomination.id)):
         is_certain = member_id in (nomination.nominator_id, nomination.nominee_id)
-        if is_certain or _name_fits_only(session, vault, nomination, member_id):
+        if is_certain or _name_fits_only_member(session, vault, nomination, member_id):
             rows.append(
                 {
                     "on": nomination.made_on,
@@ -274,7 +278,7 @@ def _candidate_condition(session: Session, member_id: UUID) -> ColumnElement[boo
     )
 
 
-def _name_fits_only(
+def _name_fits_only_member(
     session: Session, vault: Vault, nomination: Nomination, member_id: UUID
 ) -> bool:
     """Return whether the typed name fits this member, and nobody else in the nomination's unit.
@@ -316,7 +320,7 @@ def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) 
     Deleting reveals nothing, so this finds more than an export does. Erasing Nora Norén also
     deletes a nomination of "Nora Maria Norén", and it does so even if she has a namesake.
     """
-    # `words_of_name` returns a set, which has each word in all of its spellings.
+    # `words_of_name` returns a set of spellings, so a name fits if the two sets overlap.
     own_words = words_of_name(vault.decrypt(member.personal).get("name", ""))
     candidates = select(Nomination).where(_candidate_condition(session, member.id))
     for nomination in session.scalars(candidates).all():

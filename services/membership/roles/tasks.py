@@ -190,7 +190,7 @@ def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page
     items = []
     for task in tasks.items:
         words = [query.competence] if query.competence else task.interests
-        # The one extra member shows whether the limit cuts the list short.
+        # Ask for one member too many, in order to learn whether the list is `truncated`.
         member_ids = volunteers.find(tree, task.unit, words, limit=MAX_MEMBERS + 1)
         response = from_attributes(
             OpenTaskResponse,

@@ -89,7 +89,7 @@ CALLERS = PROGRAMME.roles_with("welcome")
 """The roles whose holders make the calls."""
 
 DONE_DAYS = 30
-"""How long at most a prospect's call, or an offer of a course, keeps a person on `done`."""
+"""For how many days `done` can list a prospect after a call, or a member after a course offer."""
 
 WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
 """How long after joining a member is listed for the welcome call."""
@@ -149,8 +149,10 @@ class CallCounts:
 def list_people(session: Session, tree: Tree, query: CallListQuery) -> Page[UUID]:
     """Return a page of the ids of members and prospects on a list, the most urgent first."""
     statement = _select_list(session, tree, query.unit, query.list).subquery()
-    ascending = query.list not in ("done", "requests")
-    page = page_of_rows(session, select(statement), list(statement.c), query, ascending=ascending)
+    is_newest_first = query.list in ("done", "requests")
+    page = page_of_rows(
+        session, select(statement), list(statement.c), query, ascending=not is_newest_first
+    )
     return Page([row.id for row in page.items], page.next)
 
 
@@ -173,7 +175,8 @@ def _select_list(session: Session, tree: Tree, unit: str, name: ListName) -> Sta
 
 def awaiting_welcome_condition() -> ColumnElement[bool]:
     """SQL condition: the member is new, accepts calls, and has not yet answered a welcome call."""
-    if not WELCOME_WITHIN:
+    is_call_promised = bool(WELCOME_WITHIN)
+    if not is_call_promised:
         return false()
     since = clock.today() - timedelta(days=WELCOME_DAYS)
     return and_(
@@ -272,8 +275,9 @@ def _due_members(
 def _prospects(prospect_condition: ColumnElement[bool]) -> Statement:
     """Select (rank, key, id) of the prospects who may be called today.
 
-    Prospects who asked to join, and have not been called since, come first, newest first. Next are
-    the others who want to join or to visit, and then the rest, both with the longest wait first.
+    1. Prospects who asked to join and have not been called since, newest first.
+    2. Other prospects who want to join or to visit, longest wait first.
+    3. All other prospects, longest wait first.
     """
     not_called_since_condition = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
@@ -300,7 +304,7 @@ def _latest_calls(
     next_call_condition: ColumnElement[bool], *member_conditions: ColumnElement[bool]
 ) -> Statement:
     """Select (day, member id) of members' latest calls, filtered by the given SQL conditions."""
-    # A join would make SQLite start with all members, instead of these few calls.
+    # Use EXISTS, because a join would make SQLite read all members instead of these few calls.
     listed_member_condition = exists().where(
         Member.id == MemberCall.member_id, latest_call_condition(), *member_conditions
     )

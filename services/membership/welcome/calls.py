@@ -70,10 +70,13 @@ TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
 """The call outcomes that complete a welcome call. After any other, the member is called again."""
 
 
+_NO_CALL_PROMISED = timedelta(0)
+
+
 def _welcome_deadline() -> timedelta:
     obligation = PROGRAMME.obligations.get(WELCOME_CALL)
     if obligation is None or obligation.within_days is None:
-        return timedelta(0)
+        return _NO_CALL_PROMISED
     return timedelta(days=obligation.within_days)
 
 
@@ -163,13 +166,14 @@ def record_call(
         member.check_no_code_name()
         check_not_before("called_on", request.called_on, member.joined_on, "the member joined")
 
+    is_call_promised = WELCOME_WITHIN != _NO_CALL_PROMISED
     call = MemberCall(
         **vars(request),
         **current_actor_columns(),
         member_id=member.id,
         paid_until=member.paid_until,
         call_again_on=next_call(request.called_on, request.answer),
-        within_days=WELCOME_WITHIN.days or None,
+        within_days=WELCOME_WITHIN.days if is_call_promised else None,
         recorded_at=clock.now(),
         voided=False,
     )
@@ -186,7 +190,8 @@ def record_call(
 
 def void_call(session: Session, call_id: UUID, require_access: RequireUnit) -> MemberCall:
     # A merge locks the member before the calls. The same order here avoids a deadlock.
-    member = get_row(session, Member, get_row(session, MemberCall, call_id).member_id, lock=True)
+    member_id = get_row(session, MemberCall, call_id).member_id
+    member = get_row(session, Member, member_id, lock=True)
     require_access(member.unit)
     call = get_row(session, MemberCall, call_id, lock=True)
     if call.member_id != member.id:
@@ -199,6 +204,7 @@ def void_call(session: Session, call_id: UUID, require_access: RequireUnit) -> M
 
 
 def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """Export the member's calls. Every export function gets the vault, but calls need none."""
     query = select(MemberCall).where(MemberCall.member_id == member_id)
     calls = session.scalars(query.order_by(MemberCall.recorded_at))
     return [vars(from_attributes(MemberCallResponse, call)) for call in calls]
@@ -313,7 +319,7 @@ def latest_call_condition() -> ColumnElement[bool]:
     The query must select from both MemberCall and the call's Member.
     """
     other = aliased(MemberCall)
-    # For NOT EXISTS, PostgreSQL would read every call that was ever recorded.
+    # Count the later calls, because for NOT EXISTS, PostgreSQL would read every recorded call.
     later_calls = select(func.count()).where(
         other.member_id == MemberCall.member_id,
         ~other.voided,

@@ -1,3 +1,9 @@
+"""Routes for calling and mentoring new members, and handlers that follow their onboarding.
+
+A route reads names and contact details through a `view`, which adds each read to that person's
+access log. If the request has no `X-Purpose` header, the view leaves those details out.
+"""
+
 from functools import partial
 from uuid import UUID
 
@@ -221,17 +227,17 @@ class WelcomeEntrypoints(EntrypointsBase):
     ) -> Page[mentorships.ListedMentor]:
         """List the mentors of a unit and its descendants, with their number of mentees."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
-        mentors = RolesQuery(**vars(query), role="mentor", open=True)
-        page = list_roles(session, tree, mentors)
+        roles_query = RolesQuery(**vars(query), role="mentor", open=True)
+        page = list_roles(session, tree, roles_query)
         ids = {mentor.member_id for mentor in page.items}
         names = view.names(ids, partial(self.caller.can_access, tree))
-        mentees = mentorships.count_mentees(session, tree, query.unit, ids)
+        mentee_counts = mentorships.count_mentees(session, tree, query.unit, ids)
         items = [
             from_attributes(
                 mentorships.ListedMentor,
                 mentor,
                 name=names[mentor.member_id],
-                mentees=mentees[mentor.member_id],
+                mentees=mentee_counts[mentor.member_id],
             )
             for mentor in page.items
         ]
@@ -246,12 +252,13 @@ class WelcomeEntrypoints(EntrypointsBase):
     @event_handler("training", "course_completed")
     def follow_courses(self, session: Session, events: list[Event[CompletedData]]) -> None:
         apply_completions(session, events)
+        # Courses also count for the unit, whose commitments they can fulfil.
         count_facts(session, course_facts(events))
 
     @event_handler("training", "course_completion_voided")
     def follow_voided_courses(self, session: Session, events: list[Event[CompletedData]]) -> None:
-        apply_completions(session, events, -1)
-        count_facts(session, course_facts(events), -1)
+        apply_completions(session, events, change=-1)
+        count_facts(session, course_facts(events), change=-1)
 
     @event_handler("campaign", "activity_attended")
     def follow_activities(self, session: Session, events: list[Event[AttendedData]]) -> None:
@@ -259,4 +266,4 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @event_handler("campaign", "attendance_voided")
     def follow_voided_attendance(self, session: Session, events: list[Event[AttendedData]]) -> None:
-        apply_attendance(session, events, -1)
+        apply_attendance(session, events, change=-1)

@@ -1,4 +1,9 @@
-"""Mentors of new members."""
+"""Starts, ends and lists mentorships, in which an experienced member guides a new one.
+
+A mentorship is *open* until it has an `ended_on`. The mentor must hold the role `mentor` in the
+mentorship's unit or in a unit above it. A mentor can have many mentees, but a mentee has only one
+mentor at a time.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -170,7 +175,7 @@ def start_mentorship(
     created = create_one(
         session,
         Mentorship(**vars(request)),
-        check=lambda: _check(session, tree, request),
+        check=lambda: _lock_and_check(session, tree, request),
         is_replay=lambda stored: matches_request(stored, request),
     )
     if created.is_new:
@@ -240,7 +245,8 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         pair_condition = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
         current_member_count = select(func.count()).where(pair_condition, Member.status == "member")
-        if session.scalar(current_member_count) != 2:
+        are_both_members = session.scalar(current_member_count) == 2
+        if not are_both_members:
             refusals[mentorship.id] = "The other member has left."
         elif not session.get_one(Unit, mentorship.unit).open:
             refusals[mentorship.id] = "The mentorship's unit has closed."
@@ -248,7 +254,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
             refusals[mentorship.id] = "The mentee has another mentor."
         else:
             mentorship.ended_by_departure = None
-            correct_mentorship_end(session, mentorship, None)
+            correct_mentorship_end(session, mentorship, ended_on=None)
     return refusals
 
 
@@ -293,15 +299,16 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
     """
     query = select(Mentorship).where(or_(involved_condition(from_id), involved_condition(into_id)))
     mentorships = session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
-    open_ones = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
-    has_other_mentor = any(
+    open_mentorships = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
+    survivor_has_mentor = any(
         mentorship.mentee_id == into_id and mentorship.mentor_id != from_id
-        for mentorship in open_ones
+        for mentorship in open_mentorships
     )
     ending = []
-    for mentorship in open_ones:
-        is_between = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
-        if is_between or (has_other_mentor and mentorship.mentee_id == from_id):
+    for mentorship in open_mentorships:
+        would_mentor_self = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
+        would_be_second_mentor = survivor_has_mentor and mentorship.mentee_id == from_id
+        if would_mentor_self or would_be_second_mentor:
             ending.append(mentorship)
             # Despite its name, this column also holds the day of a merge. It lets
             # `resume_mentorships` reopen the mentorship if the merge is voided.
@@ -316,7 +323,7 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
             mentorship.mentee_id = into_id
 
 
-def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
+def _lock_and_check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     if request.mentor_id == request.mentee_id:
         raise invalid("mentor_id", "Use the id of another member than the mentee.")
     check_open_unit(tree, request.unit)

@@ -37,6 +37,8 @@ ACTIVITY = "activity"
 """The `kind` under which `CompletedTraining` counts attendance at activities."""
 
 NEW_MEMBER_MONTHS = 6
+"""For how many months after joining every member counts as new."""
+
 OWED_MONTHS = 12
 """For how many months after joining a member is listed as waiting for an offer of training."""
 
@@ -188,7 +190,8 @@ class JourneyResponse(Steps):
 
 def describe_journey(session: Session, member: Member) -> JourneyResponse:
     asked_on = session.scalar(select(Prospect.asked_on).where(Prospect.id == member.prospect_id))
-    is_owed_call = WELCOME_WITHIN and member.joined_precision == "day"
+    is_call_promised = bool(WELCOME_WITHIN)
+    is_owed_call = is_call_promised and member.joined_precision == "day"
     return from_attributes(
         JourneyResponse,
         journey_steps(session, [member.id])[member.id],
@@ -210,12 +213,12 @@ def journey_steps(session: Session, members: Collection[UUID]) -> dict[UUID, Ste
     query = select(Journey).where(Journey.member_id.in_(members))
     journeys = {journey.member_id: journey for journey in session.scalars(query)}
     steps = {}
-    for member in members:
-        journey = journeys.get(member, Journey())
+    for member_id in members:
+        journey = journeys.get(member_id, Journey())
         training = {
-            step: _step(journey, kind, owed.get((member, kind))) for kind, step in STEPS.items()
+            step: _step(journey, kind, owed.get((member_id, kind))) for kind, step in STEPS.items()
         }
-        steps[member] = Steps(first_activity_on=journey.first_activity_on, **training)
+        steps[member_id] = Steps(first_activity_on=journey.first_activity_on, **training)
     return steps
 
 
@@ -239,14 +242,14 @@ def _welcome_call(session: Session, member: Member) -> WelcomeCall:
 
 
 def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | None:
-    """Return the dates of one course, or None if it has none or the programme lacks it."""
+    """Return the dates of one course, or None if it has no dates or is not in the programme."""
     column_name = COMPLETION_COLUMNS[kind].key
     step = Step(
         due_on=obligation.due_on if obligation else None,
         offered_on=obligation.offered_on if obligation else None,
         completed_on=getattr(journey, column_name),
     )
-    has_any_date = step.due_on or step.offered_on or step.completed_on
+    has_any_date = any((step.due_on, step.offered_on, step.completed_on))
     return step if kind in PROGRAMME.obligations and has_any_date else None
 
 

@@ -115,7 +115,9 @@ def apply_completions(
     Pass `change=-1` to undo completions. Events about a merged member count for the survivor.
     """
     completions = [event.data for event in events if event.data.kind in STEPS]
-    current_ids = _current_ids(session, {completion.member_id for completion in completions})
+    current_ids = _lock_and_resolve_merges(
+        session, {completion.member_id for completion in completions}
+    )
     counts = Counter(
         (completion.member_id, completion.kind, completion.completed_on)
         for completion in completions
@@ -131,7 +133,7 @@ def apply_attendance(
     Pass `change=-1` to undo attendance. Unknown member ids are skipped. Events about a merged
     member count for the surviving member.
     """
-    current_ids = _current_ids(session, {event.data.member_id for event in events})
+    current_ids = _lock_and_resolve_merges(session, {event.data.member_id for event in events})
     counts = Counter(
         (event.data.member_id, ACTIVITY, event.data.held_on)
         for event in events
@@ -214,13 +216,14 @@ def _move_completions(
         _store_first_days(session, [from_id, to_id], kind)
 
 
-def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+def _lock_and_resolve_merges(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
     """Map member ids to their ids after merges, and block further merges until the commit."""
     query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
     # FOR KEY SHARE is the weakest row lock. A merge, which locks FOR UPDATE, must wait for it.
     rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
+    # The member into whom a duplicate was merged may have been merged too, so follow the chain.
     targets = {row.merged_into for row in rows if row.merged_into}
-    survivors = _current_ids(session, targets) if targets else {}
+    survivors = _lock_and_resolve_merges(session, targets) if targets else {}
     return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
 
 

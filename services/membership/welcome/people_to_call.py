@@ -198,6 +198,7 @@ def _describe_members(
     tasks = _first_tasks(session, ids)
     mentorships = _mentorships(session, ids)
     callers = _caller_names(view, calls)
+    # Without an `else_`, this is null for a member whose fee is not overdue.
     paid_until_if_overdue = case((overdue_condition(), last_paid_day()))
     query = select(
         Member, awaiting_welcome_condition(), paid_until_if_overdue, *_flag_conditions(Member)
@@ -235,7 +236,7 @@ def _describe_members(
 
 def _caller_names(view: MemberView, calls: Mapping[UUID, ActorMixin]) -> dict[UUID, str | None]:
     """Map each person who was called to the name of the officer who called."""
-    if view.vault is None:
+    if view.vault is None:  # The caller gave no purpose, and so may read no names.
         return {}
     names = Names(view.session, view.vault, (call.actor_id for call in calls.values()))
     return {person_id: names.of(call.actor_id) for person_id, call in calls.items()}
@@ -266,6 +267,7 @@ def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, OpenMent
 
 
 def _contact(view: MemberView, personal: bytes | None) -> ContactResponse:
+    """Return the contact details, or UNSET if the caller gave no purpose and so has no vault."""
     return UNSET if view.vault is None else contact_of(view.vault.decrypt(personal or b""))
 
 

@@ -1,4 +1,8 @@
-"""Stateless counting rules for statistics that are not tied to a goal."""
+"""Turns events into increments of the figures, which are the numbers without a target.
+
+Each rule depends on its event alone. `claim_measure` and `MeasureFamily` check at import that the
+measure's name is declared, and register that a rule writes it.
+"""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
@@ -26,7 +30,9 @@ SIGNATURES = claim_measure("signatures")
 LAPSED = claim_measure("lapsed")
 """A stock: the members whose membership has lapsed, but whom `members` still includes."""
 LAPSED_IN_YEAR = claim_measure("lapsed_in_year")
+"""A flow: the lapsed members whose last paid day is in the year. They are departures to come."""
 UNRENEWED = claim_measure("unrenewed")
+"""The members whose fee has expired, or expires this year, and who have not paid again."""
 MENTORSHIPS = claim_measure("mentorships")
 PROPOSALS = MeasureFamily("proposals.")
 PROPOSAL_ANSWERS = MeasureFamily("proposals_answered.")
@@ -50,10 +56,13 @@ def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
 
 
 def lapses_counted(event: Event[LapsesData]) -> Iterator[Increment]:
-    """Count lapsed and unrenewed members from the month in which they would leave.
+    """Count lapsed and unrenewed members in the month of their last paid day.
 
-    A member is "unrenewed" if their fee has expired or expires this year. `lapsed_moved` is the
-    net number of lapsed members who were transferred into the unit. They are not its departures.
+    The event's numbers are changes, not totals. For example, Anna has paid until 31 March 2026, so
+    `unrenewed` is +1 for that March. When her membership lapses, `lapsed` is +1 for the same month.
+
+    `lapsed_moved` is the lapsed members who were transferred into the unit, minus those transferred
+    out. They change the unit's stock, but their lapse stays with the unit in which it happened.
     """
     data = event.data
     day = event.data.month
@@ -71,13 +80,18 @@ def mentorship_ended(event: Event[MentorshipEndedData]) -> Iterator[Increment]:
 
 
 def mentorship_voided(event: Event[VoidedMentorshipData]) -> Iterator[Increment]:
+    """Undo both the start and the end. Only a mentorship that has ended can be voided."""
     yield from reversed_increments([*mentorship_started(event), *mentorship_ended(event)])
 
 
 def proposal_received(event: Event[ProposalData]) -> Iterator[Increment]:
-    """Count a proposal on the first day of its week in that year, so no figure shows its day."""
+    """Count a proposal on the Monday of its week, or on 1 January if that Monday was last year.
+
+    The author is secret, and officers see only a proposal's week, so no figure may show its day.
+    """
     monday = clock.monday_of(event.day)
-    day = max(monday, event.day.replace(month=1, day=1))
+    new_years_day = event.day.replace(month=1, day=1)
+    day = max(monday, new_years_day)
     yield Increment(event.data.unit, PROPOSALS.of(event.data.source), day, 1)
 
 
@@ -111,6 +125,7 @@ RULES: Rules = {
     "campaign.proposal_received.v1": proposal_received,
     "campaign.proposal_answered.v1": proposal_answered,
 }
+# These rules are apart because another handler, `count_roles`, receives all events about roles.
 TASK_RULES: Rules = {
     "membership.role_started.v1": task_started,
     "membership.role_voided.v1": task_voided,

@@ -73,7 +73,7 @@ class CountedOffer(LatestState):
 
 
 def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
-    """Store the events about roles, and return the changes to two counts that share their table.
+    """Store the events about roles, and return the increments of two counts that are based on them.
 
     `apply_officers` counts the units in which a role is filled, and this module counts elected
     members. A chair is in both counts, but a councillor only in the second.
@@ -85,8 +85,10 @@ def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Inc
     current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
     members = {*current_ids.values(), *_members_of_stored_roles(session, elected)}
     before = counted_leaders(session, members)
-    filled_roles = apply_officers(session, events)  # Stores a chair's dates, but not who it is.
-    store_roles(session, elected, current_ids)  # Adds who it is, and stores a councillor's office.
+    # `apply_officers` stores a chair's role without its holder. `store_roles` then adds the holder,
+    # and also stores the offices that `apply_officers` does not count, such as a councillor's.
+    filled_roles = apply_officers(session, events)
+    store_roles(session, elected, current_ids)
     after = counted_leaders(session, members)
     return [*filled_roles, *reversed_increments(before), *after]
 

@@ -96,7 +96,7 @@ class GoalReader:
         measures = self.measures([unit, *codes], goal)
         targets = self.targets([unit, *codes], goal)
         members = self.members(codes)
-        rest = {
+        own_measures = {
             name: count - sum(measures[code].get(name, 0) for code in codes)
             for name, count in measures[unit].items()
         }
@@ -116,7 +116,7 @@ class GoalReader:
                 for node in nodes
             ],
             own_part=schemas.RemainderResponse(
-                value=goal.value(rest), target=targets.remainder(goal, unit, codes)
+                value=goal.value(own_measures), target=targets.remainder(goal, unit, codes)
             ),
         )
 
@@ -138,9 +138,11 @@ class GoalReader:
     def units_below(self, unit: str, kind: str | None) -> list[Node]:
         """Return the unit's children, or all its descendants of `kind` if that is given."""
         self.tree.check_known(unit)
-        below = self.tree.children(unit) if kind is None else sorted(self.tree.subtree(unit)[1:])
-        nodes = [self.tree.check_known(code) for code in below]
-        return [node for node in nodes if kind in (None, node.kind)]
+        if kind is None:
+            return [self.tree.check_known(code) for code in self.tree.children(unit)]
+        descendants = sorted(self.tree.subtree(unit)[1:])
+        nodes = [self.tree.check_known(code) for code in descendants]
+        return [node for node in nodes if node.kind == kind]
 
     def measures(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
         """Return each unit's counter values for the reporting period, by measure."""
@@ -252,7 +254,7 @@ class GoalReader:
         measures: Mapping[str, int],
         targets: EffectiveTargets,
     ) -> Pace:
-        """Compare the value with the target. The first exception that applies sets the status."""
+        """Return the goal's pace, with the status of the first special case that applies."""
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
         if target and self.tree.is_closed_on(unit, self.period.as_of):
             return Pace("closed")
@@ -262,7 +264,8 @@ class GoalReader:
             return replace(pace, status="not_started", rate_needed=None)
         if goal.counter == "conference" and pace.status == "behind" and self._awaits_conference:
             return Pace("too_early")
-        # A goal must not look good only because nobody has ended the lapsed memberships.
+        # A goal must not look good only because nobody has ended the lapsed memberships, so it is
+        # judged again as if they had been ended.
         if target and pace.status in ("met", "on_pace") and lapses.count_lapsed(goal, measures):
             origin = targets.origin(goal, unit)
             status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
@@ -307,7 +310,7 @@ class GoalReader:
             return replace(pace, status="not_measured")
         good = measures.get(f"{goal.part}.good", 0)
         answers = measures.get(f"{goal.part}.answers", 0)
-        has_result_and_target = answers and pace.expected
+        has_result_and_target = bool(answers) and bool(pace.expected)
         if has_result_and_target and targets.is_within_margin_of_error(goal, unit, good, answers):
             is_from_baseline = targets.origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")

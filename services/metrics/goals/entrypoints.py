@@ -2,8 +2,8 @@
 
 A caller with `metrics:read` may read the goals of any unit, which is why those routes switch off
 the usual check of the unit with ANY_UNIT. The only exception is the goal about members who left,
-which could reveal that somebody died or was expelled. `departures` guards it, and lets every other
-goal pass.
+which could reveal that somebody died or was expelled. `departures.check_read` and `may_read`
+therefore check the caller's access for that goal, and allow every other goal.
 
 The URLs have two similar words. A goal's `breakdown` lists the results of the units below, whereas
 a target's `break-down` divides the target among those units.
@@ -187,7 +187,10 @@ class GoalEntrypoints(WithLag):
         A baseline is a goal's value before the programme began, so it applies to every year.
         """
         reader = _year_reader(session, tree, year)
-        if any(change.target is not UNSET or change.baseline is not UNSET for change in body.goals):
+        changes_more_than_local_targets = any(
+            change.target is not UNSET or change.baseline is not UNSET for change in body.goals
+        )
+        if changes_more_than_local_targets:
             self._check_access_to_parent(tree, unit)
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[change.key for change in body.goals])
@@ -282,7 +285,8 @@ class GoalEntrypoints(WithLag):
         """
         # A status can only change with the date, or after something was written.
         inputs = (clock.today(), self.database.written_at)
-        if self.lag_watch.lag.current and inputs != self.last_check.inputs:
+        is_counting_current = self.lag_watch.lag.current
+        if is_counting_current and inputs != self.last_check.inputs:
             self._publish_all_statuses()
             # If a unit was skipped, the next run must try again, even if nothing has changed.
             if not job_has_failed_records():
@@ -334,9 +338,9 @@ class GoalEntrypoints(WithLag):
 
         def read(cursor: str | None) -> Page[list[Any]]:
             first = int(cursor or 0)
-            last = first + UNITS_PER_EXPORT_PAGE
+            next_first = first + UNITS_PER_EXPORT_PAGE
             with self.database.read_only() as session:
-                goals = GoalReader(session, tree, period).goals(units[first:last])
+                goals = GoalReader(session, tree, period).goals(units[first:next_first])
             nodes = {unit: tree.check_known(unit) for unit in goals}
             rows = [
                 [unit, nodes[unit].name, nodes[unit].kind, nodes[unit].parent, period.year]
@@ -345,14 +349,16 @@ class GoalEntrypoints(WithLag):
                 for goal in goals_of_unit
                 if departures.may_read(caller, goal.counts, tree.path(unit))
             ]
-            return Page(rows, str(last) if last < len(units) else None)
+            has_next_page = next_first < len(units)
+            return Page(rows, str(next_first) if has_next_page else None)
 
         return read
 
     def _author(self) -> str:
         """Return who is changing a target: an officer's unit and session, or a system's name."""
         caller = self.caller
-        return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
+        is_officer = bool(caller.person)
+        return f"officer:{caller.unit}:{caller.logged_as}" if is_officer else caller.logged_as
 
     def _check_access_to_parent(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller has access to the unit's parent, or to the party."""
@@ -366,8 +372,8 @@ class GoalEntrypoints(WithLag):
     def _publish_all_statuses(self) -> None:
         """Check the units in batches.
 
-        If a batch raises, the job's runner notes it as failed, and calls the job again. The units
-        are then checked one at a time, so that only the faulty unit is skipped.
+        If a batch raises, the job's runner marks the batch as failed, and calls the job again. The
+        units are then checked one at a time, so that only the faulty unit is skipped.
         """
         with self.database.read_only() as session:
             units = statuses.watched_units(self.units.tree(session))

@@ -70,7 +70,7 @@ def write_annual_report(
         moves=subtree.moves(tree, history, unit, period),
         goals=[_goal(reader, unit, goal, has_data=has_data) for goal in board.goals],
         earlier_goals=_earlier_goals(reader, tree, unit, since),
-        figures={key: _figure(key, value) for key, value in board.counters.items()},
+        figures={key: _figure_if_reported(key, value) for key, value in board.counters.items()},
         key_figures=[goal.key for goal in key_figures],
         years=_years(reader, unit, key_figures),
         months=_months(reader, unit, key_figures) if has_data else [],
@@ -131,12 +131,17 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
 
 def _value_if_reported(goal: Goal, value: float | None) -> float | None:
     """Turn zero into None ("not reported"), unless the goal is counted from the register."""
-    return value if value or COUNTERS[goal.counter].from_register else None
+    if value:
+        return value
+    is_zero_real = COUNTERS[goal.counter].from_register
+    return value if is_zero_real else None
 
 
-def _figure(key: str, value: float | None) -> float | None:
-    # Zero means "not reported", except for the median, where 0 days is a real result.
-    return value if value or key == "days_to_first_task" else None
+def _figure_if_reported(key: str, value: float | None) -> float | None:
+    """Turn zero into None ("not reported"), except for a median, where 0 days is a real result."""
+    if key == "days_to_first_task":
+        return value
+    return value or None
 
 
 def _goal(
@@ -199,10 +204,13 @@ def _earlier_goals(
     goals: list[schemas.AnnualReportGoal] = []
     for year in range(since, reader.period.year):
         period = Period(year, reader.period.day)
-        of_year = GoalReader(reader.session, subtree.tree_on(tree, history, period.as_of), period)
-        if _has_data(of_year, unit):
+        year_reader = GoalReader(
+            reader.session, subtree.tree_on(tree, history, period.as_of), period
+        )
+        if _has_data(year_reader, unit):
             goals += [
-                _goal(of_year, unit, goal, has_data=True) for goal in of_year.board(unit).goals
+                _goal(year_reader, unit, goal, has_data=True)
+                for goal in year_reader.board(unit).goals
             ]
     return goals
 
@@ -221,9 +229,9 @@ def _key_figures(unit_kind: str, year: int) -> list[Goal]:
     them.
     """
     goals = goals_of(unit_kind, year)
-    members = [goal for goal in goals if goal.counts == "members"][:1]
+    member_goals = [goal for goal in goals if goal.counts == "members"][:1]
     main = [goal for goal in goals if goal.main and goal.kind not in (Kind.PANEL, Kind.CEILING)]
-    return members + [goal for goal in main if goal not in members]
+    return member_goals + [goal for goal in main if goal not in member_goals]
 
 
 def _values(goals: Sequence[Goal], measures: Mapping[str, int]) -> dict[str, float | None]:
@@ -239,10 +247,12 @@ def _years(
     """
     years = []
     for year in range(reader.period.year - EARLIER_YEARS, reader.period.year + 1):
-        of_year = replace(reader, period=Period(year, reader.period.day))
-        if _has_data(of_year, unit):
-            figures = _values(goals, of_year.measures([unit])[unit])
-            years.append(schemas.AnnualReportPeriod(last_day=of_year.period.as_of, values=figures))
+        year_reader = replace(reader, period=Period(year, reader.period.day))
+        if _has_data(year_reader, unit):
+            figures = _values(goals, year_reader.measures([unit])[unit])
+            years.append(
+                schemas.AnnualReportPeriod(last_day=year_reader.period.as_of, values=figures)
+            )
     return years
 
 
@@ -266,7 +276,7 @@ def _months(
 
 def _units(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportUnit]:
     """Return the units one level down. A closed unit is left out unless it has figures."""
-    nodes = reader.units_below(unit, None)
+    nodes = reader.units_below(unit, kind=None)
     measures = reader.measures([node.code for node in nodes])
     figures = {node.code: _values(goals, measures[node.code]) for node in nodes}
     return [

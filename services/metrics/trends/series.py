@@ -53,9 +53,11 @@ def goal_series(
     points have no value, with one exception: a course offer counts on its deadline, so an offer
     that was made in May and is due in October already shows in October's point.
 
-    If the goal is summed over the year, each point holds the step's sum and the year-to-date total.
-    If the goal is a running total, each point holds the value at the end of the step. If the goal
-    is a percentage, each point also holds the denominator (`due`) and numerator (`on_time_count`).
+    A point's values depend on the goal's kind:
+
+        flow     The step's sum, and the year-to-date `total`. A ceiling has the same values.
+        stock    The value at the end of the step.
+        share    The share, with its denominator (`due`) and numerator (`on_time_count`).
     """
     tree.check_known(unit)
     if goal.kind is Kind.PANEL:
@@ -93,12 +95,13 @@ def cut_into_steps(first: date, last: date, length: str) -> list[Step]:
     if first > last:
         raise invalid("from", "Must not be after `to`.")
     steps: list[Step] = []
-    while not steps or steps[-1].last < last:
+    step_first = first
+    while step_first <= last:
         if len(steps) == MAX_POINTS:
             raise invalid("to", f"Must give at most {MAX_POINTS} points.")
-        label, end = _step_of(first, length)
-        steps.append(Step(label, first, min(end, last)))
-        first = steps[-1].last + ONE_DAY
+        label, end = _step_of(step_first, length)
+        steps.append(Step(label, step_first, min(end, last)))
+        step_first = steps[-1].last + ONE_DAY
     return steps
 
 
@@ -183,7 +186,8 @@ class StepReader:
         counts: list[int | None] = []
         for step in self.steps:
             day_before = step.first - ONE_DAY
-            # Keep the day within the step, which may be wholly settled or not at all.
+            # Clamp the day to the step. It is `day_before` if none of the step's days is settled,
+            # and `step.last` if all of them are.
             last_settled = min(max(last_settled_day(obligation), day_before), step.last)
             due_on_settled_days = due[last_settled] - due[day_before]
             met_on_later_days = on_time[step.last] - on_time[last_settled]

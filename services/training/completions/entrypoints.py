@@ -1,3 +1,5 @@
+"""Routes for recording and reading course completions, and for the digital introduction."""
+
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any
@@ -27,7 +29,7 @@ from services.training.completions.introduction import (
     replace_texts,
     set_completed,
 )
-from services.training.courses.catalogue import create_first_courses
+from services.training.courses import catalogue
 from services.training.courses.models import CourseSession
 from services.training.obligations.records import Completion
 
@@ -100,7 +102,7 @@ class CompletionEntrypoints(Service):
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(
-            schemas.SessionCompletionRequest, body.items, self._complete, self.event_wait
+            schemas.SessionCompletionRequest, body.items, self._complete_part, self.event_wait
         )
 
     @http(
@@ -157,12 +159,13 @@ class CompletionEntrypoints(Service):
         """Create any missing predefined courses, so that welcome mails can offer them."""
         with self.database.transaction() as session:
             create_introduction(session)
-            create_first_courses(session)
-        return False
+            catalogue.create_first_courses(session)
+        return False  # There is no further batch.
 
-    def _complete(
+    def _complete_part(
         self, part: LoadedItems[schemas.SessionCompletionRequest]
     ) -> list[CreateResult[Completion]]:
+        """Record one part of a batch, in a transaction of its own."""
         with self.database.transaction() as session:
             can_access = partial(self.caller.can_access, self.units.tree(session))
             return use_cases.complete_courses(session, can_access, part.valid_items)

@@ -141,17 +141,17 @@ class _CompletionBatch:
 
         earlier = member.completion_in(course_session.course_id, request.completed_on.year)
         if earlier is not None and is_own_member:
-            return _replay(earlier, request)
+            return _retry_or_conflict(earlier, request)
 
         _check_session_held(course_session, request.completed_on)
         if is_own_member:
             self._check_own_member(course_session, member_id)
         else:
             self._check_member_of_other_unit(course_session, member_id)
-        # For a member of another unit, this comes after the checks. Otherwise any caller could
-        # find out which courses the member has completed.
+        # For a member of another unit, an earlier completion is revealed only after the checks.
+        # Otherwise any caller could find out which courses the member has completed.
         if earlier is not None:
-            return _replay(earlier, request)
+            return _retry_or_conflict(earlier, request)
         if request.id in self.used_ids:
             raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
 
@@ -185,7 +185,7 @@ class _CompletionBatch:
     def _check_own_member(self, course_session: CourseSession, member_id: UUID) -> None:
         """Require membership and the course's prerequisites, as enrolling does.
 
-        A seat in a session with a date is enough, because they were checked when it was given.
+        A member with a seat in a dated session passes, because enrolling has checked both already.
         """
         has_seat = self.enrolment_states.get((course_session.id, member_id)) == "enrolled"
         if has_seat and not course_session.always_open:
@@ -197,15 +197,16 @@ class _CompletionBatch:
     def _check_member_of_other_unit(self, course_session: CourseSession, member_id: UUID) -> None:
         """Require that the member enrolled in the session.
 
-        A seat is enough. A member who was waiting or withdrew may have come anyway, but is checked
-        for membership and prerequisites, and is not accepted for a self-paced course.
+        A member with a seat passes. A member who was waiting or withdrew may have come anyway, and
+        passes if they could have enrolled. A self-paced course always requires a seat.
 
         Every refusal says that the member is unknown, so that the caller learns nothing about them.
         """
         state = self.enrolment_states.get((course_session.id, member_id))
         if state == "enrolled":
             return
-        if state is None or course_session.always_open:
+        never_enrolled = state is None
+        if never_enrolled or course_session.always_open:
             raise unknown_member("member_id")
         if self._obstacle_to_enrolling(course_session, member_id):
             raise unknown_member("member_id")
@@ -300,7 +301,9 @@ def _check_session_held(course_session: CourseSession, completed_on: date) -> No
         raise Conflict("course_session_not_begun", text)
 
 
-def _replay(earlier: Completion, request: SessionCompletionRequest) -> CreateResult[Completion]:
+def _retry_or_conflict(
+    earlier: Completion, request: SessionCompletionRequest
+) -> CreateResult[Completion]:
     """Return the year's earlier completion if the request is a retry of it, or raise Conflict.
 
     A retry has the same session and day. If it has an id, the id and the caller must match too.

@@ -1,4 +1,8 @@
-"""Courses and their prerequisites."""
+"""Creates, changes and lists courses, and their prerequisites.
+
+A course's `required` courses are those that a member must complete before enrolling. They may have
+prerequisites of their own, but no course may require itself, even through other courses.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field, replace
@@ -178,6 +182,7 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
     """Apply the provided fields to the course. The caller must hold the row lock."""
     changes = dict(provided_fields(change))
     if "partner_names" in changes:
+        # An empty list is stored as None, so convert it before comparing.
         changes["partner_names"] = changes["partner_names"] or None
     changes = {name: value for name, value in changes.items() if getattr(course, name) != value}
     for name, value in changes.items():
@@ -210,18 +215,19 @@ def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> 
     # course that requires itself.
     if set(required) - known - {course_id}:
         raise invalid("required", "There is no such course.")
-    total = set(required)
-    latest = set(required)
-    while latest:
-        if course_id in total:
+    # Follow the prerequisites' own prerequisites, one level in each round.
+    all_required = set(required)
+    newly_found = set(required)
+    while newly_found:
+        if course_id in all_required:
             problem = "The course would require itself, directly or through another course."
             raise invalid("required", problem)
-        if len(total) > MAX_REQUIRED_IN_TOTAL:
+        if len(all_required) > MAX_REQUIRED_IN_TOTAL:
             problem = f"Over {MAX_REQUIRED_IN_TOTAL} courses are required, with those they require."
             raise invalid("required", problem)
-        indirect = required_courses(session, latest).values()
-        latest = {required_id for group in indirect for required_id in group} - total
-        total |= latest
+        indirect = required_courses(session, newly_found).values()
+        newly_found = {required_id for group in indirect for required_id in group} - all_required
+        all_required |= newly_found
 
 
 def _insert_requirements(session: Session, course_id: UUID, required: list[UUID]) -> None:

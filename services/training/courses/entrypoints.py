@@ -1,3 +1,9 @@
+"""Routes for courses and course sessions.
+
+`session` is the database session, whereas `course_session`, `session_id` and the module `sessions`
+are about one run of a course.
+"""
+
 from collections.abc import Sequence
 from typing import Annotated
 from uuid import UUID
@@ -23,10 +29,9 @@ from services.training.courses import catalogue, sessions
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.programme_changes import find_faults
 from services.training.courses.sessions import calendar_entry
-from services.training.enrolments import unreported
+from services.training.enrolments import unit_merges, unreported
+from services.training.enrolments import use_cases as enrolments
 from services.training.enrolments.queries import count_participants
-from services.training.enrolments.unit_merges import hand_over_courses
-from services.training.enrolments.use_cases import cancel_session, update_participants
 from services.training.obligations.use_cases import update_leader_deadlines
 
 
@@ -36,6 +41,7 @@ def check_visible(caller: Caller, tree: Tree, course_session: CourseSession) -> 
 
 
 VisibleSession = Annotated[CourseSession, check_visible]
+"""The course session in the path. `@http` runs `check_visible` instead of its usual unit check."""
 
 
 class CourseEntrypoints(Service):
@@ -51,7 +57,7 @@ class CourseEntrypoints(Service):
     @event_handler("membership", "unit_merged")
     def hand_over_courses(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
-            hand_over_courses(session, resolve_merge(session, event.data))
+            unit_merges.hand_over_courses(session, resolve_merge(session, event.data))
 
     @http(
         "POST",
@@ -147,8 +153,9 @@ class CourseEntrypoints(Service):
         body: sessions.SessionChange,
     ) -> sessions.SessionResponse:
         """Change a course session. Any added seats go to members on the waiting list."""
-        if sessions.change_session(session, tree, course_session, body):
-            update_participants(session, course_session)
+        has_changed = sessions.change_session(session, tree, course_session, body)
+        if has_changed:
+            enrolments.update_participants(session, course_session)
         return _session_responses(session, [course_session])[0]
 
     @http("GET", "/sessions", "training:read", in_stable_api=True)
@@ -210,7 +217,7 @@ class CourseEntrypoints(Service):
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest
     ) -> sessions.SessionResponse:
         """Cancel a course session, and withdraw its enrolments and the offers of it."""
-        cancel_session(session, course_session, body.reason)
+        enrolments.cancel_session(session, course_session, body.reason)
         return _session_responses(session, [course_session])[0]
 
 

@@ -1,4 +1,8 @@
-"""Scheduled sessions of courses."""
+"""Plans, changes and lists course sessions, such as member education in Malmö on 12 March.
+
+A course session has either only a day, or also start and end times. A self-paced course
+(`always_open`) instead has one placeholder session, whose id is the course's id.
+"""
 
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, timedelta
@@ -184,6 +188,7 @@ class SessionChanged(TrainingEvent, subject="session/{session_id}"):
     session_id: UUID
 
 
+# Publish `session_changed` whenever a course session is added, or a field of its response changes.
 announce_changes(CourseSession, lambda key: SessionChanged(session_id=key), SessionResponse)
 
 
@@ -203,8 +208,8 @@ def list_sessions(
             CourseSession.dated_condition(),
             ~begun_condition if query.stage == "upcoming" else begun_condition,
         )
-    key = (CourseSession.starts_on, CourseSession.id)
-    return page(session, course_sessions, key, query, ascending=query.stage != "begun")
+    order = (CourseSession.starts_on, CourseSession.id)
+    return page(session, course_sessions, order, query, ascending=query.stage != "begun")
 
 
 MODE_TEXTS = TEXTS["calendars"]["course_modes"]
@@ -248,6 +253,7 @@ def plan_session(session: Session, tree: Tree, request: SessionRequest) -> Creat
     planned.digest = digest(request)
 
     def check() -> None:
+        # A session is `always_open` if it has its course's id, which is reserved for that purpose.
         if planned.always_open:
             raise invalid("id", "This is the id of the course. Use another one.")
         _check(tree, planned)
@@ -319,9 +325,9 @@ def _new_session(request: SessionRequest) -> CourseSession:
         starts_on = clock.day_of(request.starts_at)
     times = {
         "starts_on": starts_on,
-        "starts_at": request.starts_at and request.starts_at.astimezone(UTC),
-        "ends_at": request.ends_at and request.ends_at.astimezone(UTC),
-        "ends_on": request.ends_at and clock.day_of(request.ends_at),
+        "starts_at": request.starts_at.astimezone(UTC) if request.starts_at else None,
+        "ends_at": request.ends_at.astimezone(UTC) if request.ends_at else None,
+        "ends_on": clock.day_of(request.ends_at) if request.ends_at else None,
     }
     return CourseSession(
         **(vars(request) | times),

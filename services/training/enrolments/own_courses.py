@@ -87,10 +87,11 @@ def list_own_courses(
 ) -> OwnCoursesResponse:
     member = member_state(session, member_id)
     sessions = _own_sessions(session, tree, member_id, unit, member.completed_courses)
+    has_completed_education = bool(member.completion_days(EDUCATION))
     return OwnCoursesResponse(
         sessions=sessions,
         completed=_completions(session, member_id),
-        next_session_id=None if member.completion_days(EDUCATION) else _next_education(sessions),
+        next_session_id=None if has_completed_education else _suggest_education(sessions),
     )
 
 
@@ -160,7 +161,7 @@ class _SuggestionRank(NamedTuple):
     km: int
 
 
-def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
+def _suggest_education(sessions: Sequence[OwnSession]) -> UUID | None:
     """Suggest a session of the basic course: the member's own, or else the nearest available."""
 
     def rank(course_session: OwnSession) -> _SuggestionRank:
@@ -180,7 +181,8 @@ def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
 
 
 def _is_booked_or_bookable(course_session: OwnSession) -> bool:
-    if course_session.state is not None:
+    is_booked = course_session.state is not None
+    if is_booked:
         return True
     lacks_prerequisite = bool(course_session.required)
     return not course_session.is_full and not lacks_prerequisite
@@ -213,7 +215,7 @@ def _check_not_left(session: Session, member_id: UUID) -> None:
 
 def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) -> Enrolment:
     """Give the member a seat, or put them on the waiting list."""
-    member_id, course_session = _lock(session, member_id, session_id)
+    member_id, course_session = _lock_member_and_session(session, member_id, session_id)
     _check_not_left(session, member_id)
     member = member_state(session, member_id)
     if member.unit is None:
@@ -229,7 +231,7 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
 
 
 def withdraw_self(session: Session, member_id: UUID, session_id: UUID) -> Enrolment:
-    member_id, course_session = _lock(session, member_id, session_id)
+    member_id, course_session = _lock_member_and_session(session, member_id, session_id)
     _check_not_left(session, member_id)
     if enrolment_of(session, course_session, member_id) is None:
         raise NotFound("You are not enrolled in the session.")
@@ -237,9 +239,12 @@ def withdraw_self(session: Session, member_id: UUID, session_id: UUID) -> Enrolm
     return withdraw_enrolment(session, course_session, member_id)
 
 
-def _lock(session: Session, member_id: UUID, session_id: UUID) -> tuple[UUID, CourseSession]:
-    member_id = lock_known_members(session, [member_id])[member_id]
-    return member_id, get_row(session, CourseSession, session_id, lock=True)
+def _lock_member_and_session(
+    session: Session, member_id: UUID, session_id: UUID
+) -> tuple[UUID, CourseSession]:
+    """Return the member's id after any merges, and the locked course session."""
+    current_id = lock_known_members(session, [member_id])[member_id]
+    return current_id, get_row(session, CourseSession, session_id, lock=True)
 
 
 def _check_not_over(course_session: CourseSession) -> None:

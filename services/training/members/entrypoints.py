@@ -1,3 +1,5 @@
+"""Handlers for membership's events about a member, and the internal calls for personal data."""
+
 from sqlalchemy.orm import Session
 
 from infra.contracts.privacy import (
@@ -15,17 +17,10 @@ from infra.events.event import Event
 from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
 from services.training.members import changes
-from services.training.members.changes import (
-    apply_departures,
-    apply_membership_changes,
-    apply_merges,
-    apply_transfers,
-    void_merges,
-)
 from services.training.members.privacy import SECTIONS, find_seats, history_of
+from services.training.obligations import use_cases as obligations
 from services.training.obligations.elected_offices import store_offices
 from services.training.obligations.schemas import JoinedSourceData
-from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 
 
 class MemberEntrypoints(PersonExports, TokenRevocations):
@@ -45,33 +40,34 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "member_joined")
     def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:
-        open_obligations(session, events)
-        apply_membership_changes(session, events)
+        obligations.open_obligations(session, events)
+        changes.apply_membership_changes(session, events)
 
     @event_handler("membership", "member_left")
     def cancel_obligations(self, session: Session, events: list[Event[LeftData]]) -> None:
-        apply_departures(session, events)
+        changes.apply_departures(session, events)
 
     @event_handler("membership", "member_transferred")
     def move_obligations(
         self, session: Session, events: list[Event[changes.TransferredData]]
     ) -> None:
-        apply_transfers(session, events)
+        changes.apply_transfers(session, events)
 
     @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
-        apply_merges(session, events)
+        changes.apply_merges(session, events)
 
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
-        void_merges(session, events)
+        changes.void_merges(session, events)
 
     @event_handler("membership", "role_started", data_class=StartedData)
     @event_handler("membership", "role_ended", data_class=EndedData)
     @event_handler("membership", "role_term_changed", data_class=TermData)
     @event_handler("membership", "role_voided")
     def follow_offices(self, session: Session, events: list[Event[RoleData]]) -> None:
-        recompute_leader_education(session, store_offices(session, events))
+        last_event_by_member = store_offices(session, events)  # This also locks the members.
+        obligations.recompute_leader_education(session, last_event_by_member)
 
     @event_handler("membership", "member_erased")
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:

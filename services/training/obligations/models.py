@@ -228,9 +228,11 @@ class Obligation(Base):
         for transfer in member.transfers:
             if not self.opened_on <= transfer.moved_on <= end:
                 continue
-            is_after_deadline_year = self.due_on and transfer.moved_on.year > self.due_on.year
+            is_after_deadline_year = (
+                self.due_on is not None and transfer.moved_on.year > self.due_on.year
+            )
             if is_after_deadline_year and self.counted_in is None:
-                self.counted_in = self.unit  # Only the first such transfer fixes it.
+                self.counted_in = self.unit  # Later transfers leave `counted_in` as it is.
             self.unit = transfer.to_unit
 
     def _status_for(self, member: MemberState, *, has_new_deadline: bool) -> str:
@@ -241,7 +243,8 @@ class Obligation(Base):
         if member.erased and self.status == "cancelled":
             # Nobody can make an offer to an erased member, so the obligation is not reopened.
             return "cancelled"
-        # Only the job `mark_overdue` sets "overdue". After a new deadline, it must decide again.
+        # Only the job `mark_overdue` sets "overdue". A new deadline resets the status to "open", so
+        # that the job decides again.
         if self.status == "overdue" and not has_new_deadline:
             return "overdue"
         return "open"
@@ -249,9 +252,10 @@ class Obligation(Base):
     def _first_offer(self, member: MemberState) -> date | None:
         """Return the day on which the member counts as offered this training, or None.
 
-        Of the offers that officers record, only the first to be recorded counts, so a late offer
-        cannot be made punctual by recording another with an earlier date. Without such an offer,
-        the first completion counts. An invitation that Samtal mailed wins if it is earlier.
+        The earlier of these two days counts:
+        - The day of the first invitation that Samtal mailed.
+        - The day of the offer that an officer recorded first, or else of the first completion.
+          Recording another offer with an earlier date therefore cannot make a late offer punctual.
 
         For example, Samtal mails Anna an invitation on 1 August, after her deadline. An officer
         then records that he offered her the course on 5 March. She counts as offered on 5 March.

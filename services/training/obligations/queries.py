@@ -1,8 +1,11 @@
 """Lists and counts the obligations to offer training in a unit and the units below it.
 
-Besides by its stored status, an obligation can be selected by a *stage* of the officers' work:
-`owed` (no offer yet), `late` and `due_this_year` (owed, by deadline), and `offered` (offered to a
-current member, but not yet completed).
+An obligation can be selected by its stored status, or by a *stage* of the officers' work:
+
+    owed             The member has had no offer yet.
+    late             It is owed, and the deadline has passed.
+    due_this_year    It is owed, and the deadline is between today and 31 December.
+    offered          A current member has had an offer, but has not completed the course.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -122,7 +125,7 @@ def _status_condition(tree: Tree, unit: str, status: str) -> ColumnElement[bool]
     if is_in_branch:
         # Newer SQLite versions would read the whole party's obligations through the index of
         # statuses. Appending "" rules that index out, so that the index of units is used.
-        return Obligation.status + "" == status
+        return (Obligation.status + "") == status
     return Obligation.status == status
 
 
@@ -228,6 +231,7 @@ def _summary(unit: str, rows: Sequence[StatusCount]) -> SummaryResponse:
     by_status = dict.fromkeys(STATUSES, 0)
     for row in rows:
         by_status[row.status] += row.total
+    # An obligation is decided once it is known whether the offer came on time.
     decided = by_status["met"] + by_status["met_late"] + by_status["overdue"]
     share = by_status["met"] / decided if decided else None
     return SummaryResponse(

@@ -212,7 +212,8 @@ def update_leader_deadlines(session: Session) -> None:
         if office.due_on != stored_deadlines[member_id]
     ]
     if outdated:
-        recompute_members(session, dict.fromkeys(outdated))
+        causes = dict.fromkeys(outdated, None)  # No event caused these changes.
+        recompute_members(session, causes)
 
 
 def open_introductions(
@@ -252,13 +253,13 @@ def open_introductions(
         for introduction in introductions
         if introduction.id in inserted_ids and introduction.status == "open"
     ]
-    return BatchResult(len(starts), len(opened))
+    return BatchResult(selected=len(starts), changed=len(opened))
 
 
 def _memberships_without_introduction(
     tree: Tree, request: OpeningRequest
 ) -> Select[MembershipStart]:
-    """Select the current memberships in the request's unit that lack an introduction's obligation.
+    """Select the current memberships in the request's unit that are not yet owed the introduction.
 
     `void_condition` matches the rows that a later correction has replaced.
     """

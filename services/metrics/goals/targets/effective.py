@@ -130,11 +130,13 @@ class EffectiveTargets:
             value = baseline if goal.kind is Kind.PANEL else max_departures(baseline)
             return Resolved(value, "baseline")
         if goal.per_unit:
+            # `per_unit` is what each kind of unit adds to the target, such as one chair per branch.
             started = (code for code in self.tree.subtree(unit) if code in self.started_units)
             total = sum(goal.per_unit.get(self.tree.check_known(code).kind, 0) for code in started)
             return Resolved(total, "units") if total else None
         last_result = self.last_results.get(goal.key, {}).get(unit)
-        # After 27 activities, the target is 28. A zero may only mean that nothing was recorded.
+        # After 27 activities, the target is 28. A result of zero gives no target, because it may
+        # only mean that nothing was recorded.
         return Resolved(last_result + 1, "year_before") if last_result else None
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
@@ -171,7 +173,8 @@ class EffectiveTargets:
     def is_within_margin_of_error(self, goal: Goal, unit: str, good: int, answers: int) -> bool:
         """Return whether a survey result differs from its target by no more than chance explains.
 
-        A target that is the first wave's result has a margin of error too.
+        `good` is the number of positive answers. If the target is the first survey's result, that
+        result's own margin of error is allowed for too.
         """
         target = self._resolve(goal, unit)
         if target is None:

@@ -15,7 +15,7 @@ import { t } from "../texts/app/index.js";
  * @property {Membership["PublicPicture"] | null} picture
  * @property {string} seed
  * @property {IconName} icon
- * @property {boolean} canUpload A picture can always be removed.
+ * @property {boolean} canUpload If false, an existing picture can still be removed.
  * @property {(body: {alt: string, image: string | null}) => Promise<unknown>} store
  * @property {() => Promise<unknown>} remove
  */
@@ -69,7 +69,9 @@ function edit({ picture, store }) {
       ${fields.input("alt", t("picture.alt"), { value: picture?.alt, maxLength: 200, hint: t("picture.alt_hint") })}`,
     save: async (values) => {
       const chosen = values.data.get("image");
-      const image = chosen instanceof File && chosen.name ? await encode(chosen) : null;
+      // An empty file field gives a File without a name. Then only the alt text changes.
+      const hasNewFile = chosen instanceof File && chosen.name !== "";
+      const image = hasNewFile ? await encode(chosen) : null;
       await store({ alt: values.text("alt"), image });
       return { done: t("picture.saved") };
     },

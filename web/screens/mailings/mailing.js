@@ -58,7 +58,7 @@ function cancel({ id }) {
 const schedule = (mailing) => html`<p>${t("mailings.scheduled_about", { when: formatInstant(startOf(mailing)) })}</p>
   <div>${button(t("mailings.cancel"), () => cancel(mailing), { isDestructive: true })}</div>`;
 
-/** The page is drawn often, and formats its text once. @type {ReturnType<typeof load<HTMLDivElement>> | undefined} */
+/** The formatted text is cached, because the page is redrawn often. @type {ReturnType<typeof load<HTMLDivElement>> | undefined} */
 let formatted;
 
 /** @param {string} text */
@@ -71,7 +71,7 @@ function textPanel(text) {
  * @param {Mailing} mailing
  * @param {State} state
  */
-function explain(mailing, state) {
+function explainState(mailing, state) {
   const reasons = mailing.deliveries.filter((deliveryGroup) => deliveryGroup.state === state && deliveryGroup.reason);
   const lines = reasons.map(
     ({ reason, count }) => html`<p>${describeReason(reason, mailing)}: ${formatNumber(count)}</p>`,
@@ -86,7 +86,7 @@ function cards(mailing) {
   const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
     count: countOf(mailing, state),
     label: t(`mailings.state.${state}`),
-    about: countOf(mailing, state) ? explain(mailing, state) : null,
+    about: countOf(mailing, state) ? explainState(mailing, state) : null,
   }));
   const details = facts([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
@@ -126,7 +126,9 @@ export default function mailingPage({ path }) {
       post("/mail/messages/{message_id}/take-down", { path: { message_id: value.id } }),
     );
     const pause = drawPause();
-    const content = html`${pause?.notice}${part(mailing, cards)}${isRemoved(value.subject) ? nothing : missed.view(value)}`;
+    const resultCards = part(mailing, cards);
+    const missedCard = isRemoved(value.subject) ? nothing : missed.view(value);
+    const content = html`${pause?.notice}${resultCards}${missedCard}`;
     const subtitle = pause?.tag ?? statusOf(value);
     return page({ ...heading, title: nameOf(value), subtitle, actions, more: [takedown] }, content);
   };

@@ -29,7 +29,7 @@ const COLUMNS = [
   },
 ];
 
-/** Who was asked a question is secret. @param {Mailing} mailing */
+/** The recipients of a consultation or a panel survey are secret, so they are not listed. @param {Mailing} mailing */
 const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
 
 /**
@@ -70,7 +70,7 @@ async function resend({ id, kind }) {
   if (isUnsent) reportFailure(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
 }
 
-/** Each name that is read is logged, so the list does not follow a mailing that is being sent. */
+/** The access log records each name that is read, so this list is not polled while the mailing is being sent. */
 export class MissedCard {
   /** @param {() => Promise<Mailing>} readMailing */
   constructor(readMailing) {
@@ -95,9 +95,9 @@ export class MissedCard {
       ${count > countOf(mailing, "unknown") ? button(t("mailings.resend"), () => resend(mailing)) : nothing}
       ${mailing.without_address ? letters : nothing}`;
     const list = part(this.list, ({ items, more }) => {
-      const others = more ? 0 : count - items.length;
-      const note = mailing.is_finished ? t("mailings.missed.others", { count: others }) : t("mailings.missed.so_far");
-      return html`${others > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.view(items, { more })}`;
+      const unlisted = more ? 0 : count - items.length;
+      const note = mailing.is_finished ? t("mailings.missed.others", { count: unlisted }) : t("mailings.missed.so_far");
+      return html`${unlisted > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.view(items, { more })}`;
     });
     const content = hasNames(mailing) ? list : empty(t("mailings.missed.secret"));
     return card({ title: t("mailings.missed"), actions }, content);

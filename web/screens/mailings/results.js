@@ -47,7 +47,7 @@ export const isSending = (mailing) => !mailing.is_finished && !isScheduled(maili
 /** When the mailing started, or will start. @param {Mailing} mailing */
 export const startOf = ({ send_at, created_at }) => send_at ?? created_at;
 
-/** @type {Map<string, Promise<string>>} */
+/** A cache by unit code. The code stands in for a name that cannot be read. @type {Map<string, Promise<string>>} */
 const unitNames = new Map();
 
 /** @param {Mail["MessageResponse"]} message */
@@ -67,7 +67,9 @@ export async function withUnitName(message) {
 export function statusOf(mailing) {
   if (mailing.paused_at) return tag(t("mailings.awaits_chair"), "warning");
   if (isScheduled(mailing)) return tag(t("mailings.scheduled"));
-  if (Date.parse(mailing.stopped_at ?? "") < Date.parse(mailing.send_at ?? "")) return tag(t("mailings.cancelled"));
+  // A missing time parses as NaN, which makes the comparison false.
+  const wasStoppedBeforeStart = Date.parse(mailing.stopped_at ?? "") < Date.parse(mailing.send_at ?? "");
+  if (wasStoppedBeforeStart) return tag(t("mailings.cancelled"));
   if (mailing.stopped_at) return tag(t("mailings.stopped"), "warning");
   if (isSending(mailing)) return tag(t("mailings.sending"), "info");
   const count = countMissed(mailing);

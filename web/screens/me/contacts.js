@@ -52,10 +52,14 @@ export const addressRow = ({ email, unit_name }) => ({
   about: html`<span class="way">${mailLink(email ?? "")}</span>`,
 });
 
-/** Asks a mentor, a mentee or a contact who cannot be reached to choose. @type {(people: Contact[], name: unknown) => unknown} */
-function reminder(people, name) {
+/**
+ * Reminds a member to show a phone number or an e-mail address, if they are a mentor, a mentee or a listed contact.
+ * @type {(people: Contact[], ownName: unknown) => unknown}
+ */
+function visibilityReminder(people, ownName) {
   const isPaired = people.some(({ relation }) => relation !== "officer");
-  if (!isPaired && !people.some((person) => person.name === name)) return nothing;
+  const isListed = people.some((person) => person.name === ownName);
+  if (!isPaired && !isListed) return nothing;
   return html`<p class="soft">${t(isPaired ? "me.contacts.both" : "me.contacts.unreachable")}</p>`;
 }
 
@@ -65,11 +69,12 @@ export function contactsCard() {
   /** @param {NonNullable<typeof contacts.value>} value */
   function view({ me, people, address }) {
     const entries = [...people.map(personRow), ...(address.email ? [addressRow(address)] : [])];
-    const isHidden = visibility.value && !visibility.value.shows_phone && !visibility.value.shows_email;
+    const hidesOwnDetails = visibility.value && !visibility.value.shows_phone && !visibility.value.shows_email;
     if (!entries.length) return empty(t("me.contacts.none"));
-    const hasWay = address.email || people.some(({ phone, email }) => phone || email);
-    const noWay = html`<p class="soft">${t("me.contacts.no_way")} <a href="/me/calendar">${t("me.contacts.come")}</a></p>`;
-    return html`${rows(entries)}${hasWay ? nothing : noWay}${isHidden ? reminder(people, me.name) : nothing}`;
+    const canReachSomebody = address.email || people.some(({ phone, email }) => phone || email);
+    const comeInstead = html`<p class="soft">${t("me.contacts.no_way")} <a href="/me/calendar">${t("me.contacts.come")}</a></p>`;
+    const reminder = hidesOwnDetails ? visibilityReminder(people, me.name) : nothing;
+    return html`${rows(entries)}${canReachSomebody ? nothing : comeInstead}${reminder}`;
   }
   return () => card({ title: t("me.contacts.title") }, part(contacts, view));
 }

@@ -39,7 +39,7 @@ export const enrol = ({ id, title }) =>
     return { done, undo: () => withdraw(id) };
   });
 
-/** Somebody else may get the seat, so this has no undo. @param {Session} session */
+/** Withdrawing has no undo, because somebody else may get the seat. @param {Session} session */
 function askToWithdraw({ id, title }) {
   const question = {
     title: t("courses.own.withdraw_title", { title }),
@@ -52,11 +52,12 @@ function askToWithdraw({ id, title }) {
   });
 }
 
-/** @type {(session: Session, all: Session[]) => unknown} */
-function sessionEnd(session, all) {
+/** Returns a row's buttons, or why the member cannot enrol. @type {(session: Session, all: Session[]) => unknown} */
+function sessionActions(session, all) {
   const { state, title, starts_on, free_seats, required, link } = session;
   const about = starts_on ? `${title}, ${formatDay(starts_on)}` : title;
-  if (state) {
+  const isEnrolledOrWaiting = Boolean(state);
+  if (isEnrolledOrWaiting) {
     return html`${link ? button(t("courses.own.open"), link, { about }) : nothing}
       ${button(t("courses.withdraw"), () => askToWithdraw(session), { about })}`;
   }
@@ -67,14 +68,26 @@ function sessionEnd(session, all) {
   return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { about });
 }
 
+/** @param {Session} session */
+function stateLine({ state }) {
+  if (!state) return nothing;
+  return html`<br>${tag(t(`courses.own.${state}`), state === "enrolled" ? "success" : "warning")}`;
+}
+
+/** @param {Session} session */
+function foldedDescription({ description }) {
+  if (!description) return nothing;
+  return html`<details><summary>${t("courses.description")}</summary><p class="prose">${description}</p></details>`;
+}
+
 /** @type {(session: Session, all: Session[]) => Parameters<typeof import("../../parts/layout.js").rows>[0][number]} */
 const sessionRow = (session, all) => ({
   lead: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
   title: session.title,
   about: html`${besideDate(session)}
-    ${session.state ? html`<br>${tag(t(`courses.own.${session.state}`), session.state === "enrolled" ? "success" : "warning")}` : nothing}
-    ${session.description ? html`<details><summary>${t("courses.description")}</summary><p class="prose">${session.description}</p></details>` : nothing}`,
-  end: sessionEnd(session, all),
+    ${stateLine(session)}
+    ${foldedDescription(session)}`,
+  end: sessionActions(session, all),
 });
 
 /** @param {Training["OwnCompletion"]} completion */
@@ -91,7 +104,11 @@ export function coursesCard() {
   /** @param {Training["OwnCoursesResponse"]} response */
   const view = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
-    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map((courseSession) => sessionRow(courseSession, sessions)))}` : empty(t("courses.own.none"))}
+    const sessionRows = ownFirst.map((session) => sessionRow(session, sessions));
+    const sessionList = sessions.length
+      ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(sessionRows)}`
+      : empty(t("courses.own.none"));
+    return html`${sessionList}
       ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${taken(completed.map(completionRow))}` : nothing}`;
   };
   return () => card({ title: t("person.courses") }, part(courses, view));

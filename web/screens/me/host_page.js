@@ -18,11 +18,11 @@ import { t } from "./texts/index.js";
 
 await loadStyles(new URL("forms.css", import.meta.url));
 
-const NOTICE_DAYS = 7;
+const MIN_DAYS_AHEAD = 7;
 
 /** @param {Fields} fields */
 function timeFields(fields) {
-  const min = addDays(today(), NOTICE_DAYS);
+  const min = addDays(today(), MIN_DAYS_AHEAD);
   const max = addDays(today(), 365);
   const day = { type: "date", min, max, hint: t("hosting.day_hint"), invalid: t("hosting.day_hint") };
   const hours = fields.hours(
@@ -36,7 +36,7 @@ function timeFields(fields) {
 function placeField(fields, isOnline) {
   const link = { type: "url", maxLength: 500, hint: t("hosting.link_hint"), invalid: t("activities.invalid_link") };
   const place = { maxLength: 200, hint: t("hosting.place_hint"), invalid: t("activities.impersonal") };
-  // Two templates, so that the text of one field is not kept in the other.
+  // Each field has its own `html` literal. Otherwise lit-html would reuse the input, with the text typed into it.
   return isOnline
     ? html`${fields.input("link", t("activities.link"), link)}`
     : html`${fields.input("place", t("activities.place"), place)}`;
@@ -61,8 +61,9 @@ export default function hostPage() {
       value: String(id),
       label: html`${coverTile(title, "messages-square")}${title}`,
     }));
+    const onChange = (/** @type {string} */ templateId) => choose({ templateId });
     return html`
-      <div class="tiles">${fields.choices("template_id", t("hosting.what"), choices, { value: template?.id, onChange: (templateId) => choose({ templateId }) })}</div>
+      <div class="tiles">${fields.choices("template_id", t("hosting.what"), choices, { value: template?.id, onChange })}</div>
       <div class="buttons">${button(t("hosting.read_plan"), () => template && showPlan(template), { icon: "list-checks" })}</div>`;
   }
 

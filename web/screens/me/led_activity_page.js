@@ -1,6 +1,10 @@
 /**
- * `/me/activities/{id}`: an activity as its leader sees it. Shortly before it begins, the leader gets the sheet, which
- * names those who signed up. Once it has begun, the leader ticks who came.
+ * `/me/activities/{id}`: an activity as its leader sees it. The page goes through four stages:
+ *
+ * 1. The member has been asked to lead, and gets a button to answer.
+ * 2. They have accepted, and see how many have signed up. They can step down, or cancel if they are the host.
+ * 3. Shortly before the start they get the sheet (`has_sheet`), which names the people who signed up.
+ * 4. Once the activity has begun (`canTick`), they tick who came, and can send in the meeting's proposals.
  */
 
 /** @import { Screen } from "../../types.js" */
@@ -17,7 +21,7 @@ import { switches } from "../../parts/switches.js";
 import { startTimeOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { askLine } from "../../subjects/members/contacts.js";
-import { meetingCard } from "../../subjects/proposals/form.js";
+import { meetingCard as proposalsCard } from "../../subjects/proposals/form.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { showPlan } from "./hosting.js";
 import { activityFacts, answer, canTick, explain, guideLink, postAnswer, readLedActivities } from "./leading.js";
@@ -26,14 +30,17 @@ import { t } from "./texts/index.js";
 /** @typedef {Campaign["LedActivity"]} Activity */
 /** @typedef {Membership["NamedSheet"]} Sheet */
 
+const NOT_THE_LEADER = null;
+
 /** The sheet begins with the leader. People of other units have no name on it, and get a number. @param {Sheet} sheet */
 function people({ entries }) {
-  const unnamed = entries.slice(1).filter(({ name }) => typeof name !== "string");
+  const [leader, ...participants] = entries;
+  const unnamed = participants.filter(({ name }) => name === null || name === undefined);
   /** @param {Sheet["entries"][number]} person */
   const nameOf = (person) => person.name ?? t("activities.no_name", { number: unnamed.indexOf(person) + 1 });
-  return entries.map((person, index) => ({
+  return entries.map((person) => ({
     ...person,
-    name: index === 0 ? t("leading.self") : nameOf(person),
+    name: person === leader ? t("leading.self") : nameOf(person),
     about: [person.is_waiting && t("activities.in_queue"), !person.is_member && t("activities.prospect")]
       .filter(Boolean)
       .join(" · "),
@@ -42,25 +49,30 @@ function people({ entries }) {
 
 /** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
 function sheetFields(fields, { status }, sheet) {
-  const ticked = sheet.entries.filter((person) =>
-    status === "held" ? person.came : person.is_member && !person.is_waiting,
-  );
+  const isRecorded = status === "held";
+  // Until the attendance is recorded, the members who have a seat are ticked in advance.
+  const ticked = sheet.entries.filter((person) => (isRecorded ? person.came : person.is_member && !person.is_waiting));
   const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
   const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
+  const present = {
+    values: ticked.map(({ id }) => id),
+    hint: isRecorded ? null : t("leading.present_hint"),
+    invalid: t("leading.list_changed"),
+  };
   return html`
-    ${fields.choices("present", t("leading.present"), choices, { values: ticked.map(({ id }) => id), hint: status === "held" ? null : t("leading.present_hint"), invalid: t("leading.list_changed") })}
+    ${fields.choices("present", t("leading.present"), choices, present)}
     ${fields.input("guests", t("leading.guests"), guests)}`;
 }
 
 /** @param {Sheet} sheet */
 function signupList(sheet) {
-  const entries = people(sheet).slice(1);
+  const [_leader, ...entries] = people(sheet);
   return entries.length
     ? rows(entries.map(({ name, about }) => ({ title: name, about })))
     : empty(t("leading.no_signups"));
 }
 
-/** @param {Activity} activity */
+/** Whether the leader's name is public. It also applies to a series' later dates. @param {Activity} activity */
 function publicSwitch(activity) {
   const onChange = () =>
     act(async () => {
@@ -129,8 +141,7 @@ export default function ledActivityPage({ path }) {
   const activity_id = path.id?.toLowerCase() ?? "";
   const led = load(async () => {
     const activity = (await readLedActivities()).find(({ id }) => id === activity_id);
-    // Null, unlike undefined, means that the member is not this activity's leader.
-    if (!activity) return null;
+    if (!activity) return NOT_THE_LEADER;
     const [sheet, { email }] = await Promise.all([
       activity.has_sheet ? get("/membership/me/led-activities/{activity_id}/sheet", { path: { activity_id } }) : null,
       readContactAddress(activity.unit),
@@ -159,27 +170,29 @@ export default function ledActivityPage({ path }) {
     const signups = { title: t("activities.signups", { count: activity.signed_up }) };
     const tickLater = html`<p class="soft">${t("leading.tick_later")}</p>`;
     const list = sheet ? html`${signupList(sheet)}${tickLater}` : html`<p class="soft">${t("leading.names_later")}</p>`;
-    const about = html`${activityFacts(activity)}${askLine([], email)}
+    const whomToAsk = askLine([], email);
+    const about = html`${activityFacts(activity)}${whomToAsk}
       ${isLeading && activity.open ? publicSwitch(activity) : nothing}${guideLink()}`;
     const signupCard = isLeading ? card(signups, list) : nothing;
     return html`<div class="split">
       ${canTick(activity) ? card({ title: t("activities.who_came") }, form.view()) : signupCard}
       <div class="stack">${card({ title: t("activities.details") }, about)}
-        ${canTick(activity) ? meetingCard(sendProposal) : nothing}</div></div>`;
+        ${canTick(activity) ? proposalsCard(sendProposal) : nothing}</div></div>`;
   }
 
   return () => {
     const back = { label: t("me.title"), address: "/me" };
     const heading = { title: t("activities.activity"), tabTitle: t("activities.activity"), back };
-    if (led.value === null) return deadEnd(t("leading.not_yours"), t("leading.not_yours_about"));
-    const content = part(led, (value) => value && cards(value));
+    if (led.value === NOT_THE_LEADER) return deadEnd(t("leading.not_yours"), t("leading.not_yours_about"));
+    const content = part(led, (value) => (value === NOT_THE_LEADER ? nothing : cards(value)));
     const activity = led.value?.activity;
+    // Until the activity has loaded, `content` is "Loading" or the error.
     if (!activity) return page(heading, content);
     const isPlanned = activity.status === "planned";
     const hasAccepted = activity.leader_answer === "accepted";
     if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, content);
-    const actions =
-      isPlanned && !hasAccepted && button(t("leading.answer"), () => answer(activity), { variant: "primary" });
+    const canAnswer = isPlanned && !hasAccepted;
+    const actions = canAnswer && button(t("leading.answer"), () => answer(activity), { variant: "primary" });
     const more = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];
     return page({ ...heading, title: activity.title, subtitle: statusOf(activity), actions, more }, content);
   };

@@ -25,7 +25,7 @@ import { unconfirmedNotice } from "./unconfirmed.js";
 
 await loadStyles(new URL("home.css", import.meta.url));
 
-/** The rows for consultations, answers and activities. The next activity is always shown. The other tabs have the whole lists. */
+/** How many rows the consultations, answers and activities share. The next activity is shown even if they are taken. */
 const COMING_ROWS = 2;
 
 /** @param {Campaign["OwnQuestionResponse"]} consultation */
@@ -84,9 +84,11 @@ export default function home({ session }) {
   /** @type {Card} */
   function actions() {
     const me = own.value;
-    const firstFee = me?.is_asked_to_pay && !me.paid_until && isNew(me) && fee.value?.payment_url && fee.value;
+    const owesFirstFee = me?.is_asked_to_pay && !me.paid_until && isNew(me);
+    const firstFee = owesFirstFee && fee.value?.payment_url ? fee.value : null;
     const first = [...(firstFee ? [] : feeRows(me, fee.value)), ...nextStep(me)];
-    return html`${firstFee ? paymentCard(firstFee) : nothing}${reportButton(own, !firstFee)}${leading()}${list(first)}`;
+    const isReportingMain = !firstFee;
+    return html`${firstFee ? paymentCard(firstFee) : nothing}${reportButton(own, isReportingMain)}${leading()}${list(first)}`;
   }
   return () => {
     const me = own.value;

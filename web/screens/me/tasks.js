@@ -17,14 +17,15 @@ import { t } from "./texts/index.js";
 export const loadTasks = () => load(() => get("/membership/me/tasks", {}));
 
 /** @param {string} id */
-const end = (id) => post("/membership/me/tasks/{role_id}/end", { path: { role_id: id }, body: {} });
+const endTask = (id) => post("/membership/me/tasks/{role_id}/end", { path: { role_id: id }, body: {} });
 
 /** @param {Membership["OfferedTask"]} task */
 function take({ id, title }) {
   const change = async () => {
     const { held } = await post("/membership/me/tasks", { body: { task_id: id } });
     const own = held.find((heldTask) => heldTask.task_id === id);
-    return { done: t("me.task_taken", { title }), ...(own && { undo: () => end(own.id) }) };
+    const done = t("me.task_taken", { title });
+    return own ? { done, undo: () => endTask(own.id) } : { done };
   };
   return act(change, ({ code, errors }) =>
     code === "not_found" || code === "role_taken" || errors.task_id ? t("me.task_gone") : undefined,
@@ -35,7 +36,7 @@ function take({ id, title }) {
 function handBack({ id }) {
   const question = { title: t("me.hand_back_title"), consequence: t("me.hand_back_about"), action: t("me.hand_back") };
   return askAndAct(question, async () => {
-    await end(id);
+    await endTask(id);
     return { done: t("me.handed_back") };
   });
 }

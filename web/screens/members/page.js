@@ -20,15 +20,23 @@ import { t } from "./texts/index.js";
 
 await loadStyles(new URL("list.css", import.meta.url));
 
-/** Each hit is logged, so it searches only when asked. @param {MemberList} list */
+/** A search replaces the named list and its filters. @param {MemberList} list */
+const isSearching = (list) => Boolean(list.text);
+
+/** Members are ticked in order to invite them, which former members cannot be. @param {MemberList} list */
+const hasTickBoxes = (list) => list.may("mail:invite") && list.name !== "left";
+
+/** The access log records each hit, so the box searches on submit, and not while typing. @param {MemberList} list */
 function searchBox(list) {
   const label = t(list.may("membership:contacts") ? "members.search_label" : "members.search_name");
   const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
     event.preventDefault();
     list.find(String(new FormData(event.target).get("text")));
   };
-  const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) =>
-    list.text && !event.target.value && list.find("");
+  const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
+    const isEmptied = !event.target.value;
+    if (isSearching(list) && isEmptied) list.find("");
+  };
   const clear = (/** @type {MouseEvent} */ event) => {
     /** @type {HTMLButtonElement} */ (event.currentTarget).form?.reset();
     list.find("");
@@ -37,7 +45,7 @@ function searchBox(list) {
     <input class="ds-input" type="search" name="text" autocomplete="off" maxlength="100" @input=${onInput}
       aria-label=${label} placeholder=${label}>
     <button class="ds-button" data-variant="secondary">${t("calls.search")}</button>
-    ${list.text ? button(t("calls.search_clear"), clear, { variant: "tertiary" }) : nothing}
+    ${isSearching(list) ? button(t("calls.search_clear"), clear, { variant: "tertiary" }) : nothing}
   </form>`;
 }
 
@@ -61,7 +69,9 @@ function filters(list) {
   const words = [...(list.words.value ?? [])].sort((a, b) => compareTexts(a.label, b.label));
   const wordMenus = WORD_KINDS.map((kind) => {
     const choices = words.filter((word) => word.kind === kind).map(({ word, label }) => ({ value: word, label }));
-    return list.words.value && !choices.length ? nothing : filterMenu(list, kind, t(`members.filter.${kind}`), choices);
+    const hasLoaded = list.words.value !== undefined;
+    if (hasLoaded && !choices.length) return nothing;
+    return filterMenu(list, kind, t(`members.filter.${kind}`), choices);
   });
   const orders = /** @type {const} */ (["name", "joined"]).map((value) => ({
     value,
@@ -75,7 +85,7 @@ function filters(list) {
 
 /** @param {MemberList} list */
 function nobody(list) {
-  if (list.text) return empty(t("calls.search_none", { unit: list.unit.name }));
+  if (isSearching(list)) return empty(t("calls.search_none", { unit: list.unit.name }));
   if (!list.isFiltered()) return empty(t(`members.none.${list.name}`));
   return empty(
     t("members.none_filtered"),
@@ -89,12 +99,15 @@ function nobody(list) {
  * @param {Rows | null} rows
  */
 function results(list, table, rows) {
-  if (!rows) return empty(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
+  const isTextUnsearchable = !rows;
+  if (isTextUnsearchable)
+    return empty(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
+  // The table is created once, so that it keeps its ticks. These two options follow the list, so each drawing sets them.
   table.options.empty = nobody(list);
   table.options.columns = columnsOf(list);
   const more = rows.next ? () => list.more() : null;
-  const isCut = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
-  return html`${rows.truncated ? isCut : nothing}
+  const truncatedNotice = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
+  return html`${rows.truncated ? truncatedNotice : nothing}
     ${table.view(rows.items, { total: list.counts.value?.[list.name], more })}`;
 }
 
@@ -117,43 +130,60 @@ function heading(list) {
   };
 }
 
-/** @param {MemberList} list */
-function listBar(list) {
-  const entries = list.names.map((name) => ({
-    label: t(`members.list.${name}`),
-    address: addressWith({ list: name === "all" ? null : name }),
-    isCurrent: name === list.name && !list.text,
-    count: list.counts.value?.[name],
+/** The menu of the named lists, such as "new" and "unpaid". @param {MemberList} list */
+function namedListsMenu(list) {
+  const entries = list.names.map((listName) => ({
+    label: t(`members.list.${listName}`),
+    address: addressWith({ list: listName === "all" ? null : listName }),
+    isCurrent: listName === list.name && !isSearching(list),
+    count: list.counts.value?.[listName],
   }));
+  return listMenu(t("frame.list"), entries);
+}
+
+/** @param {MemberList} list */
+function showFiltersButton(list) {
+  if (list.showsFilters || isSearching(list)) return nothing;
   const showFilters = () => {
     list.showsFilters = true;
     redraw();
     /** @type {HTMLElement | null} */ (document.querySelector(".list-filters select"))?.focus();
   };
-  const canTick = list.may("mail:invite") && list.name !== "left" && list.rows.value?.items.length;
-  const hint = canTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
-  const filter = html`<span class="show-filters">${button(t("members.filter"), showFilters, { variant: "tertiary" })}</span>`;
-  const canRecord = list.name === "unpaid" && !list.text && list.may("membership:fees");
-  const fees = canRecord ? button(t("members.to_fees"), addressOf("/fees"), { variant: "tertiary" }) : nothing;
-  return html`${listMenu(t("frame.list"), entries)}${list.showsFilters || list.text ? nothing : filter}
-    ${forWholeList(list).write || hint}${fees}`;
+  return html`<span class="show-filters">${button(t("members.filter"), showFilters, { variant: "tertiary" })}</span>`;
+}
+
+/** An officer who may not write to the whole list is told to tick members instead. @param {MemberList} list */
+function writeButtonOrHint(list) {
+  const writeButton = forWholeList(list).write;
+  if (writeButton) return writeButton;
+  const hasRowsToTick = hasTickBoxes(list) && list.rows.value?.items.length;
+  return hasRowsToTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
+}
+
+/** The bar above the table while no member is ticked. @param {MemberList} list */
+function listBar(list) {
+  const canRecordFees = list.name === "unpaid" && !isSearching(list) && list.may("membership:fees");
+  const fees = canRecordFees ? button(t("members.to_fees"), addressOf("/fees"), { variant: "tertiary" }) : nothing;
+  return html`${namedListsMenu(list)}${showFiltersButton(list)}
+    ${writeButtonOrHint(list)}${fees}`;
 }
 
 /** @type {Screen} */
 export default function members(context) {
   const list = new MemberList(context);
-  const canTick = list.may("mail:invite") && list.name !== "left";
+  const tickBoxLabel = (/** @type {Member} */ member) => member.name;
   /** @type {Table<Member>} */
   const table = new Table({
     label: t("members.title"),
     key: (member) => member.id,
+    // `results` sets the columns and the empty view.
     columns: [],
     empty: nothing,
-    ...(canTick && { selectAs: (member) => member.name }),
+    ...(hasTickBoxes(list) ? { selectAs: tickBoxLabel } : {}),
   });
   // The two bars take the same place, so that the rows do not move when the first one is ticked.
   const content = () => html`
-    <div class="list-tools">${searchBox(list)}${list.text ? nothing : filters(list)}</div>
+    <div class="list-tools">${searchBox(list)}${isSearching(list) ? nothing : filters(list)}</div>
     <div class="buttons list-actions member-bar ${table.selected.size ? "chosen" : ""}">
       ${table.selected.size ? forSelected(list, table.selected) : listBar(list)}</div>
     ${part(list.rows, (rows) => results(list, table, rows))}`;

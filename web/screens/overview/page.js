@@ -33,13 +33,13 @@ narrow.addEventListener("change", redraw);
  * @typedef {Partial<Record<"figures" | "week" | "support" | "coming" | "path" | "topics", Content>>} Cards
  */
 
-/** @type {(cards: Cards, isAbove: boolean) => Content} */
-function arrange({ figures, week, support, coming, path, topics }, isAbove) {
+/** @type {(cards: Cards, isAboveBranches: boolean) => Content} */
+function arrange({ figures, week, support, coming, path, topics }, isAboveBranches) {
   if (narrow.matches) return [week, figures, support, coming, path, topics];
   return html`${figures}
     <div class="overview-columns">
-      <div class="stack">${isAbove ? [support, path] : [week, path]}</div>
-      <div class="stack">${isAbove ? [week, coming] : [coming, topics]}</div>
+      <div class="stack">${isAboveBranches ? [support, path] : [week, path]}</div>
+      <div class="stack">${isAboveBranches ? [week, coming] : [coming, topics]}</div>
     </div>`;
 }
 
@@ -67,7 +67,10 @@ function loadBanner(context, isOwn) {
   };
 }
 
-/** Without this, three good cards would suggest that every goal is on pace. @param {Metrics["BoardResponse"]} board */
+/**
+ * Says how many of the other goals are behind, because good main goals alone would suggest that all are on pace.
+ * @param {Metrics["BoardResponse"]} board
+ */
 function othersBehind(board) {
   const count = board.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal)).length;
   if (!count) return nothing;
@@ -86,28 +89,28 @@ export default function overview(context) {
   // Everybody may read every unit's goals, but the rest only in their own units.
   const isOwn = unit.code === session.unit.code || isLowerUnit(unit.code);
   const mayRead = (/** @type {string} */ scope) => isOwn && session.scopes.includes(scope);
-  const isAbove = unit.kind === "party" || unit.kind === "district";
+  const isAboveBranches = unit.kind === "party" || unit.kind === "district";
   const board = loadBoard({ unit: unit.code });
   const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
   const banner = loadBanner(context, isOwn);
   const figures = mainGoals(board);
-  // This card has the slowest request, which should not queue behind the first day's many small ones.
-  const support = isAbove ? supportCard(context, board, mayRead("membership:read")) : null;
-  const firstSteps = week && loadFirstSteps(context);
-  const things = week && toDoCard(context, week, firstSteps);
-  const coming = mayRead("campaign:calendar") ? comingCard(context, isAbove) : null;
+  // The support card has the slowest request, so it starts before the first day's many small requests.
+  const support = isAboveBranches ? supportCard(context, board, mayRead("membership:read")) : null;
+  const firstSteps = week ? loadFirstSteps(context) : null;
+  const things = week ? toDoCard(context, week, firstSteps) : null;
+  const coming = mayRead("campaign:calendar") ? comingCard(context, isAboveBranches) : null;
   const path = mayRead("membership:read") ? pathCard(context) : null;
-  const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;
+  const topics = !isAboveBranches && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
     const firstDay = week?.value && firstSteps?.value && firstDayCard(context, week.value, firstSteps.value);
-    if (firstDay)
-      return html`${banner(null)}<div class="overview">${firstDay}${week?.value?.things.length ? things?.() : nothing}</div>`;
-    // An empty installation's zeros must not flash by before its checklist has loaded.
-    const isUndecided = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;
-    const goals =
-      isUndecided && !board.value?.goals.some((goal) => goal.main && goal.value)
-        ? { ...board, value: undefined }
-        : board;
+    if (firstDay) {
+      const toDo = week?.value?.things.length ? things?.() : nothing;
+      return html`${banner(null)}<div class="overview">${firstDay}${toDo}</div>`;
+    }
+    // An empty installation's zeros must not flash by before its checklist, so the goals say "Loading" until then.
+    const isChecklistLoading = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;
+    const hidesZeros = isChecklistLoading && !board.value?.goals.some((goal) => goal.main && goal.value);
+    const goals = hidesZeros ? { ...board, value: undefined } : board;
     const cards = {
       figures: html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
       week: things?.(),
@@ -117,6 +120,6 @@ export default function overview(context) {
       topics: topics?.(),
     };
     return html`${banner(figures.pastWeek())}
-      <div class="overview">${arrange(cards, isAbove)}</div>`;
+      <div class="overview">${arrange(cards, isAboveBranches)}</div>`;
   };
 }

@@ -42,7 +42,8 @@ async function readPath(unit) {
 function dots(count, most) {
   const width = most > FEW_DOTS ? 10 : 5;
   const height = Math.ceil(most / width);
-  const places = Array.from({ length: count }, (_, n) => `M${n % width} ${-Math.floor(n / width)}h0`);
+  // Each dot is an SVG line of length zero: "M3 -1h0" is in the fourth column of the second row from the bottom.
+  const places = Array.from({ length: count }, (_, index) => `M${index % width} ${-Math.floor(index / width)}h0`);
   return html`<svg viewBox="-0.5 ${0.5 - height} ${width} ${height}" aria-hidden="true">
     ${count ? svg`<path d=${places.join("")} />` : nothing}</svg>`;
 }
@@ -72,7 +73,9 @@ export function pathCard({ unit }) {
 
 /** Topics are counted by month and are a day behind, so the card covers two months and is not polled. @param {Context} context */
 export function topicsCard({ session, unit }) {
-  const from = `${addDays(`${today().slice(0, 7)}-01`, -1).slice(0, 7)}-01`;
+  const firstOfMonth = (/** @type {string} */ day) => `${day.slice(0, 7)}-01`;
+  const endOfLastMonth = addDays(firstOfMonth(today()), -1);
+  const from = firstOfMonth(endOfLastMonth);
   const topics = load(() => readTopicCounts(unit.code, from, today()));
   const all = html`<a href=${addressOf("/doors/results")}>${t("overview.all_topics")}</a>`;
   const about = t("overview.topics_about", { day: formatDate(from, { day: "numeric", month: "long" }) });

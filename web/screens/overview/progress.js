@@ -19,20 +19,22 @@ const PIN_RADIUS = 12;
 /** @typedef {(typeof STATES)[number] | "far_behind" | "far_missed"} State */
 /** @typedef {Metrics["ChildResponse"] & {share: number, state: State}} Ranked */
 
-/** @type {State[]} */
+/** The legend's order: the goals' states, with each "far" state after its milder one. @type {State[]} */
 const ALL_STATES = [...STATES];
 ALL_STATES.splice(STATES.indexOf("missed") + 1, 0, "far_missed");
 ALL_STATES.splice(STATES.indexOf("behind") + 1, 0, "far_behind");
 
 /**
- * Returns the units with their states, the best first. `share` is the length of a unit's bar.
+ * Returns the units with their states, the best first. `share` is the length of a unit's bar: its value as a share of
+ * its target, or of the highest value if no unit has a target.
  * @param {Pick<Board, "year" | "as_of">} period
  * @param {Goal} goal
  * @param {Metrics["ChildResponse"][]} results
  */
 export function rank({ year, as_of }, { kind }, results) {
-  const newYear = Date.UTC(year, 0, 0);
-  const elapsed = Math.min(1, (Date.parse(as_of) - newYear) / (Date.UTC(year, 11, 31) - newYear));
+  const endOfLastYear = Date.UTC(year - 1, 11, 31);
+  const endOfYear = Date.UTC(year, 11, 31);
+  const elapsed = Math.min(1, (Date.parse(as_of) - endOfLastYear) / (endOfYear - endOfLastYear));
   const most = Math.max(1, ...results.map(({ value }) => value ?? 0));
   const hasTargets = results.some(({ target }) => target);
   /** @type {Ranked[]} */
@@ -68,7 +70,7 @@ export const rankedChart = (goal, units) => html`
   </ol>`;
 
 /**
- * Returns one area for each district of the party, or for each branch of a district.
+ * Returns the map's `areas`: an SVG path by unit code, for each district of the party or each branch of a district.
  * @param {import("../../types.js").Unit} unit
  */
 export async function readAreas(unit) {
@@ -76,7 +78,9 @@ export async function readAreas(unit) {
   /** @type {Map<string, string>} */
   const areas = new Map();
   for (const { code, path, district } of shapes) {
-    const owner = unit.kind === "party" ? district : district === unit.code && code;
+    const isParty = unit.kind === "party";
+    if (!isParty && district !== unit.code) continue;
+    const owner = isParty ? district : code;
     if (owner) areas.set(owner, (areas.get(owner) ?? "") + path);
   }
   const [, , width = 0, height = 0] = viewBox.split(" ").map(Number);

@@ -34,7 +34,7 @@ function supportList(needy, address) {
   return html`<ol class="needy">${entries}</ol>`;
 }
 
-/** Returns the map's areas, or null if the programme has none for this unit. @param {Context["unit"]} unit */
+/** Returns `{ map }`, in which `map` is null if the programme has no map of this unit. @param {Context["unit"]} unit */
 async function readGeography(unit) {
   const map = programme.has_map ? await readAreas(unit) : null;
   return { map: map?.areas.size ? map : null };
@@ -63,7 +63,9 @@ function followResults(level) {
   let latest;
   const follow = loadFollowing(() => readResults(latest.board, latest.goal, level));
   return (board, goal) => {
-    if (!latest || !document.activeElement?.closest(".support")) latest = { board, goal };
+    const hasFocus = document.activeElement?.closest(".support");
+    if (!latest || !hasFocus) latest = { board, goal };
+    // The results are read again when one of these values changes.
     return follow([latest.board.as_of, latest.goal.key, latest.goal.value, latest.goal.expected]);
   };
 }

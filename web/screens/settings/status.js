@@ -14,12 +14,13 @@ import { t } from "./texts/index.js";
 const INTERVAL_MS = 15_000;
 const COLOURS = /** @type {const} */ ({ well: "success", failing: "danger", unused: "neutral", unknown: "neutral" });
 
-/** The report is in the database. If access answers but cannot read it, the database is the problem. */
+/** Reads the watcher's report, which is in the database. If that fails while access is alive, the database is down. */
 async function readStatus() {
   try {
     return await get("/access/status", {});
   } catch (error) {
     if (!(error instanceof Unreachable)) throw error;
+    // This throws if the access service itself is down.
     await send("/access/health/live");
     /** @type {Status} */
     const status = {
@@ -53,7 +54,8 @@ const remedies = ({ problems }) =>
 /** @param {Status} status */
 function summary({ watcher, parts }) {
   const isFailing = parts.some(({ state }) => state === "failing");
-  const key = watcher === "running" ? (isFailing ? "failing" : "well") : watcher;
+  const health = isFailing ? "failing" : "well";
+  const key = watcher === "running" ? health : watcher;
   const colour = { well: "success", failing: "danger", silent: "warning", demo: "info" }[key];
   return html`<p class="ds-alert" data-color=${colour} role="status">${t(`status.summary.${key}`)}</p>`;
 }
@@ -85,6 +87,8 @@ const view = (status) =>
 
 export function statusCard() {
   const status = load(readStatus);
-  setInterval(() => document.hidden || status.reload(), INTERVAL_MS);
+  setInterval(() => {
+    if (!document.hidden) status.reload();
+  }, INTERVAL_MS);
   return () => part(status, view);
 }

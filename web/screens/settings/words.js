@@ -59,7 +59,8 @@ function chooseTopics(topics) {
   /** @type {(changed: Word[], isUndo: boolean) => Promise<void>} */
   const toggle = async (changed, isUndo) => {
     for (const { word, retired } of changed) {
-      await patch("/campaign/topics/{word}", { path: { word }, body: { retired: Boolean(retired) === isUndo } });
+      const wasRetired = Boolean(retired);
+      await patch("/campaign/topics/{word}", { path: { word }, body: { retired: isUndo ? wasRetired : !wasRetired } });
     }
   };
   const choices = topics
@@ -71,6 +72,7 @@ function chooseTopics(topics) {
     fields: (fields) =>
       fields.choices("offered", t("words.topic.offered"), choices, { values, hint: t("words.topic.choose_hint") }),
     save: async (form) => {
+      // A topic has changed if it was retired and is now ticked, or was offered and is now unticked.
       const changed = topics.filter(({ word, retired }) => form.all("offered").includes(word) === retired);
       await toggle(changed, false);
       return { done: t("words.topic.saved"), undo: () => toggle(changed, true) };

@@ -41,13 +41,13 @@ const withdraw = (session_id, member_id, mistake) =>
 export async function addParticipant({ id }) {
   const member = await pickParticipant(t("courses.add_participant"));
   if (!member) return;
-  const asked = Date.now();
+  const requestedAt = Date.now();
   await act(async () => {
     const request = { path: { session_id: id }, body: { member_ids: [member.id] } };
     const [enrolment] = (await post("/training/sessions/{session_id}/enrolments", request)).items;
     const done = t(enrolment?.state === "waiting" ? "courses.now_waits" : "courses.now_seated", { name: member.name });
-    // An earlier enrolment is not this action's to take back.
-    const isNew = Date.parse(enrolment?.enrolled_at ?? "") > asked - 60_000;
+    // The member may have been enrolled already, so we offer undo only for an enrolment of the last minute.
+    const isNew = Date.parse(enrolment?.enrolled_at ?? "") > requestedAt - 60_000;
     return isNew ? { done, undo: () => withdraw(id, member.id, true) } : { done };
   }, explainEnrolment);
 }
@@ -103,7 +103,8 @@ function newTable(state, latest) {
 }
 
 /**
- * Starts to load a session's participants, and returns the function that draws them.
+ * Starts to load a session's participants, and returns the function that draws them. The tables are created once,
+ * so their buttons read the session from a variable that each drawing updates.
  * @param {Session} first
  * @returns {(session: Session) => unknown}
  */
@@ -115,9 +116,8 @@ export function participantCards(first) {
   return (latest) => {
     session = latest;
     return part(participants, (all) => {
-      const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) =>
-        all.filter((participant) => (participant.completion_id ? "enrolled" : participant.state) === state),
-      );
+      const seated = all.filter(({ state, completion_id }) => completion_id || state === "enrolled");
+      const waiting = all.filter(({ state, completion_id }) => !completion_id && state === "waiting");
       const actions = hasBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
       const about = isQueueClosed(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
       const queueView = html`${about}${queue.view(waiting)}`;

@@ -1,4 +1,4 @@
-/** An area with doors to knock on. By default the server gets numbers, and in others each door. */
+/** An area with doors to knock on. In the `mode` "tally" the server gets only totals, and in "visits" each door. */
 
 import { ApiError, newId, sendSigned } from "../../api/requests.js";
 import { boundsOf, outline } from "../../canvass/outline.js";
@@ -43,7 +43,7 @@ async function readHeld() {
 }
 
 /**
- * Whether the volunteer is done with the area. They may not get it back.
+ * Whether the volunteer is done. If doors may be left it asks them, since they may not get the area back.
  * @param {Area} area
  */
 export function isDone({ doors, door_count }) {
@@ -59,7 +59,7 @@ export function isDone({ doors, door_count }) {
 export async function releaseArea({ area_id, assignment_id, mode, doors, door_count }) {
   /** @param {Campaign["ReleaseRequest"]} body */
   const release = (body) => sendSigned(keepSession, `/campaign/areas/${area_id}/release`, body);
-  // An area is done only if the server has a door of it.
+  // The server refuses "done" until it has a report of the area, so send those first.
   await sendNow();
   try {
     await release({ assignment_id, reason: mode === "visits" && doors < (door_count ?? 0) ? "unfinished" : "done" });
@@ -84,7 +84,7 @@ export const tallyReport = ({ area_id, assignment_id, unit }, outcome, on) => ({
 });
 
 /**
- * Where each door is reported, the stairwell shows the addresses.
+ * For a tally only. With visits, the stairwell shows the addresses.
  * @param {Area} area
  */
 const addresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("area.addresses")}>

@@ -1,4 +1,4 @@
-/** The form for conversations, and what can follow one at a door: its topics, and a code for the person. */
+/** The form for conversations, and what can follow one at a door: its topics, and a QR code to scan. */
 
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { translate } from "../../texts/language.js";
@@ -12,7 +12,7 @@ const ARENAS = ["door", "workplace", "neighbourhood", "own_network", "phone", "o
 const MAX_COUNT = 300;
 
 /**
- * After a conversation: topics to choose, and the code to show. The code is an entry in the history, so Back closes it.
+ * After a conversation: topics to choose, and the QR code. Showing it adds a history entry, so that Back closes it.
  * @param {{last: Last | null, area: Area, unit: string}} shown
  * @param {(topic: string) => void} onTopic
  * @param {() => void} redraw

@@ -13,7 +13,7 @@ import { t } from "../../texts/volunteer/index.js";
  * @param {string} door
  */
 const partsOf = (door) => door.split(".").map(Number);
-/** @param {string} door */
+/** A door's place in the walking order: `2.3.1` gives 20301. @param {string} door */
 const placeOf = (door) => partsOf(door).reduce((sum, part) => sum * 100 + part, 0);
 /** @param {string} door */
 const floorOf = (door) => Math.floor(placeOf(door) / 100);
@@ -31,8 +31,8 @@ const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
   );
 
 /**
- * The number of doors, and of the next ones that the server lists: those nobody has visited in this round, and
- * those to come back to. Other tools may have listed doors that belong to no entrance.
+ * Counts all doors, and splits the server's next doors into `open` (not visited in this round) and `later` (to
+ * come back to). Doors of no entrance, which other tools may have listed, are left out.
  * @param {Campaign["HeldAreaResponse"]} held
  */
 export function doorsLeft({ doors, round, entrances }) {

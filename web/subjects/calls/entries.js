@@ -71,7 +71,8 @@ export async function withdrawOffers({ id: member_id }, step) {
 }
 
 /**
- * The lists learn of an offer by an event. This waits briefly for it, so that they do not show the old state.
+ * Waits up to two seconds until the member's journey shows the change. Membership learns of an offer by an event
+ * from training, so lists that were reloaded at once would show the old state.
  * @param {string} member_id
  * @param {Step} step
  * @param {boolean} isOffered
@@ -96,7 +97,7 @@ export const taskEntry = (person, { unit, title, started_on }) => ({
 });
 
 /**
- * Changes only these words, so what others have noted meanwhile stays.
+ * Adds and removes only the given interests, so that changes made by others meanwhile are kept.
  * @param {Person} person
  * @param {{added: string[], removed: string[]}} changes
  * @returns {Entry}
@@ -113,7 +114,7 @@ export function interestsEntry({ id: member_id }, { added, removed }) {
 }
 
 /**
- * A mentorship that ends on its first day counts on no day.
+ * A mentorship is removed by ending it on its first day, because it then counts on no day.
  * @param {Person} person
  * @param {{unit: string, mentor_id: string, started_on: string}} mentorship
  * @returns {Entry}

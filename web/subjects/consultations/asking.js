@@ -46,7 +46,7 @@ export function openingFields(fields, unitName) {
     <p class="soft">${t("consultations.about", { unit: unitName })}</p>`;
 }
 
-/** The period begins with the day, since this device's clock may be ahead of the server's. @param {Values} values */
+/** It opens at the start of today, not now, since this device's clock may be ahead of the server's. @param {Values} values */
 export const readPeriod = (values) => ({
   opens_at: instantOf(today()),
   closes_at: instantOf(values.text("closes_at"), "23:59"),
@@ -62,6 +62,7 @@ export const invite = (id, unit) =>
  * @type {(id: string, unit: string, values: Values) => Promise<never>}
  */
 export async function announce(id, unit, values) {
+  // `allSettled` ignores a failed invitation, because the consultation is open all the same.
   if (values.isTicked("mail")) await Promise.allSettled([invite(id, unit)]);
   return leaveFor(addressOf(`/consultations/${id}`), t("consultations.asked"));
 }
@@ -89,13 +90,18 @@ export function askMembers(unit, topic) {
     value: t("consultations.yes_no"),
     invalid: t("consultations.impersonal"),
   };
+  /** @param {Fields} fields */
+  const fieldsForOptions = (fields) => [
+    fields.textarea("options", t("consultations.options"), options),
+    openingFields(fields, nameOfUnit(unit.code, unit.name)),
+  ];
   return openForm({
     title: t("consultations.new"),
     submit: () => t(kind === "options" ? "consultations.ask" : "consultations.begin_draft"),
     fields: (fields) => html`
       ${questionField(fields, topic ? t("consultations.topic_question", { topic: topicName(topic) }) : "")}
       ${fields.choices("kind", t("consultations.kind"), kinds, { value: "statements", onChange })}
-      ${kind === "options" ? [fields.textarea("options", t("consultations.options"), options), openingFields(fields, nameOfUnit(unit.code, unit.name))] : nothing}`,
+      ${kind === "options" ? fieldsForOptions(fields) : nothing}`,
     save: async (values) => {
       const body = { id, unit: unit.code, question: values.text("question") };
       if (kind === "statements") {

@@ -22,13 +22,14 @@ const shuffle = (statements) =>
     .sort((a, b) => a.key - b.key)
     .map(({ statement }) => statement);
 
-/** Reading starts at the heading, and a key that is held down cannot answer the next statement. */
+/** Moves the focus, so that a screen reader starts at the heading, and a held key cannot answer the next statement. */
 const focusHeading = () => /** @type {HTMLElement | null} */ (document.querySelector(".ballot h2"))?.focus();
 
 export class Ballot {
   /** @type {Map<string, Answer>} */
   answers = new Map();
   #position = 0;
+  /** True if the member chose to finish early. `#position` is kept, so that "Back" returns to the same statement. */
   #isFinishing = false;
 
   /** @param {Campaign["QuestionResponse"]} consultation */
@@ -42,7 +43,7 @@ export class Ballot {
     const closed = openDialog(this.consultation.question, (close) => this.#view(() => close(true)));
     focusHeading();
     if ((await closed) !== true) return null;
-    // The stored order says nothing about how this member met the statements.
+    // Send the answers in the consultation's own order, so that they do not reveal this member's shuffled order.
     return this.consultation.statements.flatMap(({ id }) => {
       const answer = this.answers.get(id);
       return answer ? [{ statement_id: id, answer }] : [];

@@ -13,7 +13,10 @@ import { t } from "./texts/index.js";
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
 
-/** The lists of a form. `holders` stands for a selection with a `role`. */
+/**
+ * Returns the options of a form's menu of recipients. `selectionOf` turns the chosen option into a selection:
+ * "unpaid" becomes `{ member_list: "unpaid" }`, and "holders" becomes a selection with a `role`, at first the chair's.
+ */
 export const listChoices = (withProspects = true) =>
   [...MAIL_LISTS, .../** @type {const} */ (["board", "holders", "prospects"])]
     .filter((value) => withProspects || value !== "prospects")
@@ -22,9 +25,9 @@ export const listChoices = (withProspects = true) =>
 /** @type {(choice: string) => Selection | undefined} */
 export function selectionOf(choice) {
   if (choice === "holders") return { role: /** @type {Selection["role"]} */ (FIRST_LEADER) };
-  const member_list =
-    choice === "board" || choice === "prospects" ? choice : MAIL_LISTS.find((list) => list === choice);
-  return member_list && { member_list };
+  if (choice === "board" || choice === "prospects") return { member_list: choice };
+  const member_list = MAIL_LISTS.find((list) => list === choice);
+  return member_list ? { member_list } : undefined;
 }
 
 /** @param {Selection} selection */
@@ -72,6 +75,7 @@ export function writeTo(session, unit, selection) {
   location.assign(addressOf("/mailings/new", { unit }));
 }
 
+/** Reads the interests and competences by which a selection can be filtered, with their labels. */
 export const readWords = async () => withLabels(await getAll("/membership/vocabulary", { query: {} }));
 
 /**

@@ -12,6 +12,7 @@ const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:6
 h2{margin-top:2.5rem;border-bottom:2px solid}h3{margin-bottom:.25rem}table{border-collapse:collapse;width:100%}
 th,td{text-align:left;vertical-align:top;padding:.3rem .8rem .3rem 0;border-bottom:1px solid #ccd}
 th{font-size:.85rem;color:#4b5563}th[scope=row]{width:35%}`;
+const MAX_COLUMNS = 7;
 const ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
@@ -65,7 +66,8 @@ function describe(reader, field, value) {
   if (field.endsWith("unit") || field === "identified_by") return units[text] ?? text;
   if (field === "operation" || field === "effect") return changeFor(text, language);
   const named = NAMED_BY_PROGRAMME[field]?.[text]?.[language];
-  return (WITH_WORDS.test(field) && wordFor(text, language)) || named || text;
+  const word = WITH_WORDS.test(field) ? wordFor(text, language) : null;
+  return word || named || text;
 }
 
 /** @type {(reader: Reader, row: Row) => [string, string][]} */
@@ -77,7 +79,7 @@ const pairs = (reader, row) =>
 
 /** Puts a person's details first. @param {Row} row @returns {Row} */
 function simplified({ personal, ...others }) {
-  // Mail states its purpose for operators, in English.
+  // The mail service states its purpose in English, for operators, so the document leaves it out.
   const purpose = others.what === "mail" ? { purpose: null } : {};
   return { ...(isRow(personal) ? personal : {}), ...others, ...purpose };
 }
@@ -96,7 +98,7 @@ function listTable(reader, rows) {
   const fields = [...new Set(rows.flatMap(Object.keys))].filter((field) =>
     rows.some((row) => describe(reader, field, row[field])),
   );
-  if (fields.length > 7) return rows.map((row) => factTable(reader, row)).join("<br>");
+  if (fields.length > MAX_COLUMNS) return rows.map((row) => factTable(reader, row)).join("<br>");
   const head = fields.map((field) => tag("th", escaped(labelFor(field, reader.language)), ' scope="col"'));
   const body = rows.map((row) => fields.map((field) => tag("td", escaped(describe(reader, field, row[field])))));
   return tag(

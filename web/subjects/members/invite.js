@@ -20,7 +20,7 @@ import { MessageFields } from "../mail/message_fields.js";
 const MAX_RADIO_BUTTONS = 6;
 
 /**
- * Returns the unit's own activities, and the open ones around it. Not every role may read the former.
+ * Returns the unit's own activities, if the user may read them, and the open activities around the unit.
  * @param {string} unit
  * @returns {Promise<Occasion[]>}
  */

@@ -41,7 +41,8 @@ export const feeSystemButtons = (unit, count, hasDetails) => [
 ];
 
 /**
- * Ends one membership after another. One that is refused, such as a role holder's, stops no other.
+ * Ends the memberships one by one. If the service refuses one, such as a role holder's, the rest are still ended.
+ * Throws the first refusal only if no membership was ended.
  * @param {{id: string, name: string}[]} members
  * @param {Membership["DepartureRequest"]} body
  */

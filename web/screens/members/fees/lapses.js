@@ -69,7 +69,7 @@ function describe({ to_end, mailed, never_paid, years, are_fees_stale, fees_reco
 /**
  * @param {Unit} unit
  * @param {Preview} first The preview when the form opens.
- * @param {() => Preview} latest It is read again if more have lapsed meanwhile.
+ * @param {() => Preview} latest Returns the current preview, which changes if more memberships lapse meanwhile.
  */
 function openEnding(unit, first, latest) {
   const id = newId();
@@ -82,7 +82,9 @@ function openEnding(unit, first, latest) {
     fields: () =>
       html`${describe(latest())}${reminded()}${officers()}${unknown()}<p class="soft">${t("lapses.can_undo")}</p>`,
     save: async () => {
-      await post("/membership/lapses/endings", { body: { id, unit: unit.code, count: latest().to_end || 1 } });
+      // The service refuses to end more memberships than `count`, which must be at least 1.
+      const count = latest().to_end || 1;
+      await post("/membership/lapses/endings", { body: { id, unit: unit.code, count } });
     },
   });
 }
@@ -103,13 +105,15 @@ function undo({ id, ended }) {
 /** @param {Ending} ending */
 function progress(ending) {
   const { status, count, ended, restored, started_at } = ending;
-  const isBack = status === "undoing" || status === "undone";
-  const done = isBack ? restored : ended;
-  const whole = isBack ? ended : count;
+  const isUndo = status === "undoing" || status === "undone";
+  const done = isUndo ? restored : ended;
+  const whole = isUndo ? ended : count;
   const words = { part: formatNumber(done), whole: formatNumber(whole), day: formatDay(started_at) };
-  const rest = !isRunning(ending) && done < whole && t(isBack ? "lapses.not_restored" : "lapses.kept");
-  return html`<div class="buttons"><span role="status">${t(`lapses.status.${status}`, words)} ${rest || nothing}</span>
-    ${!isBack && ended ? button(t("lapses.undo.open"), () => undo(ending), { icon: "undo-2" }) : nothing}</div>`;
+  const hasSkippedSome = !isRunning(ending) && done < whole;
+  const skippedKey = isUndo ? "lapses.not_restored" : "lapses.kept";
+  const skippedNote = hasSkippedSome ? t(skippedKey) : nothing;
+  return html`<div class="buttons"><span role="status">${t(`lapses.status.${status}`, words)} ${skippedNote}</span>
+    ${!isUndo && ended ? button(t("lapses.undo.open"), () => undo(ending), { icon: "undo-2" }) : nothing}</div>`;
 }
 
 /**
@@ -118,13 +122,13 @@ function progress(ending) {
  */
 export function lapsesBar(unit) {
   const preview = load(() => get("/membership/lapses", { query: { unit: unit.code } }));
-  let earlier = "";
+  let earlierStatuses = "";
   poll(async () => {
     if (preview.value?.endings.some(isRunning)) await preview.reload();
-    // An ending can finish between the requests for the list and for the preview, so it may never be seen running.
+    // A quick ending may never be seen running, so we reload the list of the lapsed whenever any status differs.
     const statuses = preview.value?.endings.map(({ status }) => status).join() ?? "";
-    if (statuses !== earlier) await reloadAll();
-    earlier = statuses;
+    if (statuses !== earlierStatuses) await reloadAll();
+    earlierStatuses = statuses;
   }, PROGRESS_INTERVAL_MS);
   return () =>
     part(preview, (value) => {

@@ -46,7 +46,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
     /** @param {Values} values */
     save: async (values) => {
       const body = {
-        // A sheet's name can end with a space.
+        // A sheet's name can end with a space, so compare with the untrimmed value.
         sheet: sheets.find((name) => name === values.data.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
         encoding: ENCODINGS.find((encoding) => encoding === values.text("encoding")) ?? null,
@@ -57,7 +57,8 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
 }
 
 /**
- * Returns the field of each column. Raises Invalid if a field is repeated, or if none tells people apart.
+ * Returns the register's field that was chosen for each column, or null for a column without one.
+ * Throws Invalid if two columns have a field that cannot be repeated, or if no chosen field identifies a person.
  * @param {Found} table
  * @param {Values} values
  */
@@ -100,7 +101,7 @@ export function columnsStep(upload, show) {
       const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
       const change = () => openForm({ title: label, ...layoutOptions(upload, table, show) });
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
-      // The page names the sheet itself, in the reader's language.
+      // Leave out the service's English note about the sheet, because `sheet` says the same in the reader's language.
       const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);
       const notes = html`<ul class="ds-alert import-notes" data-color="info">
         ${others.map((note) => html`<li>${translated(note)}</li>`)}</ul>`;

@@ -21,7 +21,10 @@ await loadStyles(new URL("import.css", import.meta.url));
 const POLL_MS = 700;
 const STEPS = /** @type {const} */ (["file", "columns", "preview", "apply"]);
 
-/** @typedef {{step: (typeof STEPS)[number], view: (upload: Import) => Content, isPreview?: boolean}} Stage */
+/**
+ * What the page shows for one status of the import: the `step` that is marked at the top, and the `view` below it.
+ * @typedef {{step: (typeof STEPS)[number], view: (upload: Import) => Content, isPreview?: boolean}} Stage
+ */
 
 /** @param {Stage["step"]} current */
 const stepper = (current) => html`<ol class="import-steps" aria-label=${t("import.steps")}>
@@ -45,7 +48,11 @@ class Follower {
     });
   }
 
-  /** Shows the response to a request, so that even the shortest work begins a new stage. @param {Import} upload */
+  /**
+   * Shows the import as a step's request returned it. Polling alone could miss a brief status such as "reading",
+   * and would then keep the old stage.
+   * @param {Import} upload
+   */
   #show = (upload) => {
     this.upload.value = upload;
     redraw();
@@ -73,6 +80,7 @@ class Follower {
     return { step: "file", view: status === "failed" ? failedStep(upload, this.#show) : stoppedStep };
   }
 
+  /** Draws the page. If the status has changed, it first creates a new stage, which may start to load its own data. */
   view() {
     const { value } = this.upload;
     if (value && value.status !== this.#status) {

@@ -43,7 +43,7 @@ function rejectedNotice(upload) {
 const manyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="danger">
   ${t("import.ends_many", { ended: formatNumber(counts.ended), members: formatNumber(members) })}</p>`;
 
-/** Asks first. To end many memberships, the user must type how many. @param {Import} upload */
+/** Applies the import after a confirmation. If it ends many memberships, the user must type how many. @param {Import} upload */
 async function apply(upload) {
   const title = t("import.apply_title");
   const action = t("import.apply");
@@ -70,7 +70,7 @@ export function previewHeading(upload) {
   const all = formatNumber(upload.rows);
   const title = rejected ? t("import.some_fit", { good, all }) : t("import.all_fit", { count: upload.rows });
   const label = t(count === created ? "import.apply_members" : "import.apply_rows", { count });
-  // A file that changes nothing still says who is missing, and what the fee system has got.
+  // Even a file that changes no member can be applied, because it says who is missing and what the fee system has got.
   const canApply = upload.is_mine && upload.rows > rejected && !upload.open_questions;
   return {
     title: count || rejected ? title : t("import.no_changes"),

@@ -34,17 +34,20 @@ function detailsCell({ status, values, fields, roles, advice }, field) {
   /** @type {Record<string, string>} */
   const cells = { ...values, roles: roles.join("; ") || (field === "roles" ? (values.roles ?? "") : "") };
   if (cells.street && cells.house_number) cells.street += ` ${cells.house_number}`;
-  const usual =
-    status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((mainField) => cells[mainField]) : fields;
+  const showsMainFields = status === "created" || status === "unchanged";
+  const usual = showsMainFields ? MAIN_FIELDS.filter((mainField) => cells[mainField]) : fields;
   const shown = field ? [field] : usual.filter((usualField) => usualField !== "body");
-  const pairs = shown.map(
-    (shownField) => fieldName(shownField) + (shownField === "is_fee_exempt" ? "" : `: ${cells[shownField] || "–"}`),
-  );
+  const pairs = shown.map((shownField) => {
+    const label = fieldName(shownField);
+    if (shownField === "is_fee_exempt") return label;
+    return `${label}: ${cells[shownField] || "–"}`;
+  });
   return html`<span class="anywhere">${pairs.join(" · ")}</span>${advice && html`<small class="detail">${advice}</small>`}`;
 }
 
 /**
- * Loads one page at a time, and never again: the access log records each reading.
+ * Loads the first page of rows. Each `reload()` appends the next page.
+ * The rows are not read again after a change, because the access log records each reading.
  * @param {Import} upload
  * @param {Filter} filter
  */
@@ -66,7 +69,7 @@ export function loadRows(upload, filter, limit = PAGE_ROWS) {
  * @param {Filter} filter
  * @param {string} label
  * @param {number} total
- * @param {string | null} field
+ * @param {string | null} field The only field to show for each row, or null for the usual fields.
  */
 export function rowsTable(upload, filter, label, total, field = null) {
   const list = loadRows(upload, filter);
@@ -87,8 +90,10 @@ export function rowsTable(upload, filter, label, total, field = null) {
 /** Starts to load the rows of the chosen tab, and returns the function that draws them. @param {Import} upload */
 export function rowsCard(upload) {
   const { counts } = upload;
-  const first = /** @type {const} */ (["ended", "rejected", ...STATUSES]).find((rowStatus) => counts[rowStatus]);
-  const status = STATUSES.find((rowStatus) => rowStatus === readQuery().get("rows")) ?? first ?? "created";
+  const byPriority = /** @type {const} */ (["ended", "rejected", ...STATUSES]);
+  const firstWithRows = byPriority.find((rowStatus) => counts[rowStatus]);
+  const chosen = STATUSES.find((rowStatus) => rowStatus === readQuery().get("rows"));
+  const status = chosen ?? firstWithRows ?? "created";
   const entries = STATUSES.map((rowStatus) => ({
     label: t(`import.rows.${rowStatus}`),
     address: addressWith({ rows: rowStatus }),

@@ -23,10 +23,10 @@ function pseudonymise(member, session) {
       path: { member_id: member.id },
       body: {},
     });
-    // An association's officers do not reach the new record, which is the branch's.
-    const isReached = session.unit.code !== member.unit || made.unit === member.unit;
+    // The new record belongs to the branch, so an association's officer cannot open it, and returns to the list.
+    const canOpenNewRecord = session.unit.code !== member.unit || made.unit === member.unit;
     const done = t("person.pseudonymised", { name: made.code_name });
-    return leaveFor(addressOf(isReached ? `/members/${made.id}` : "/members"), done);
+    return leaveFor(addressOf(canOpenNewRecord ? `/members/${made.id}` : "/members"), done);
   };
   const title = t("person.pseudonymise_title", { name: nameOf(member) });
   const question = { title, consequence: t("person.pseudonymise_consequence"), action: t("person.pseudonymise_now") };
@@ -40,7 +40,8 @@ async function merge(member) {
     label: t("picker.person"),
     search: async (text) => {
       const body = personQuery(text);
-      if (!body) return null;
+      const isUnsearchable = !body;
+      if (isUnsearchable) return null;
       const { items: members } = await post("/membership/members/search", { body, purpose: PURPOSES.merge });
       return members.filter(({ id }) => id !== member.id);
     },
@@ -107,15 +108,10 @@ export function memberActions(member, session) {
   else if (member.reason !== "death" && !member.has_code_name)
     actions.push(action("rejoin", () => rejoin(member, session, leftOn)));
   if (member.has_code_name) return actions;
-  return [
-    ...actions,
-    action("correct", () => correct(member)),
-    action("merge", () => merge(member)),
-    ...(leftOn ? [] : [action("pseudonymise", () => pseudonymise(member, session))]),
-    ...rightsActions(
-      { kind: "member", id, name: nameOf(member) },
-      session,
-      leftOn ? undefined : () => endBeforeErasing(member),
-    ),
-  ];
+  actions.push(action("correct", () => correct(member)));
+  actions.push(action("merge", () => merge(member)));
+  if (!leftOn) actions.push(action("pseudonymise", () => pseudonymise(member, session)));
+  // Only a former member can be erased.
+  const insteadOfErasing = leftOn ? undefined : () => endBeforeErasing(member);
+  return [...actions, ...rightsActions({ kind: "member", id, name: nameOf(member) }, session, insteadOfErasing)];
 }

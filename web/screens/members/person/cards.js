@@ -26,6 +26,7 @@ export const step = (title, doneOn, meanwhile) => ({
 });
 
 /**
+ * Draws the steps from joining to the first task. Due dates are shown only during a member's first year.
  * @param {Membership["JourneyResponse"]} journey
  * @param {Member} member
  * @param {string[]} scopes
@@ -35,16 +36,20 @@ export function journeySteps(journey, member, scopes, unit) {
   const isUnderWay =
     !member.left_on && !journey.has_unknown_past && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
   /** @type {(key: "person.offered" | "person.due" | "person.tried", day: string | null | undefined) => string | null} */
-  const dated = (key, day) => (day && (isUnderWay || key !== "person.due") ? t(key, { day: formatDay(day) }) : null);
+  const dated = (key, day) => {
+    if (!day) return null;
+    if (key === "person.due" && !isUnderWay) return null;
+    return t(key, { day: formatDay(day) });
+  };
   /** @type {(title: string, state: Membership["Step"] | null) => Step} */
   const training = (title, state) =>
     step(title, state?.completed_on, dated("person.offered", state?.offered_on) ?? dated("person.due", state?.due_on));
-  const toActivity = !member.left_on && (scopes.includes("mail:invite") || scopes.includes("mail:send"));
-  const toCourse = toActivity && (scopes.includes("training:offer") || scopes.includes("training:write"));
-  /** @type {(base: Step, invite: typeof inviteToActivity | false) => Step} */
-  const withInvitation = (base, invite) => ({
+  const mayInvite = !member.left_on && (scopes.includes("mail:invite") || scopes.includes("mail:send"));
+  const mayOfferCourse = mayInvite && (scopes.includes("training:offer") || scopes.includes("training:write"));
+  /** @type {(base: Step, invite: typeof inviteToActivity, isAllowed: boolean) => Step} */
+  const withInvitation = (base, invite, isAllowed) => ({
     ...base,
-    action: invite ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
+    action: isAllowed ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
   });
   const call = journey.welcome_call;
   const owed = programme.obligations;
@@ -58,18 +63,19 @@ export function journeySteps(journey, member, scopes, unit) {
       ),
     owed.digital_introduction && training(t("calls.introduction"), journey.introduction),
     owed.member_education &&
-      withInvitation(training(t("person.education"), journey.education), toCourse && inviteToCourse),
-    withInvitation(step(t("person.first_activity"), journey.first_activity_on), toActivity && inviteToActivity),
+      withInvitation(training(t("person.education"), journey.education), inviteToCourse, mayOfferCourse),
+    withInvitation(step(t("person.first_activity"), journey.first_activity_on), inviteToActivity, mayInvite),
     step(t("calls.task"), journey.first_task_on),
   ];
+  /** "Not yet" would be wrong for a former member, and for a member whose past is unknown. @param {Step} journeyStep */
+  const aboutOf = ({ isDone, about }) => {
+    if (member.left_on && !isDone) return "–";
+    if (journey.has_unknown_past && about === t("person.not_yet")) return t("person.unknown");
+    return about;
+  };
   const shown = steps
     .filter((journeyStep) => !!journeyStep)
-    .map((journeyStep) =>
-      journey.has_unknown_past && journeyStep.about === t("person.not_yet")
-        ? { ...journeyStep, about: t("person.unknown") }
-        : journeyStep,
-    )
-    .map((journeyStep) => (member.left_on && !journeyStep.isDone ? { ...journeyStep, about: "–" } : journeyStep));
+    .map((journeyStep) => ({ ...journeyStep, about: aboutOf(journeyStep) }));
   return stepList(shown, isUnderWay);
 }
 

@@ -23,7 +23,7 @@ export const PURPOSES = {
   merge: storedText("purpose.duplicate_search"),
 };
 
-/** A token does not list the scopes that its others include. @param {string[]} scopes */
+/** Both scopes are tested, because a token does not list a scope that another of its scopes implies. @param {string[]} scopes */
 export const mayChange = (scopes) => scopes.includes("membership:welcome") || scopes.includes("membership:write");
 
 /** @param {{name: string | null}} person */
@@ -85,12 +85,13 @@ export function headingButtons(session, actions, person) {
   const call = () => person && openPerson(person, session);
   const write = email && button(t("person.write"), mailAddress(email), { icon: "mail" });
   const record = canCall && button(t("person.record_call"), call, { variant: "primary", icon: "phone" });
-  const inOrder = [...actions].sort((a, b) => Number(a.isDestructive) - Number(b.isDestructive));
-  return { actions: record || write, more: [record && write, ...inOrder.map(actionButton)] };
+  const destructiveLast = [...actions].sort((a, b) => Number(a.isDestructive) - Number(b.isDestructive));
+  // There is one main button. If it records a call, the button for writing moves to "More options".
+  return { actions: record || write, more: [record && write, ...destructiveLast.map(actionButton)] };
 }
 
 /**
- * The phone number and the address, with a tag in place of a link that must not be used.
+ * The phone number and the e-mail address, with a tag in place of a link that must not be used.
  * @param {Membership["PersonToCall"] | null} person
  * @returns {[string, Content][]}
  */
@@ -100,8 +101,10 @@ export function contactFacts(person) {
   const missing = html`<span class="soft">${t("calls.no_contact")}</span>`;
   const refused = html`${phone && formatPhone(phone)} ${tag(t("calls.do_not_call"), "danger")}`;
   const bounced = html`${email} ${tag(t("calls.bounced"), "warning")}`;
+  const usablePhone = phone ? phoneLink(phone) : missing;
+  const usableEmail = email ? mailLink(email) : missing;
   return [
-    [t("calls.phone"), person.do_not_call ? refused : phone ? phoneLink(phone) : missing],
-    [t("calls.email"), person.email_bounced ? bounced : email ? mailLink(email) : missing],
+    [t("calls.phone"), person.do_not_call ? refused : usablePhone],
+    [t("calls.email"), person.email_bounced ? bounced : usableEmail],
   ];
 }

@@ -50,15 +50,21 @@ function mergedPage(member, canWrite) {
   return deadEnd(t("person.merged"), t("person.merged_about"), html`${open}${undo}`);
 }
 
+/** @param {Member} member */
+function subtitleKey({ left_on, joined_on, moved_on }) {
+  if (left_on) return "person.former_in";
+  if (!joined_on) return "person.member_of";
+  return moved_on ? "person.moved_in" : "person.member_in";
+}
+
 /** @type {(member: Member, session: Session) => Parameters<typeof page>[0]} */
 function heading(member, session) {
   const values = { unit: unitName(member.unit), day: member.joined_on ? formatDay(member.joined_on) : "" };
-  const since = member.moved_on ? "person.moved_in" : "person.member_in";
   const actions = [...memberActions(member, session), ...optOutActions(member, session.scopes)];
   return {
     title: nameOf(member),
     tabTitle: t("person.member"),
-    subtitle: t(member.left_on ? "person.former_in" : member.joined_on ? since : "person.member_of", values),
+    subtitle: t(subtitleKey(member), values),
     back: { label: t("members.title"), address: addressOf("/members") },
     ...headingButtons(session, actions, member.left_on ? null : member.to_call),
   };

@@ -53,7 +53,7 @@ function changeDetails(prospect, contact, vocabulary) {
 function detailsCard(prospect, vocabulary, canChange) {
   const { to_call: person } = prospect;
   const title = t("person.details");
-  const contact = canChange && person?.contact;
+  const contact = canChange ? person?.contact : null;
   const actions = contact && textButton(t("person.change"), () => changeDetails(prospect, contact, vocabulary), title);
   const list = facts([
     ...contactFacts(person),
@@ -64,7 +64,7 @@ function detailsCard(prospect, vocabulary, canChange) {
   return card({ title, actions }, list);
 }
 
-/** @param {string} ask_id */
+/** Voids the call in which the prospect declined to join. @param {string} ask_id */
 function reopen(ask_id) {
   const action = t("person.reopen");
   const question = { title: action, consequence: t("person.reopen_consequence"), action, isDestructive: false };
@@ -98,7 +98,7 @@ function heading(prospect, session) {
     tabTitle: t("calls.status.prospect"),
     subtitle: t("person.prospect_in", { unit: unitName(prospect.unit), day: formatDay(prospect.registered_on) }),
     ...headingButtons(session, actions, prospect.declined_on ? null : prospect.to_call),
-    ...(session.scopes.includes("membership:welcome") && { back }),
+    ...(session.scopes.includes("membership:welcome") ? { back } : {}),
   };
 }
 

@@ -20,7 +20,7 @@ await loadStyles(new URL("mailbox.css", import.meta.url));
 const TYPING_PAUSE_MS = 250;
 const LINK = /(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/;
 
-/** @param {string} text */
+/** `split` keeps what LINK captures, so every second piece is a URL. @param {string} text */
 const withLinks = (text) =>
   text
     .trim()
@@ -33,7 +33,7 @@ const calendarLink = (calendar) => html`<div class="buttons">
     href="data:text/calendar;charset=utf-8,${encodeURIComponent(calendar)}">${icon("download")}${t("mailbox.download")}</a></div>`;
 
 /** @param {Message} message */
-function read({ subject, to, sent_at, text, calendar, files }) {
+function openMessage({ subject, to, sent_at, text, calendar, files }) {
   const heading = facts([
     [t("mailbox.to"), to],
     [t("mailbox.time"), formatInstant(sent_at)],
@@ -47,7 +47,7 @@ function read({ subject, to, sent_at, text, calendar, files }) {
 /** @param {Message} message */
 const subjectCell = (
   message,
-) => html`<button class="subject" type="button" @click=${() => read(message)}>${message.subject}</button>
+) => html`<button class="subject" type="button" @click=${() => openMessage(message)}>${message.subject}</button>
   ${message.calendar ? html`<span role="img" aria-label=${t("mailbox.calendar")}>${icon("calendar-days")}</span>` : nothing}`;
 
 /** @type {Screen<PublicContext>} */

@@ -33,7 +33,7 @@ export const addressField = (value = "") => html`<label for="email">${t("code.em
   <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
     spellcheck="false" value=${value}>`;
 
-/** Returns the notice if a limit or an outage stops the request. @param {string} email */
+/** Asks for a code. Returns null, or a notice if a limit or an outage stops the request. @param {string} email */
 async function ask(email) {
   try {
     mail.isStopped = (await send("/access/sign-in/code", { email, language })).is_stopped;
@@ -52,7 +52,10 @@ async function ask(email) {
 /** @type {(email: string, back: View) => Promise<void>} */
 export const requestCode = (email, back) =>
   run(
-    async () => (await ask(email)) ?? showCodeStep(email, back),
+    async () => {
+      const refusal = await ask(email);
+      return refusal ?? showCodeStep(email, back);
+    },
     ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
   );
 
@@ -123,7 +126,7 @@ const verify = (body, goBack) =>
       const { is_signed_in, people } = await send("/access/sign-in/code/verify", body);
       if (is_signed_in) {
         forgetRequest();
-        // A code opens no role, so the overview would only send her on to her own pages.
+        // A code opens no role, so the overview would only redirect to the member's own pages.
         return leave(nextAddress("/me"));
       }
       const entries = people.map(({ member_id: id, name }) => ({

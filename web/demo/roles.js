@@ -23,9 +23,13 @@ let onChange = () => {};
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
 
-/** Branches have numbers as their codes. @param {Access["DemoRole"]} role */
-const keyOf = ({ role, unit }) =>
-  isLeader(role) ? `${unit === "SE" ? "party" : /^\d/.test(unit) ? "branch" : "district"}_chair` : role;
+/** The demo has a chair at each level, so a chair's key includes the level. @param {Access["DemoRole"]} role */
+function keyOf({ role, unit }) {
+  if (!isLeader(role)) return role;
+  if (unit === "SE") return "party_chair";
+  const isBranchCode = /^\d/.test(unit);
+  return isBranchCode ? "branch_chair" : "district_chair";
+}
 
 async function readRoles() {
   /** @type {Access["DemoRolesResponse"]} */
@@ -67,17 +71,20 @@ export const describeProgress = () => t("progress", { share: formatShare(demo.pr
 export const describeRole = ({ key, about, is_ready }) =>
   demo.chosen === key ? t(is_ready ? "opening" : "waiting") : about;
 
+/** @param {string | null} key */
+const isReady = (key) => demo.roles.some((role) => role.key === key && role.is_ready);
+
 /**
  * Opens a role as soon as it is ready, unless `demo.chosen` changes first.
  * @param {Role} role
  * @param {string} address
  */
 export async function chooseRole({ key, role, unit }, address = role === "member" ? "/me" : "/") {
-  const isOpening = demo.roles.some((demoRole) => demoRole.key === demo.chosen && demoRole.is_ready);
+  const isOpening = isReady(demo.chosen);
   if (isOpening || demo.chosen === key) return;
   Object.assign(demo, { chosen: key, hasFailed: false });
   onChange();
-  while (!demo.roles.some((demoRole) => demoRole.key === key && demoRole.is_ready)) {
+  while (!isReady(key)) {
     await pause();
     if (demo.chosen !== key) return;
   }

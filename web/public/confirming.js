@@ -2,8 +2,8 @@
  * Signing a petition and joining: the two forms that are confirmed with a mailed code, or with the link beside it.
  * A page has one of the two, and goes through these steps, each of which is a template:
  *
- * 1. The form is sent with a random token, and the page shows "waiting", where the visitor enters the code.
- *    The mail's link opens "linked" instead, possibly in another tab or on another device.
+ * 1. The form is sent with a random `token`, and the page shows "waiting", where the visitor enters the mailed `code`.
+ *    The mail's link has the code and the `form_id`, and opens "linked" instead, possibly on another device.
  * 2. The code is confirmed. A signer gets "signed". A joiner gets "joined", or "applied" if a registrar must approve.
  *
  * A browser that has just confirmed the same e-mail address sends the `proof` of that, and needs no code. A joiner then
@@ -11,7 +11,7 @@
  * Somebody who is too young to join gets "young".
  */
 
-import { confirmed, conversation, isSignedIn, Memory, receipts, via, visitor } from "../api/visitor.js";
+import * as stored from "../api/visitor.js";
 import {
   actions,
   fieldOf,
@@ -40,17 +40,18 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
 
 /** @typedef {{token: string, email?: string, requestId?: string, isOverLimit?: boolean, at: number}} Pending */
 
-/** The form that waits for its code. A phone may drop the page while its owner reads mail. @type {Memory<Pending>} */
-const pending = new Memory("sessionStorage", `pending ${formName}`);
+/** The form that waits for its code. A phone may drop the page while its owner reads mail. @type {stored.Memory<Pending>} */
+const pending = new stored.Memory("sessionStorage", `pending ${formName}`);
 
-/** The form that was sent last. If it is sent again unchanged, it gets the same token, so that it counts once. */
-let unanswered = { token: "", content: "" };
+const NO_ATTEMPT = { token: "", content: "" };
+/** A form that is sent again unchanged, as after an outage, keeps its token, so that it counts once. */
+let lastAttempt = NO_ATTEMPT;
 
 /** @param {object} request */
 function withToken(request) {
   const content = JSON.stringify(request);
-  if (unanswered.content !== content) unanswered = { token: newId(), content };
-  return { ...request, token: unanswered.token };
+  if (lastAttempt.content !== content) lastAttempt = { token: newId(), content };
+  return { ...request, token: lastAttempt.token };
 }
 
 /** Says on the page if an outage or the quota stops the mail. */
@@ -64,14 +65,14 @@ async function checkMail() {
 
 /** @param {Pending} form */
 function waitForCode(form) {
-  unanswered = { token: "", content: "" };
+  lastAttempt = NO_ATTEMPT;
   pending.write(form);
   show("waiting", { email: form.email, isOverLimit: form.isOverLimit, isBadLink: false, isLinkUnread: false });
   checkMail();
 }
 
 async function thankSigner() {
-  unanswered = { token: "", content: "" };
+  lastAttempt = NO_ATTEMPT;
   show("signed", { count: null });
   /** The cached page's count lacks this signature. @type {Membership["PetitionResponse"] | null} */
   const petition = await send(`/membership/petitions/${petitionId}`).catch(() => null);
@@ -85,10 +86,10 @@ function showInBranch(step, unit, values) {
 
 /** @type {(step: string, unit: string, values?: object) => void} */
 function thankJoiner(step, unit, values) {
-  via.write(null);
-  conversation.write(null);
-  // A receipt lets the visitor withdraw an earlier request to be contacted. Membership has replaced those requests.
-  if (step !== "applied") receipts.write(null);
+  stored.via.write(null);
+  stored.conversation.write(null);
+  // A receipt can withdraw a request to be contacted, which a member no longer needs.
+  if (step !== "applied") stored.receipts.write(null);
   showInBranch(step, unit, values);
 }
 
@@ -98,8 +99,8 @@ const commonFields = (form) => ({
   email: textOf(form, "email"),
   notice_version: page.noticeVersion,
   language,
-  via: via.read(),
-  proof: confirmed.read()?.proof ?? null,
+  via: stored.via.read(),
+  proof: stored.confirmed.read()?.proof ?? null,
 });
 
 forms.sign = async (form) => {
@@ -117,7 +118,7 @@ forms.sign = async (form) => {
   else waitForCode({ token: body.token, email: request.email, at: Date.now() });
 };
 
-/** Says who can help instead. The explanation is shown also if the contact address cannot be read. @param {string} unit */
+/** Also says who can help, if the contact address can be read. @param {string} unit */
 async function explainMinimumAge(unit) {
   const contact = await send(`/membership/units/${unit}/contact-address`).catch(() => null);
   showInBranch("young", unit, { contact: contact?.email, mailto: `mailto:${contact?.email}` });
@@ -139,8 +140,9 @@ forms.join = async (form) => {
     union: optional("union"),
     union_consent: isTicked(form, "union_consent"),
     consent: true,
-    source: conversation.read() ? "conversation" : "digital",
-    interest_token: receipts.read()?.find(({ token }) => token)?.token ?? null,
+    source: stored.conversation.read() ? "conversation" : "digital",
+    // The receipt for an invited sign-up has no token.
+    interest_token: stored.receipts.read()?.find(({ token }) => token)?.token ?? null,
   };
   const body = withToken(request);
   const requestId = newId();
@@ -159,8 +161,8 @@ forms.join = async (form) => {
 
 /**
  * Confirms the form, and remembers the confirmed address for the next forms.
- * @param {{token: string, code: string, form_id?: string}} confirmation The code proves the e-mail address. The token is
- *   the form's if this tab sent it, and otherwise a new one. A new member is then signed in with it.
+ * @param {{token: string, code: string, form_id?: string}} confirmation The token is new unless this tab sent the form.
+ *   The server ties it to the new member, so that it can sign them in.
  * @param {string} email
  * @param {string} [requestId] The id of the form's own request, which is repeated for the log.
  */
@@ -171,13 +173,13 @@ async function confirm(confirmation, email, requestId = newId()) {
   const hasJoined = result.status === "joined";
   // Somebody who cannot be signed in is a member all the same.
   const session = hasJoined && (await send("/access/sign-in/joining", { token: confirmation.token }).catch(() => null));
-  if (session) isSignedIn.write(true);
+  if (session) stored.isSignedIn.write(true);
   pending.write(null);
   history.replaceState(null, "", location.origin + location.pathname + location.search);
   if (result.confirmed) {
     const { name, email } = result.confirmed;
-    const earlier = visitor();
-    confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });
+    const earlier = stored.visitor();
+    stored.confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });
     remember({ name, email, phone: earlier?.email === email ? earlier?.phone : null });
   }
   if (isPetition) await thankSigner();
@@ -211,6 +213,7 @@ async function openLink(form_id, code) {
   } catch (error) {
     return update(hasCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
   }
+  // For joining, both ids are undefined.
   if (preview.petition_id !== petitionId) return update({ isBadLink: true });
   const token = newId();
   const { email } = preview;
@@ -222,7 +225,7 @@ async function openLink(form_id, code) {
 /** Leaves the step that waits for a code, if the mail's link was tapped in another tab. */
 function followOtherTab() {
   const form = pending.read();
-  const latest = confirmed.read();
+  const latest = stored.confirmed.read();
   if (!form || !latest) return;
   const isSameForm = latest.form === formName && latest.email === form.email;
   const isConfirmedSince = latest.at >= form.at;

@@ -77,7 +77,8 @@ function command(text, note) {
 /** @type {Record<typeof TABS[number], (trace: Trace) => unknown>} */
 const PANELS = {
   request({ id, lane, request }) {
-    if (!request) return empty(t(id ? "events.no_request" : "events.elsewhere"));
+    const isCausedElsewhere = !id;
+    if (!request) return empty(t(isCausedElsewhere ? "events.elsewhere" : "events.no_request"));
     const json = JSON.stringify(request.body, null, 2).replaceAll("\n", "\n  ");
     const text = curl(request.path, `--data '${json}'`, "--header 'Content-Type: application/json'");
     return command(text, t(lane.service === "training" ? "events.note.completion" : "events.note.request"));
@@ -89,7 +90,8 @@ const PANELS = {
     return listing(JSON.stringify({ type, source, data, ...envelope }, null, 2));
   },
   subscribe({ lane, event }) {
-    const text = curl(`/${lane.service}/events?names=${lane.event}&after=${event ? event.position - 1 : 0}`);
+    const positionBefore = event ? event.position - 1 : 0;
+    const text = curl(`/${lane.service}/events?names=${lane.event}&after=${positionBefore}`);
     return command(text, t("events.note.subscribe", { exchange: `${lane.service}.events`, key: lane.event }));
   },
 };

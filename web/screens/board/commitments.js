@@ -36,28 +36,30 @@ function toggle(unit, { key, fulfilled_on }) {
 }
 
 /**
+ * A commitment with `fulfilled_by` has no button, because that event, such as an open activity, fulfils it automatically.
  * @param {string} unit
  * @param {number} year
  * @param {Commitment} commitment
  */
 function row(unit, year, commitment) {
-  const about = capitalise(translate(commitment.undertaking));
+  const undertaking = capitalise(translate(commitment.undertaking));
   const isLinked = commitment.about_targets && year >= thisYear();
-  const title = isLinked ? html`<a href=${targetsAddress({ unit, year })}>${about}</a>` : about;
-  const fact = translate(commitment.fulfilled_by);
+  const title = isLinked ? html`<a href=${targetsAddress({ unit, year })}>${undertaking}</a>` : undertaking;
+  const fulfilledBy = translate(commitment.fulfilled_by);
+  const isManual = !fulfilledBy;
   const change = () => toggle(unit, commitment);
   if (commitment.fulfilled_on) {
     return {
       lead: icon("check"),
       title,
       about: formatDay(commitment.fulfilled_on),
-      end: !fact && button(t("plan.reopen"), change, { variant: "tertiary", about }),
+      end: isManual && button(t("plan.reopen"), change, { variant: "tertiary", about: undertaking }),
     };
   }
   return {
     title,
-    about: fact && t("plan.by_itself", { fact }),
-    end: !fact && year === thisYear() && button(t("plan.fulfil"), change, { about }),
+    about: fulfilledBy && t("plan.by_itself", { fact: fulfilledBy }),
+    end: isManual && year === thisYear() && button(t("plan.fulfil"), change, { about: undertaking }),
   };
 }
 

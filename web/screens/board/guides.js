@@ -88,11 +88,18 @@ function guideLists({ session }, guides) {
     ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row))) : nothing}</div>`;
 }
 
-/** A responsibility has the guide of the role that does least besides. @param {string} name A responsibility, or a guide's key. */
-const guideFor = (name) =>
-  ROLES.filter((role) => programme.roles[role]?.responsibilities.includes(name)).sort(
+/**
+ * Returns the key of the guide that a link asks for. A link can name a responsibility, which has no guide of its own.
+ * It then gets the guide of the most specialised role with that responsibility.
+ * @param {string} name A responsibility, or a guide's key.
+ */
+function guideFor(name) {
+  const responsibleRoles = ROLES.filter((role) => programme.roles[role]?.responsibilities.includes(name));
+  const [mostSpecialised] = responsibleRoles.sort(
     (a, b) => responsibilitiesOf(a).length - responsibilitiesOf(b).length,
-  )[0] ?? name;
+  );
+  return mostSpecialised ?? name;
+}
 
 /** @type {Screen} */
 export default function guidesScreen(context) {

@@ -1,4 +1,4 @@
-/** Starts, ends and evaluates the roles that give no rights. */
+/** Starts, ends and evaluates the roles that grant no permissions, such as a task, an elected office or being a mentor. */
 
 /** @import { Name } from "../../subjects/roles/cells.js" */
 /** @import { Place } from "../../subjects/roles/holders.js" */
@@ -74,22 +74,27 @@ export async function addTo(role, unit, purpose) {
   });
 }
 
+/** What else ending the role leads to, if anything. @param {{role: string, task_id?: string | null}} heldRole */
+function sideEffectOfEnding({ role, task_id }) {
+  if (task_id) return t("tasks.end_reopens");
+  return role === "mentor" ? t("mentors.end_keeps") : "";
+}
+
 /**
  * @param {{id: string, role: string, title?: string | null, task_id?: string | null}} heldRole
  * @param {Name} name
  */
 export function endMenu(heldRole, name) {
   const words = { name: shown(name), title: titleOf(heldRole) };
-  const then = heldRole.task_id ? t("tasks.end_reopens") : heldRole.role === "mentor" ? t("mentors.end_keeps") : "";
-  const consequence = `${t("tasks.end_about", words)} ${then}`;
+  const consequence = `${t("tasks.end_about", words)} ${sideEffectOfEnding(heldRole)}`;
   const end = async () => {
     const path = { role_id: heldRole.id };
     await post("/membership/roles/{role_id}/end", { path, body: { ended_on: today() } });
     return { done: t("tasks.ended", words), rowId: heldRole.id };
   };
-  const isRole = heldRole.role === "elected_office" || heldRole.role in programme.roles;
-  const title = t(isRole ? "roles.end_title" : "tasks.end_title");
-  const action = t(isRole ? "roles.end_submit" : "tasks.end_submit");
+  const isOffice = heldRole.role === "elected_office" || heldRole.role in programme.roles;
+  const title = t(isOffice ? "roles.end_title" : "tasks.end_title");
+  const action = t(isOffice ? "roles.end_submit" : "tasks.end_submit");
   const ask = () => askAndAct({ title, consequence, action }, end);
   return moreMenu([button(t("roles.end"), ask, { isDestructive: true })], `${words.title}, ${words.name}`);
 }
@@ -110,7 +115,7 @@ export function evaluate(heldRole) {
       ${f.choices("grade", t("tasks.grade"), grades, { value: String(grade) })}
       ${f.textarea("experience", t("tasks.experience"), { ...text, value: experience })}`,
     save: async (values) => {
-      // The register stores one line.
+      // The register accepts only one line of text, so line breaks become spaces.
       await save({ grade: values.number("grade"), experience: values.text("experience").replace(/\s+/g, " ") || null });
       return { done: t("tasks.evaluated"), rowId: id, ...(grade ? { undo: () => save({ grade, experience }) } : {}) };
     },

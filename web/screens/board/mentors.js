@@ -102,7 +102,7 @@ async function addMentee({ member_id: mentor_id, unit, name }) {
     await post("/membership/mentorships", { body });
     const started = t("mentors.started", { mentor: shown(name), mentee: shown(mentee.contact.name) });
     const done = `${started} ${t("mentors.tell")}`;
-    // A mentorship that ends on its first day counts on no day.
+    // The undo ends the mentorship on its first day, so that it is never counted.
     return { done, undo: () => end(body.id, body.started_on) };
   }, explainRefusal);
 }

@@ -25,6 +25,7 @@ export function contactCell({ contact }) {
 }
 
 /**
+ * A nomination has only the name that the nominator wrote. This asks which member that is, and sets `nominee_id`.
  * @param {Nomination} nomination
  * @param {string} unit
  */
@@ -70,10 +71,12 @@ const nominatorCell = (nomination) =>
 export function nominees({ session, unit }) {
   /** @param {Nomination} nomination */
   function contactOrMatch(nomination) {
-    if (nomination.nominee_id)
+    const isMatched = Boolean(nomination.nominee_id);
+    if (isMatched)
       return nomination.contact ? contactCell(nomination) : html`<span class="soft">${t("nominees.gone")}</span>`;
-    const isOwn = nomination.nominator_id === session.subject && !session.scopes.includes("membership:contacts");
-    if (isOwn) return html`<span class="soft">${t("nominees.own")}</span>`;
+    const isOwn = nomination.nominator_id === session.subject;
+    const needsSomebodyElse = isOwn && !session.scopes.includes("membership:contacts");
+    if (needsSomebodyElse) return html`<span class="soft">${t("nominees.own")}</span>`;
     return button(t("nominees.match"), () => match(nomination, unit.code), { about: nomination.name });
   }
   return pagedList(

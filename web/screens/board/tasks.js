@@ -28,14 +28,15 @@ export default function tasks(context) {
   return listsScreen(context, t("tab.tasks"), [
     { name: "open_tasks", open: () => openTasks(unit), actions: create },
     { name: "willing", open: () => willing(unit), actions: add },
-    { name: "held_tasks", open: () => heldTasks(unit, true), actions: create },
-    { name: "ended_tasks", open: () => heldTasks(unit, false), actions: create },
+    { name: "held_tasks", open: () => heldTasks(unit, { isCurrent: true }), actions: create },
+    { name: "ended_tasks", open: () => heldTasks(unit, { isCurrent: false }), actions: create },
     ...mentorLists(unit),
   ]);
 }
 
 /** @param {Task} task */
-function suitableCell({ member_ids: { length: count }, truncated }) {
+function suitableCell({ member_ids, truncated }) {
+  const count = member_ids.length;
   return count ? tag(t(truncated ? "tasks.suit_many" : "tasks.suit", { count }), "success") : null;
 }
 
@@ -96,17 +97,18 @@ function roleButtons(heldRole) {
 
 /**
  * @param {Place} unit
- * @param {boolean} open
+ * @param {{isCurrent: boolean}} filter Whether to list the tasks that members hold now, or those that have ended.
  */
-const heldTasks = (unit, open) =>
+const heldTasks = (unit, { isCurrent }) =>
   pagedList(
-    open ? "held_tasks" : "ended_tasks",
-    (paging) => get("/membership/roles", { query: { unit: unit.code, tasks: true, open, ...paging }, purpose }),
+    isCurrent ? "held_tasks" : "ended_tasks",
+    (paging) =>
+      get("/membership/roles", { query: { unit: unit.code, tasks: true, open: isCurrent, ...paging }, purpose }),
     [
       { label: t("roles.who"), cell: (heldTask) => personLink(heldTask.member_id, heldTask.contact?.name) },
       { label: t("tasks.task"), cell: (heldTask) => withUnit(titleOf(heldTask), heldTask.unit, unit) },
       {
-        label: t(open ? "tasks.since" : "tasks.ended_on"),
+        label: t(isCurrent ? "tasks.since" : "tasks.ended_on"),
         cell: (heldTask) => dayCell(heldTask.ended_on ?? heldTask.started_on),
       },
       { label: t("tasks.evaluation"), cell: evaluationCell },

@@ -55,10 +55,10 @@ export async function addWilling(unit, wish, purpose) {
 /**
  * @param {{member_id: string, unit: string}} member
  * @param {Name} name
- * @param {Wish} [added]
+ * @param {Wish} [added] A wish that is ticked in advance, besides those that are stored.
  */
 function openWishes({ member_id, unit }, name, added) {
-  // A browser's clock can be ahead of the register's, which refuses a consent from the future.
+  // The register refuses a consent from the future, and the browser's clock can be fast, so we send the start of today.
   const consent_at = instantOf(today());
   const stored = loadOnce(async () => {
     const [member] = (await get("/membership/willing-members", { query: { unit, member_id } })).items;

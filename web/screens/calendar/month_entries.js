@@ -37,8 +37,10 @@ const LONGEST_DAYS = 14;
  * @param {number} end
  */
 function daysOf(first, start, end) {
-  const later = end - start < DAY_MS ? 0 : (Date.parse(dayOf(end - 1)) - Date.parse(dayOf(start))) / DAY_MS;
-  return Array.from({ length: later + 1 }, (_, index) => addDays(first, index));
+  const isShorterThanADay = end - start < DAY_MS;
+  // `end - 1` keeps a period that ends at midnight out of the next day.
+  const laterDays = isShorterThanADay ? 0 : (Date.parse(dayOf(end - 1)) - Date.parse(dayOf(start))) / DAY_MS;
+  return Array.from({ length: laterDays + 1 }, (_, index) => addDays(first, index));
 }
 
 /** @type {(activity: Activity, isOver: boolean) => string} */
@@ -77,7 +79,7 @@ function sessionNote({ capacity, enrolled, completed, nobody_completed }, isOver
 /** @type {(session: Training["SessionResponse"]) => Entry} */
 function fromSession(session) {
   const { id, title, starts_at, ends_at } = session;
-  // Only a request may leave out the day.
+  // The type makes `starts_on` optional, because a request may leave it out, but a response always has it.
   const day = /** @type {string} */ (session.starts_on);
   const start = Date.parse(starts_at ?? instantOf(day));
   const end = Date.parse(ends_at ?? instantOf(addDays(day, 1)));
@@ -95,6 +97,9 @@ function fromSession(session) {
   };
 }
 
+/** A self-paced course has one session with the course's own id, and belongs to no day. @param {Training["SessionResponse"]} session */
+const isSelfPaced = (session) => session.id === session.course_id;
+
 /**
  * Starts to load what is not cancelled between two days. Returns one resource for each service that the role may read.
  * @param {Context} context
@@ -106,15 +111,10 @@ export function loadEntries({ session, unit }, { first, last, own }) {
     (await getAll("/campaign/activities", { query: { ...query, own } }))
       .filter(({ status }) => status !== "cancelled")
       .map((activity) => fromActivity(activity, unit.code));
-  // A self-paced course has one session with the course's own id, and belongs to no day.
   const readSessions = async () =>
     (await getAll("/training/sessions", { query }))
-      .filter(
-        (courseSession) =>
-          courseSession.status !== "cancelled" &&
-          courseSession.id !== courseSession.course_id &&
-          (!own || courseSession.unit === unit.code),
-      )
+      .filter((courseSession) => courseSession.status !== "cancelled" && !isSelfPaced(courseSession))
+      .filter((courseSession) => !own || courseSession.unit === unit.code)
       .map(fromSession);
   return [load(readActivities), ...(session.scopes.includes("training:write") ? [load(readSessions)] : [])];
 }

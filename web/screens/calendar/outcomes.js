@@ -106,7 +106,8 @@ export function restoreActivity(activity) {
     await postRestore(activity, link);
     return { done: t("activities.restored"), undo: () => postCancel(activity, activity.cancel_reason) };
   }
-  if (activity.mode === "physical" || activity.link) return act(() => restore(null));
+  const needsLink = activity.mode !== "physical" && !activity.link;
+  if (!needsLink) return act(() => restore(null));
   return openForm({
     title: t("activities.restore"),
     submit: t("activities.restore"),

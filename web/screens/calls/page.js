@@ -23,7 +23,12 @@ import { t } from "./texts/index.js";
 
 const PAGE_ROWS = 50;
 const { welcome_call, digital_introduction, member_education } = programme.obligations;
-const IS_OWED = { newcomers: welcome_call, offers: digital_introduction || member_education };
+/** A programme has the lists "newcomers" and "offers" only if it promises the call or the courses. @param {string} list */
+function isInProgramme(list) {
+  if (list === "newcomers") return Boolean(welcome_call);
+  if (list === "offers") return Boolean(digital_introduction || member_education);
+  return true;
+}
 const LISTS = /** @type {const} */ ([
   "own",
   "all",
@@ -33,7 +38,7 @@ const LISTS = /** @type {const} */ ([
   "fees",
   "leaving",
   "done",
-]).filter((list) => (list !== "newcomers" && list !== "offers") || IS_OWED[list]);
+]).filter(isInProgramme);
 /** @typedef {typeof LISTS[number]} List */
 
 /** The columns of the lists in which nobody is due for a call. @type {Partial<Record<List, Column<Person>[]>>} */
@@ -51,14 +56,15 @@ const whoColumns = (unit) => (isAboveBranches(unit) ? [COLUMNS.name, COLUMNS.bra
  */
 function peopleTable({ unit, session, list, label, none }) {
   const action = t(list in FOLLOW_UP_COLUMNS ? "calls.open" : "calls.what_happened");
-  // After a tap on the number, the question is waiting when the call ends.
-  const dial = (/** @type {Person} */ person) => (/** @type {Event} */ event) =>
-    event.target instanceof HTMLAnchorElement && openPerson(person, session);
+  // A tap on the phone number also opens the person's dialog, so that it is ready when the call ends.
+  const openOnDial = (/** @type {Person} */ person) => (/** @type {Event} */ event) => {
+    if (event.target instanceof HTMLAnchorElement) openPerson(person, session);
+  };
   /** @type {Column<Person>[]} */
   const columns = [
     ...whoColumns(unit),
     ...(FOLLOW_UP_COLUMNS[list] ?? [COLUMNS.reason]),
-    { ...COLUMNS.contact, cell: (person) => html`<span @click=${dial(person)}>${contactCell(person)}</span>` },
+    { ...COLUMNS.contact, cell: (person) => html`<span @click=${openOnDial(person)}>${contactCell(person)}</span>` },
     {
       cell: (person) =>
         button(action, () => openPerson(person, session), { variant: "tertiary", about: nameOf(person) }),
@@ -73,8 +79,12 @@ function peopleTable({ unit, session, list, label, none }) {
  * @param {Membership["CallCounts"] | undefined} counts
  */
 function chooseList(unit, current, counts) {
-  const isOffered = { own: isAboveBranches(unit), leaving: counts?.leaving };
-  const shown = LISTS.filter((list) => (list !== "own" && list !== "leaving") || list === current || isOffered[list]);
+  const shown = LISTS.filter((list) => {
+    if (list === current) return true;
+    if (list === "own") return isAboveBranches(unit);
+    if (list === "leaving") return Boolean(counts?.leaving);
+    return true;
+  });
   const entry = (/** @type {List} */ list) => ({
     label: t(`calls.list.${list}`),
     address: addressWith({ list: list === firstList(unit) ? null : list }),
@@ -112,6 +122,7 @@ export default function calls({ session, unit, query }) {
   const common = { unit, session };
   const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
   const none = empty(t("calls.search_none", { unit: unit.name }));
+  // Search results have the same columns as the list "done".
   const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });
   const about = list === "all" ? nothing : html`<p class="soft">${t(`calls.about.${list}`)}</p>`;
   const rows = () =>
@@ -122,19 +133,24 @@ export default function calls({ session, unit, query }) {
     );
 
   return () => {
-    const { value } = counts;
+    const isSearching = Boolean(search.text);
     const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash" });
-    const content = html`<div class="toolbar">${chooseList(unit, search.text ? null : list, value)}${search.box()}</div>
-      ${search.text ? search.results(hits) : rows()}`;
+    const content = html`<div class="toolbar">${chooseList(unit, isSearching ? null : list, counts.value)}${search.box()}</div>
+      ${isSearching ? search.results(hits) : rows()}`;
     const enter = button(t("paper_list.open"), () => enterPaperList(unit), { icon: "user-plus" });
     const write = () => writeTo(session, unit.code, { member_list: "prospects" });
     const canWrite = list === "prospects" && session.scopes.includes("mail:send");
     const mail = canWrite && button(t("members.write"), write, { icon: "mail" });
-    const next = search.text || list in FOLLOW_UP_COLUMNS ? undefined : people.value?.items[0];
+    const showsDueCalls = !isSearching && !(list in FOLLOW_UP_COLUMNS);
+    const next = showsDueCalls ? people.value?.items[0] : undefined;
     const actions =
       next && button(t("calls.next"), () => openPerson(next, session), { variant: "primary", icon: "phone" });
     return page(
-      { title: t("calls.title"), actions, more: [mail, enter, posterButton(unit), value?.requests ? spam : null] },
+      {
+        title: t("calls.title"),
+        actions,
+        more: [mail, enter, posterButton(unit), counts.value?.requests ? spam : null],
+      },
       html`${card({}, content)}<p class="soft">${t("calls.logged")}</p>`,
     );
   };

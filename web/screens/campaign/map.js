@@ -1,4 +1,9 @@
-/** The map on which the border of an area is drawn. It is loaded only when somebody draws. */
+/**
+ * The map on which the border of an area is drawn, with Leaflet and its plugin Geoman. It is loaded only when somebody draws.
+ *
+ * The map has two modes. After `startDrawing`, each click adds a corner, and `state.border` is null. When the border is
+ * closed, Geoman fires "pm:create", and `startEditing` stores the border and lets the user drag its corners.
+ */
 
 /** @import { Content } from "../../types.js" */
 /** @import { Area } from "./status.js" */
@@ -13,13 +18,18 @@ for (const file of ["leaflet/leaflet.js", "leaflet-geoman/leaflet-geoman.min.js"
 const STYLES = ["../../lib/leaflet/leaflet.css", "../../lib/leaflet-geoman/leaflet-geoman.css", "map.css"];
 await Promise.all(STYLES.map((file) => loadStyles(new URL(file, import.meta.url))));
 
-// Corners follow the mouse alone: a keyboard places corners in the centre.
+// Corners cannot be dragged with a keyboard, so Tab skips them. Keyboard users pan the map, and use `addCornerInCentre`.
 L.Marker.mergeOptions({ keyboard: false });
 
 const [WEST, SOUTH, EAST, NORTH] = programme.country.bounds ?? [-180, -60, 180, 75];
 const COUNTRY = L.latLngBounds([SOUTH, WEST], [NORTH, EAST]);
 const MAX_ZOOM = 19;
 const DECIMALS = 10;
+const MIN_CORNERS = 3;
+/** Our own event on the map, at which Geoman closes the border. Geoman accepts any event, but its types list only some. */
+const FINISH_EVENT = /** @type {"snap"} */ ("finish");
+/** A polygon's coordinates are a list of rings, so its lists of points lie one level deep. */
+const RING_DEPTH = 1;
 /** Space for new areas beside what is there, as a share of it. */
 const MARGIN = 0.4;
 const MIN_LABELLED_PIXELS = 64;
@@ -33,8 +43,8 @@ element.setAttribute("aria-label", t("doors.map"));
 
 /** The other areas' borders, by id. @type {Map<string, L.Polygon>} */
 const neighbours = new Map();
-/** @type {{own: L.Polygon | null, corners: number, hasTiles: boolean}} */
-const state = { own: null, corners: 0, hasTiles: true };
+/** @type {{border: L.Polygon | null, corners: number, hasTiles: boolean}} */
+const state = { border: null, corners: 0, hasTiles: true };
 /** @type {L.Map} */
 let map;
 
@@ -45,19 +55,23 @@ function createMap() {
   map = L.map(element, { zoomControl: false });
   map.attributionControl.setPrefix(false);
   L.control.zoom({ zoomInTitle: t("doors.zoom_in"), zoomOutTitle: t("doors.zoom_out") }).addTo(map);
-  // Servers with a contract often ask which site their tiles are for.
   L.tileLayer(setting("map-tiles"), {
     attribution: setting("map-attribution"),
     maxZoom: MAX_ZOOM,
+    // A paid tile server often checks which site is asking, so the browser must send our origin.
     referrerPolicy: "origin",
   })
     .on("tileerror", () => update({ hasTiles: false }))
-    .on("tileload", () => state.hasTiles || update({ hasTiles: true }))
+    .on("tileload", () => {
+      if (!state.hasTiles) update({ hasTiles: true });
+    })
     .addTo(map);
   map.on("pm:drawstart", ({ workingLayer }) =>
     workingLayer.on("pm:vertexadded", () => update({ corners: state.corners + 1 })),
   );
-  map.on("pm:create", ({ layer }) => layer instanceof L.Polygon && edit(layer));
+  map.on("pm:create", ({ layer }) => {
+    if (layer instanceof L.Polygon) startEditing(layer);
+  });
   map.on("zoomend", showLabels);
 }
 
@@ -67,8 +81,8 @@ function update(changes) {
   redraw();
 }
 
-/** A GeoJSON ring repeats its first point, which Leaflet drops. @param {Campaign["GeoPolygon"]} polygon */
-const pointsOf = ({ coordinates }) => L.GeoJSON.coordsToLatLngs(coordinates, 1);
+/** @param {Campaign["GeoPolygon"]} polygon */
+const pointsOf = ({ coordinates }) => L.GeoJSON.coordsToLatLngs(coordinates, RING_DEPTH);
 
 /**
  * Shows the border of an area among the others, or begins to draw one. The map must be on the page.
@@ -78,13 +92,13 @@ const pointsOf = ({ coordinates }) => L.GeoJSON.coordsToLatLngs(coordinates, 1);
 export function show(polygon, areas) {
   if (!map) createMap();
   map.invalidateSize();
-  for (const layer of [...neighbours.values(), state.own]) layer?.remove();
+  for (const layer of [...neighbours.values(), state.border]) layer?.remove();
   neighbours.clear();
   areas.forEach(addNeighbour);
-  const own = polygon && L.polygon(pointsOf(polygon));
-  showAll(own ? [own] : [...neighbours.values()]);
-  if (own) edit(own.addTo(map));
-  else draw();
+  const border = polygon ? L.polygon(pointsOf(polygon)) : null;
+  zoomTo(border ? [border] : [...neighbours.values()]);
+  if (border) startEditing(border.addTo(map));
+  else startDrawing();
   element.scrollIntoView({ block: "center" });
 }
 
@@ -100,7 +114,7 @@ function addNeighbour({ id, name, status, polygon }) {
 }
 
 /** @param {L.Polygon[]} layers */
-function showAll(layers) {
+function zoomTo(layers) {
   map.fitBounds(layers.length ? L.featureGroup(layers).getBounds().pad(MARGIN) : COUNTRY, { animate: false });
   showLabels();
 }
@@ -116,38 +130,40 @@ function showLabels() {
   }
 }
 
-function draw() {
-  state.own?.remove();
-  update({ own: null, corners: 0 });
+function startDrawing() {
+  state.border?.remove();
+  update({ border: null, corners: 0 });
   hideCrossing();
   map.pm.disableDraw();
-  // Geoman finishes on any event of the map, though its types list only some.
-  const finishOn = /** @type {"snap"} */ ("finish");
-  map.pm.enableDraw("Polygon", { tooltips: false, finishOn, templineStyle: OWN, hintlineStyle: OWN, pathOptions: OWN });
+  const styles = { templineStyle: OWN, hintlineStyle: OWN, pathOptions: OWN };
+  map.pm.enableDraw("Polygon", { tooltips: false, finishOn: FINISH_EVENT, ...styles });
 }
 
+/** Closes a border that is being drawn, if it has enough corners. `state.border` is then set before this returns. */
+const finishDrawing = () => map.fire(FINISH_EVENT);
+
 /** @param {L.Polygon} layer */
-function edit(layer) {
+function startEditing(layer) {
   map.pm.disableDraw();
   layer.pm.enable({ removeLayerBelowMinVertexCount: false });
   layer.on("pm:edit", hideCrossing);
-  update({ own: layer });
+  update({ border: layer });
   hideCrossing();
 }
 
-function addCorner() {
+function addCornerInCentre() {
   const latlng = map.getCenter();
-  // Geoman snaps when the mouse moves.
+  // Geoman snaps to a nearby border only when the mouse moves, so a move comes before the click.
   map.fire("mousemove", { latlng }).fire("click", { latlng });
 }
 
 /**
- * Returns the border, or null if it has fewer than three corners.
+ * Finishes the drawing, and returns the border, or null if it has fewer than three corners.
  * @returns {Campaign["GeoPolygon"] | null}
  */
 export function drawnPolygon() {
-  map.fire("finish");
-  const geometry = state.own?.toGeoJSON(DECIMALS).geometry;
+  finishDrawing();
+  const geometry = state.border?.toGeoJSON(DECIMALS).geometry;
   return geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null;
 }
 
@@ -155,14 +171,14 @@ export function drawnPolygon() {
 export function showCrossing(area) {
   hideCrossing();
   addNeighbour(area);
-  const layers = [state.own, neighbours.get(area.id)?.bringToFront()].flatMap((layer) => layer ?? []);
+  const layers = [state.border, neighbours.get(area.id)?.bringToFront()].flatMap((layer) => layer ?? []);
   for (const layer of layers) layer.setStyle(CROSSING);
-  showAll(layers);
+  zoomTo(layers);
 }
 
 function hideCrossing() {
   for (const layer of neighbours.values()) layer.setStyle(NEIGHBOUR);
-  state.own?.setStyle(OWN);
+  state.border?.setStyle(OWN);
 }
 
 /**
@@ -172,15 +188,18 @@ function hideCrossing() {
  */
 export function view(id, closeButton) {
   element.id = id;
-  const { own, corners, hasTiles } = state;
+  const { border, corners, hasTiles } = state;
+  const isDrawing = border === null;
+  const canFinish = isDrawing && corners >= MIN_CORNERS;
+  const canStartOver = !isDrawing || corners > 0;
   return html`
-    <p>${own ? t("doors.how_to_edit") : html`${t("doors.how_to_draw")} <span class="soft">${t("doors.keyboard")}</span>`}</p>
+    <p>${isDrawing ? html`${t("doors.how_to_draw")} <span class="soft">${t("doors.keyboard")}</span>` : t("doors.how_to_edit")}</p>
     ${hasTiles ? nothing : html`<p class="ds-alert" data-color="warning" role="status">${t("doors.no_tiles")}</p>`}
     ${element}
     <div class="buttons">
-      ${own ? nothing : button(t("doors.corner"), addCorner)}
-      ${own || corners < 3 ? nothing : button(t("doors.finish"), () => map.fire("finish"), { icon: "check" })}
-      ${own || corners ? button(t("doors.start_over"), draw) : nothing}
+      ${isDrawing ? button(t("doors.corner"), addCornerInCentre) : nothing}
+      ${canFinish ? button(t("doors.finish"), finishDrawing, { icon: "check" }) : nothing}
+      ${canStartOver ? button(t("doors.start_over"), startDrawing) : nothing}
       ${closeButton}
     </div>`;
 }

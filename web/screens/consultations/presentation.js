@@ -47,8 +47,9 @@ function slidesOf(results) {
   const section = (/** @type {"uniting" | "dividing"} */ name, /** @type {Content} */ content) =>
     card({ title: verdictTitle(name, result) }, html`<p class="soft">${verdictText(name, result)}</p>${content}`);
   const uniting = result.uniting.length ? agreementList(result.uniting.slice(0, STATEMENTS_SHOWN)) : nothing;
-  const questions = result.dividing.slice(0, STATEMENTS_SHOWN).map((row, index, { length: count }) => ({
-    above: t("presentation.question", { number: index + 1, count }),
+  const mostDivisive = result.dividing.slice(0, STATEMENTS_SHOWN);
+  const questions = mostDivisive.map((row, index) => ({
+    above: t("presentation.question", { number: index + 1, count: mostDivisive.length }),
     title: row.text,
     content: html`${card({}, html`<div class="columns wide">${sharesWithKey(row, result)}</div>`)}
       ${card({ title: t("presentation.discuss") }, html`<p>${t("presentation.prompts")}</p>`)}`,
@@ -62,7 +63,7 @@ export default function presentation({ path: { id = "" }, query }) {
   const results = load(() => readResults(id));
   const close = button(t("action.close"), addressOf(`/consultations/${id}`), { icon: "x", variant: "tertiary" });
   let wanted = Math.trunc(Number(query.get("slide"))) || 1;
-  /** @param {Slide[]} slides */
+  /** Returns the number of the slide to show, which is `wanted` if there is such a slide. @param {Slide[]} slides */
   const numberIn = (slides) => Math.max(1, Math.min(wanted, slides.length));
 
   /** @param {number} step */
@@ -72,10 +73,9 @@ export default function presentation({ path: { id = "" }, query }) {
     history.replaceState(null, "", addressWith({ slide: numberIn(slides) }));
     redraw();
   }
-  addEventListener(
-    "keydown",
-    ({ key, altKey, metaKey }) => key in STEPS && !altKey && !metaKey && move(STEPS[key] ?? 0),
-  );
+  addEventListener("keydown", ({ key, altKey, metaKey }) => {
+    if (key in STEPS && !altKey && !metaKey) move(STEPS[key] ?? 0);
+  });
 
   /** @param {Results} value */
   function view(value) {

@@ -14,7 +14,7 @@ import { t } from "./texts/index.js";
  * @property {{isShare: boolean, isFromZero: boolean, format: (y: number) => string}} y
  */
 
-/** The lines differ in more than their colour. */
+/** The lines also differ in width or dashes, for readers who cannot tell the colours apart. */
 const LOOKS = {
   main: { colour: "--good", borderWidth: 3 },
   target: { colour: "--ink", borderWidth: 1.5, borderDash: [7, 4] },
@@ -48,7 +48,10 @@ function optionsOf({ x, y }) {
     interaction: { mode: "nearest", intersect: false },
     scales: {
       x: {
-        ...{ ...axis, type: "linear", min: x.min, max: x.max },
+        ...axis,
+        type: "linear",
+        min: x.min,
+        max: x.max,
         afterBuildTicks: (scale) => Object.assign(scale, { ticks: x.ticks.map((value) => ({ value })) }),
         ticks: { color, maxRotation: 0, autoSkipPadding: 8, callback: (value) => x.formatTick(Number(value)) },
       },
@@ -91,6 +94,7 @@ export function lineChart(name) {
   };
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", paint);
   return (plot, table) => {
+    // `paint` first awaits the library, so it sees the `shown` that is assigned below.
     if (JSON.stringify(plot) !== JSON.stringify(shown)) paint();
     shown = plot;
     return html`<div class="chart" role="img" aria-label=${t("goals.chart", { name })}>${canvas}</div>

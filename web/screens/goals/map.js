@@ -16,7 +16,8 @@ import { t } from "./texts/index.js";
 /** @typedef {Omit<Metrics["ChildResponse"], "parent" | "members"> & {members?: number}} Result */
 
 /**
- * The panel has figures only for districts. Some readers may see departures only in their own district.
+ * Reads the results of all branches, or of all districts for the member panel, which has no figures for branches.
+ * Some readers may see departures only in their own district, so a refusal narrows the request to the unit on screen.
  * @param {Subject} subject
  * @returns {Promise<Result[]>}
  */
@@ -38,7 +39,8 @@ async function readDistricts({ board, goal, request: { path, query } }) {
     return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
   } catch (error) {
     if (!hasCode(error, "forbidden")) throw error;
-    return board.above.length === 1 ? [{ ...goal, unit: board.unit, name: board.name }] : [];
+    const isDistrict = board.above.length === 1;
+    return isDistrict ? [{ ...goal, unit: board.unit, name: board.name }] : [];
   }
 }
 
@@ -52,6 +54,8 @@ function legend(results) {
 }
 
 /**
+ * A shape without a result of its own is pale, and shows its district's result. The legend counts only the results
+ * inside the unit on screen.
  * @param {Subject["goal"]} goal
  * @param {Awaited<ReturnType<typeof readMap>>} map
  * @param {[Result[], Result[]]} results Those to show, and those of the districts.
@@ -71,7 +75,8 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
     const about =
       result && `${result.name}: ${figureText({ ...result, kind: goal.kind })}. ${t(`goals.state.${stateOf(result)}`)}`;
     const notStarted = isPale && name ? `${name}: ${t("goals.state.not_started")}. ` : "";
-    return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
+    const insideClass = isPale ? "pale" : nothing;
+    return svg`<path d=${path} class=${isOutside ? "outside" : insideClass} data-unit=${code}
       data-state=${result ? stateOf(result) : nothing}
       @click=${() => location.assign(addressWith({ unit: result?.unit ?? code }))}><title>${notStarted}${about}</title></path>`;
   });

@@ -1,4 +1,4 @@
-/** The one button on a goal's page, which leads to the screen where the goal is moved. */
+/** The one button on a goal's page, which leads to the screen where an officer can work towards the goal. */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
 /** @import { Goal } from "../../subjects/goals/goal_card.js" */
@@ -85,7 +85,8 @@ function mayTake(context, step) {
 
 /**
  * Narrows the list of who is owed a course to the members whose invitation would count for the goal, if there are any.
- * An officer lowers the share once she is late, whereas a new member's offer counts only until its deadline.
+ * For leader education, these are the officers whose offer is late, because they lower the share. For other courses,
+ * they are the new members whose deadline is still to come this year, because a later offer does not count.
  * @type {(step: Step, goal: Goal, unit: Unit) => Promise<Step>}
  */
 async function readInvitationStep(step, goal, unit) {

@@ -11,7 +11,7 @@ import { formatDate, formatDay } from "../../texts/formats.js";
 import { lineChart } from "./chart.js";
 import { t } from "./texts/index.js";
 
-/** A point lies at midnight in UTC, which is the day before in a zone west of it. @param {number} x */
+/** Returns a point's day. It uses UTC, because a point lies at midnight in UTC, which is a day earlier further west. @param {number} x */
 const dayAt = (x) => new Date(x).toISOString().slice(0, 10);
 
 /**
@@ -43,8 +43,14 @@ async function readPoints({ board, goal, request: { path } }, year) {
 function plotOf({ board: { year }, goal }, now, before, target) {
   const min = Date.UTC(year, 0, 1);
   const max = Date.UTC(year, 11, 31);
+  // A sum starts the year at zero, so its target is a rising line. Any other target is a level line.
   const start = isSum(goal) ? [{ x: min, y: 0 }] : [];
-  const due = target ? [start[0] ?? { x: min, y: target }, { x: max, y: target }] : [];
+  const due = target
+    ? [
+        { x: min, y: isSum(goal) ? 0 : target },
+        { x: max, y: target },
+      ]
+    : [];
   /** @type {Line[]} */
   const lines = [
     { label: String(year), look: "main", points: [...start, ...now] },
@@ -54,7 +60,9 @@ function plotOf({ board: { year }, goal }, now, before, target) {
   return {
     lines: lines.filter(({ points }) => points.length),
     x: {
-      ...{ min, max, ticks: Array.from({ length: 12 }, (_, month) => Date.UTC(year, month, 1)) },
+      min,
+      max,
+      ticks: Array.from({ length: 12 }, (_, month) => Date.UTC(year, month, 1)),
       formatTick: (x) => formatDate(dayAt(x), { month: "short" }).replace(".", ""),
       format: (x) => formatDate(dayAt(x), { day: "numeric", month: "long" }),
     },

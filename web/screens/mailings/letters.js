@@ -30,7 +30,7 @@ const SIDES = [
 /** @typedef {Membership["Letter"]} Letter */
 /** @typedef {Membership["LettersResponse"] & {text: Node | null, contact: string | null}} Letters */
 
-/** The sender's postal service reads the name of the country. */
+/** The country in an address is in the programme's first language, because the sender's postal service reads it. */
 const [POSTAL_LANGUAGE] = programme.languages;
 
 /**
@@ -40,6 +40,7 @@ const [POSTAL_LANGUAGE] = programme.languages;
  */
 function sheet(mailing, all, letter) {
   const { names } = letter;
+  // A letter can have several names. This replaces it with one letter for each.
   const split = () => {
     all.letters = all.letters.flatMap((otherLetter) =>
       otherLetter === letter ? names.map((name) => ({ ...letter, names: [name] })) : [otherLetter],
@@ -70,7 +71,9 @@ function sheet(mailing, all, letter) {
  * @param {Content} sideField
  */
 function summary(mailing, { letters, without_address }, sideField) {
-  const gone = mailing.without_address - without_address.length - letters.flatMap((letter) => letter.names).length;
+  // The mailing counts those without an e-mail address, whereas the export lists those without a postal address.
+  const addressees = letters.flatMap((letter) => letter.names);
+  const gone = mailing.without_address - without_address.length - addressees.length;
   const files = mailing.files.map((file) => file.name).join(", ");
   const missing = html`<div class="ds-alert" data-color="warning">
     <p>${t("letters.no_address")}</p><ul>${without_address.map((name) => html`<li>${name}</li>`)}</ul></div>`;
@@ -89,7 +92,7 @@ function summary(mailing, { letters, without_address }, sideField) {
 export default function lettersPage({ path }) {
   const message_id = path.id?.toLowerCase() ?? "";
   const mailing = load(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
-  /** @type {Letters | undefined} */
+  /** Undefined until the reader has exported the letters. @type {Letters | undefined} */
   let all;
   let side = "right";
   const fields = new Fields();
@@ -102,7 +105,7 @@ export default function lettersPage({ path }) {
       },
     });
 
-  /** Each export is reported to a chair, so a reload must not cause one. @param {Mailing} message */
+  /** Each export is reported to a chair, so only the button starts one, and never a reload. @param {Mailing} message */
   const exportLetters = ({ text, unit }) =>
     act(
       async () => {

@@ -23,20 +23,17 @@ export const change = (code, changes) =>
   patch("/membership/units/{code}", { path: { code }, body: { on: today(), ...changes } });
 
 /**
- * Raises Invalid if another of these open units has the name, since lists and imports tell them apart by name.
+ * Throws Invalid if another open unit that matches `query` has the name, since lists and imports tell units apart by name.
  * @param {{parent: string} | {kind: Access["PlacedUnit"]["kind"]}} query
  * @param {string} code
  * @param {string} name
- * @param {string} sentence
+ * @param {string} sentence The error's text.
  */
 export async function checkNameIsFree(query, code, name, sentence) {
   const units = await getAll("/membership/units", { query });
-  if (
-    units.some(
-      (otherUnit) => otherUnit.open && otherUnit.code !== code && otherUnit.name.toLowerCase() === name.toLowerCase(),
-    )
-  )
-    throw new Invalid({ name: sentence });
+  const otherUnits = units.filter((unit) => unit.open && unit.code !== code);
+  const isTaken = otherUnits.some((unit) => unit.name.toLowerCase() === name.toLowerCase());
+  if (isTaken) throw new Invalid({ name: sentence });
 }
 
 /**

@@ -32,10 +32,16 @@ const changeOf = (need) => need.members - need.members_a_year_ago;
 export const formatChange = (need) => `${changeOf(need) > 0 ? "+" : ""}${formatNumber(changeOf(need))}`;
 
 /** @param {Need} need */
-export const lastActive = (need) =>
-  need.heard_on ? formatDay(need.heard_on) : need.silent ? t("units.never_active") : "–";
+export function lastActive(need) {
+  if (need.heard_on) return formatDay(need.heard_on);
+  return need.silent ? t("units.never_active") : "–";
+}
 
-/** Samtal follows all that these kinds of unit do. Others may do much that it never hears of. @param {string} kind */
+/**
+ * Only these kinds of unit are tagged "not started" when they have no members. Another kind, such as an association,
+ * may be active without Samtal hearing of it.
+ * @param {string} kind
+ */
 const isFullyKnown = (kind) => ["party", "district", "branch"].includes(kind);
 
 /** @type {(need: Need, kind: string) => unknown} */
@@ -46,7 +52,7 @@ export function reasons(need, kind) {
   return tags.length ? html`<div class="buttons">${tags}</div>` : nothing;
 }
 
-/** The day to look at an agreement again. It stands out once it has come. @param {string} day */
+/** Shows the day to follow up an agreement, as a warning once that day has come. @param {string} day */
 export const followUpTag = (day, text = formatDay(day)) =>
   tag(html`<span class="nowrap">${text}</span>`, day <= today() ? "warning" : "info");
 

@@ -58,17 +58,19 @@ const state = (need, kind) => html`
   ])}`;
 
 /**
- * Leads to the unit above, unless the list of units shows this one.
+ * Leads to the parent's page if the parent lies below the chosen unit, and otherwise to the chosen unit's list of units.
  * @param {Access["PlacedUnit"]} placed
  * @param {string} chosen The unit that is chosen in the menu.
  */
-const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
-  parent && parent_name && higher.includes(chosen)
-    ? { label: parent_name, address: unitAddress(parent) }
-    : { label: t("units.title"), address: addressOf("/units") };
+function wayBack({ ancestors, parent_name }, chosen) {
+  const [parent, ...aboveParent] = ancestors;
+  if (parent && parent_name && aboveParent.includes(chosen))
+    return { label: parent_name, address: unitAddress(parent) };
+  return { label: t("units.title"), address: addressOf("/units") };
+}
 
 /**
- * Returns the function that draws the units below. A unit can get its first here.
+ * Returns the function that draws the units below. Without any, the card is drawn only if the reader can add one.
  * @param {import("./undone.js").Undone} undone
  */
 function belowCard(undone) {
@@ -128,7 +130,8 @@ export default function unit({ session, unit: chosen, path }) {
 
   /** @param {Access["PlacedUnit"]} shown */
   function view(shown) {
-    if (![code, ...shown.ancestors].includes(session.unit.code)) return deadEnd(t("frame.no_access"));
+    const isWithinReach = [code, ...shown.ancestors].includes(session.unit.code);
+    if (!isWithinReach) return deadEnd(t("frame.no_access"));
     const kind = t(`unit.${shown.kind}`);
     const actions = button(t("units.agree"), () => addAgreement(shown), { variant: "primary", icon: "plus" });
     const goals = button(t("units.all_goals"), addressOf("/goals", { unit: code }));

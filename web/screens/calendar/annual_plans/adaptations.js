@@ -26,14 +26,15 @@ const getWhole = (unit, annualPlan, entry) =>
   });
 
 /**
- * Saves changes on top of what the unit sees, and returns the function that takes them back.
+ * Saves the unit's changes to an entry, and returns the function that undoes them.
  * @param {Unit} unit
  * @param {Whole} entry
  * @param {Campaign["AdaptationRequest"]} changes
  */
 async function adapt(unit, entry, changes) {
   const { title, from, to, material, links, dropped } = entry;
-  // What a first adaptation leaves out still follows the annual plan.
+  // A first adaptation has only the changes, so that the other fields still follow the annual plan.
+  // A later one replaces the earlier adaptation, so it repeats every field.
   const before = entry.adapted_by ? { title, from, to, material, links, dropped } : {};
   const path = { ...pathOf(entry), unit: unit.code };
   /** @param {Campaign["AdaptationRequest"]} body */

@@ -46,7 +46,9 @@ function row(unit, year, entry) {
     const restore = () => setDropped(unit, entry.annualPlan, entry, false);
     return { title, end: button(t("annual_plan.restore"), restore, { variant: "tertiary", about: title }) };
   }
-  const canPlan = to >= today() && (entry.unit_kind ?? unit.kind) === unit.kind;
+  // An entry without a `unit_kind` is for every level.
+  const isForThisLevel = (entry.unit_kind ?? unit.kind) === unit.kind;
+  const canPlan = to >= today() && isForThisLevel;
   const plan = () => planActivity(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
   return {
     title: html`<button class="as-link" type="button" @click=${() => openEntry(unit, entry.annualPlan, entry)}>${title}</button>`,
@@ -62,7 +64,8 @@ function row(unit, year, entry) {
 /** @param {Entry} entry */
 function groupOf({ from, to, dropped }) {
   if (dropped) return "dropped";
-  return to < today() ? "earlier" : from > today() ? "later" : "now";
+  if (to < today()) return "earlier";
+  return from > today() ? "later" : "now";
 }
 
 /**

@@ -24,7 +24,7 @@ import { yearOf, yearSteps } from "./years.js";
 const LISTS = /** @type {const} */ (["absent", "present"]);
 const INVITED_KINDS = /** @type {const} */ (["district", "branch"]);
 
-/** If this fails, each name is loaded by itself. @param {(typeof INVITED_KINDS)[number]} kind */
+/** Caches the units' names for `unitName`, which loads them one by one if this fails. @param {(typeof INVITED_KINDS)[number]} kind */
 const loadNames = (kind) => getAll("/membership/units", { query: { kind } }).then(cacheNames, () => {});
 
 /**
@@ -39,7 +39,7 @@ async function getConference(unit, year) {
       ...INVITED_KINDS.map(loadNames),
     ]);
     const path = { activity_id: conference.activity_id };
-    // Only the party reads the activity itself once it is held, or if it is closed.
+    // Only head office may read an activity that is held or is not open, so other readers do without it.
     const activity = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
       if (hasCode(error, "forbidden")) return null;
       throw error;
@@ -101,6 +101,7 @@ function attendanceCard(list) {
     key: (code) => code,
     columns: [{ label: t("annual_plan.unit"), cell: unitName }],
     empty: empty(t(`conference.empty.${list}`)),
+    // `selectAs` gives each row a tick box, so that absent units can be recorded as present.
     ...(list === "absent" && { selectAs: unitName }),
   });
   return (/** @type {Conference} */ conference) => {
@@ -119,7 +120,7 @@ function attendanceCard(list) {
       isCurrent: name === list,
       count: conference[name].length,
     }));
-    const canTick = list === "absent" && units.length;
+    const canTick = list === "absent" && units.length > 0;
     const menu = html`<div class="toolbar">${listMenu(t("conference.attendance"), entries)}</div>`;
     return card({}, html`${menu}${canTick ? bar : nothing}${table.view(units)}`);
   };

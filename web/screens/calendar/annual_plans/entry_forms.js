@@ -90,10 +90,10 @@ export function changeEntry(annualPlan, entry) {
     fields: (fields) =>
       html`${entryFields(fields, annualPlan, entry)}${part(template, (loadedTemplate) => material(fields, loadedTemplate))}`,
     async save(values) {
-      const latest = (values.isTicked("version") && template.value?.latest) || version;
+      const newerVersion = values.isTicked("version") ? template.value?.latest : undefined;
       const { changes, earlier } = difference(
         { title, from, to, version },
-        { ...entryValues(values), version: latest },
+        { ...entryValues(values), version: newerVersion || version },
       );
       await save(entry, changes);
       return { done: t("annual_plan.changed"), undo: () => save(entry, earlier) };

@@ -23,15 +23,16 @@ function contentFields(fields, { title, material, links = [] }) {
   const invalid = t("activities.impersonal");
   const translated = TRANSLATION.test(material ?? "") ? t("activities.template.translated") : undefined;
   const text = { invalid, isOptional: true, rows: 10, maxLength: 20_000, value: material, hint: translated };
-  const value = links.map((link) => `${link.title} ${link.url}`).join("\n");
+  const linkLines = links.map((link) => `${link.title} ${link.url}`).join("\n");
   const hint = t("activities.template.links_hint");
+  const linkOptions = { isOptional: true, rows: 2, value: linkLines, hint, invalid: t("activities.invalid_link") };
   return html`
     ${fields.input("title", t("activities.template.name"), { invalid, maxLength: 200, value: title })}
     ${fields.textarea("material", t("activities.material"), text)}
-    ${fields.textarea("links", t("activities.template.links"), { isOptional: true, rows: 2, value, hint, invalid: t("activities.invalid_link") })}`;
+    ${fields.textarea("links", t("activities.template.links"), linkOptions)}`;
 }
 
-/** @param {Values} values */
+/** Each line of `links` has an optional title and then a URL, such as "Slides https://example.org/a". @param {Values} values */
 function contentOf(values) {
   const lines = values.text("links").split("\n");
   const links = lines

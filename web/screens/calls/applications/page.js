@@ -38,8 +38,8 @@ async function decide({ id, applicant, unit_name }, decision) {
   });
 }
 
-/** @param {Application} application */
-function who({ applicant }) {
+/** The applicant's name, with links to the records that are `known` or `likely` to be related. @param {Application} application */
+function nameCell({ applicant }) {
   const known = applicant?.known;
   const match =
     known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
@@ -67,11 +67,11 @@ function actions(application) {
 /** @type {Screen} */
 export default function applications({ unit }) {
   /** @type {number | undefined} */
-  let applicants;
+  let total;
   const waiting = loadPages(async (cursor) => {
     const query = { unit: unit.code, cursor, limit: PAGE_ROWS };
     const response = await get("/membership/applications", { query, purpose: PURPOSE });
-    applicants = response.total;
+    total = response.total;
     return response;
   });
   /** @type {Table<Application>} */
@@ -80,7 +80,7 @@ export default function applications({ unit }) {
     key: (application) => application.id,
     empty: empty(t("applications.none")),
     columns: [
-      { label: t("meet.name"), cell: who },
+      { label: t("meet.name"), cell: nameCell },
       { label: t("applications.contact"), cell: contact },
       { label: t("meet.municipality"), cell: (application) => application.unit_name },
       { label: t("applications.sent"), cell: (application) => formatDay(application.sent_on) },
@@ -88,7 +88,7 @@ export default function applications({ unit }) {
     ],
   });
   const heading = { title: t("calls.title"), more: [posterButton(unit)] };
-  const list = () => part(waiting, ({ items, more }) => table.view(items, { total: applicants, more }));
+  const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));
   const kept = html`<p class="soft">${t("applications.kept")}</p>`;
   return () => page(heading, html`${card({ title: t("applications.waiting") }, list())}${kept}`);
 }

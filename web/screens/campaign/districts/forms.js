@@ -32,8 +32,10 @@ export const MEASURES = /** @type {const} */ (["turnout", "share", "potential"])
 export const measureLabel = (measure) => t(`districts.measure.${measure}`, { party });
 
 /** @type {(measure: Measure, value: number | null | undefined) => string} */
-export const formatMeasure = (measure, value) =>
-  typeof value === "number" ? (measure === "potential" ? formatNumber : formatShare)(value) : "";
+export function formatMeasure(measure, value) {
+  if (typeof value !== "number") return "";
+  return measure === "potential" ? formatNumber(value) : formatShare(value);
+}
 
 /**
  * @param {Unit} unit
@@ -55,8 +57,8 @@ export function openBordersForm(unit, isReplacing) {
       const body = { unit: unit.code, districts: await file.read() };
       await file.remember();
       const { districts } = await put("/campaign/election-districts", { body });
-      const count = districts.filter(({ borders }) => !borders.length).length;
-      const refused = count ? ` ${t("districts.refused", { count })}` : "";
+      const withoutBorder = districts.filter(({ borders }) => !borders.length).length;
+      const refused = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";
       return { done: t("districts.created", { count: districts.length }) + refused };
     },
   });
@@ -87,9 +89,9 @@ export function openResultsForm(unit) {
   });
 }
 
-/** @param {unknown} error */
+/** Rethrows the error, as Invalid if it lists districts that suggest a file from another election. @param {unknown} error */
 function explainResults(error) {
-  const names = error instanceof ApiError && error.more.districts;
+  const names = error instanceof ApiError ? error.more.districts : undefined;
   if (!Array.isArray(names)) throw error;
   throw new Invalid({ file: t("districts.other_election", { count: names.length, name: names[0] }) });
 }
@@ -103,7 +105,7 @@ async function createOutlines(unit, { code, name, borders }) {
   const ids = borders.map(() => newId());
   try {
     for (const [index, polygon] of borders.entries()) {
-      // Simplified borders overlap a little, and officers draw smaller areas within them.
+      // The area is not exclusive, because simplified borders overlap a little, and officers draw smaller areas within them.
       const area = { id: ids[index], unit, district: code, polygon, exclusive: false };
       await post("/campaign/areas", { body: { ...area, name: index ? `${name} (${index + 1})` : name } });
     }

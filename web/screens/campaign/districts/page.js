@@ -25,8 +25,8 @@ export default function districtsPage({ unit }) {
   if (unit.kind !== "branch") return () => page(heading, card({}, empty(t("districts.choose_branch"))));
   const resource = load(() => get("/campaign/election-districts", { query: { unit: unit.code } }));
   const map = new DistrictMap((district) => openDistrict(unit.code, district));
-  const plainTable = districtTable(unit, false);
-  const resultsTable = districtTable(unit, true);
+  const plainTable = districtTable(unit, { hasResults: false });
+  const resultsTable = districtTable(unit, { hasResults: true });
 
   /** @param {Campaign["DistrictsResponse"]} response */
   function content({ election, districts }) {
@@ -64,7 +64,7 @@ function suggestion(unit, districts) {
     title: district.name,
     about: t("districts.suggestion", { count: district.potential ?? 0 }),
     end: button(t("districts.choose"), () => openDistrict(unit.code, district), {
-      variant: index ? "secondary" : "primary",
+      variant: index === 0 ? "primary" : "secondary",
       about: district.name,
     }),
   }));
@@ -74,10 +74,10 @@ function suggestion(unit, districts) {
 
 /**
  * @param {Unit} unit
- * @param {boolean} hasResults
+ * @param {{hasResults: boolean}} options
  * @returns {Table<District>}
  */
-function districtTable(unit, hasResults) {
+function districtTable(unit, { hasResults }) {
   /** @param {District} district */
   const nameCell = (district) =>
     html`${district.name} ${district.borders.length ? nothing : tag(t("districts.no_border"), "warning")}`;

@@ -1,4 +1,9 @@
-/** Reads an election's results from a table with one row for each district, or for each district and party. */
+/**
+ * Reads an election's results from a table. A district needs four figures: `eligible`, `voted`, `valid` and our `party`.
+ *
+ * Each figure has either a column of its own, or rows of its own. In the second case, the column `category` says which
+ * figure or party a row is about, and the column `votes` has the number, so a district has several rows.
+ */
 
 /** @import { Layout, Remembered, Table } from "../import/tables.js" */
 /** @import { Branch } from "./borders_file.js" */
@@ -39,10 +44,12 @@ export const openResults = async (file, remembered) => findTable(await readSheet
  */
 function readRows(table, branch) {
   const has = (/** @type {string} */ field) => table.columns.some((column) => column.field === field);
-  const inRows = has("category") && has("votes") ? FIGURES.filter((figure) => !has(figure)) : [];
-  const cell = cellReader(table, RESULTS, ["code", "name", ...FIGURES.filter((figure) => !inRows.includes(figure))]);
+  const hasCategories = has("category") && has("votes");
+  const figuresInRows = hasCategories ? FIGURES.filter((figure) => !has(figure)) : [];
+  const figuresInColumns = FIGURES.filter((figure) => !figuresInRows.includes(figure));
+  const cell = cellReader(table, RESULTS, ["code", "name", ...figuresInColumns]);
   const found = [...new Set(table.rows.map((row) => cell(row, "category")))];
-  const missing = inRows.find((figure) => !found.some(isNamed(elections[figure])));
+  const missing = figuresInRows.find((figure) => !found.some(isNamed(elections[figure])));
   if (missing) {
     const expected = elections[missing].join(" / ");
     throw new Invalid({ file: t("districts.no_category", { expected, found: listSome(found) }) });
@@ -52,8 +59,8 @@ function readRows(table, branch) {
     /** @type {Row["figures"]} */
     const figures = {};
     for (const figure of FIGURES) {
-      const isHere = inRows.includes(figure) && isNamed(elections[figure])(cell(row, "category"));
-      const text = cell(row, isHere ? "votes" : figure);
+      const isRowOfFigure = figuresInRows.includes(figure) && isNamed(elections[figure])(cell(row, "category"));
+      const text = cell(row, isRowOfFigure ? "votes" : figure);
       if (!text || text === "-") continue;
       if (!COUNT.test(text))
         throw new Invalid({ file: t("districts.no_count", { name, field: RESULTS[figure].label, found: text }) });
@@ -80,11 +87,13 @@ export function readResults(table, branch) {
   let duplicates = 0;
   for (const { code, name, figures } of rows) {
     const key = JSON.stringify([code, name, figures]);
-    if (!withVoters.has(code) && !seen.has(key)) unplaced += figures.voted ?? 0;
-    // The rows of other parties look alike here, since their votes are not read.
-    if (seen.has(key) && "party" in figures) duplicates += 1;
+    const isRepeated = seen.has(key);
+    const isUnplaced = !withVoters.has(code);
+    if (isUnplaced && !isRepeated) unplaced += figures.voted ?? 0;
+    // Other parties' votes are not read, so their rows all look alike, and must not count as duplicates.
+    if (isRepeated && "party" in figures) duplicates += 1;
     seen.add(key);
-    if (!withVoters.has(code)) continue;
+    if (isUnplaced) continue;
     const earlier = districts.get(code) ?? { code, name, figures };
     const differs = Object.keys(figures).some(
       (figureName) => (earlier.figures[figureName] ?? figures[figureName]) !== figures[figureName],
@@ -104,6 +113,7 @@ export function readResults(table, branch) {
 
 /**
  * Returns whether a row is the sum of all the others, such as a municipality's total below its districts.
+ * `rows` includes the row itself, so they then add up to twice the row.
  * @param {{votes: Record<string, number>}} row
  * @param {{votes: Record<string, number>}[]} rows
  */

@@ -100,15 +100,17 @@ export class MappedFile {
     this.#answers.clear();
     f.errors.clear();
     redraw();
+    // `#check` awaits the same promise below, and shows its error.
     const table = await opening?.catch(() => null);
-    if (!opening || opening !== this.#opening) return;
+    const hasChosenAnotherFile = opening !== this.#opening;
+    if (!opening || hasChosenAnotherFile) return;
     this.#isOpening = false;
     this.#table = table ?? null;
     this.#needsMapping = Boolean(table?.lacksHeader && table.columns.length > 1);
     await this.#check(f);
   }
 
-  /** A file can be read without the earlier answers, for example while their service is down. */
+  /** Returns the unit's earlier choices of columns, or none if the request fails, since a file can be read without them. */
   async #recall() {
     const mappings = await get("/membership/column-mappings", { query: { unit: this.unit } }).catch(() => null);
     return mappings?.[this.reader.name] ?? [];

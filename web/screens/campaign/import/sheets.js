@@ -1,4 +1,9 @@
-/** Reads the cells of a workbook or a CSV file. */
+/**
+ * Reads the cells of a workbook or a CSV file.
+ *
+ * A workbook (.xlsx) is a zip archive of XML files. In a sheet, `<c r="B2" t="s"><v>7</v></c>` is the cell B2, and
+ * `t="s"` says that its text is number 7 of the workbook's shared strings.
+ */
 
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../texts/index.js";
@@ -7,7 +12,7 @@ import { readText } from "./text_files.js";
 /** @typedef {string[][]} Sheet Rows of trimmed cells. */
 
 const MAX_PART_BYTES = 450e6;
-/** The page is drawn, and answers the user, after this many rows. */
+/** Reading pauses after this many rows, so that the page does not freeze. */
 const ROWS_AT_A_TIME = 5000;
 const SHEET = /^xl\/worksheets\/[^/]+\.xml$/;
 const STRINGS = "xl/sharedStrings.xml";
@@ -24,15 +29,22 @@ const VALUE = element("[tv]");
 /** Nearly every cell is a number, or the number of a shared string. */
 const NUMBER = /^<v>(\d+)<\/v>$/;
 
+/** Decodes `&amp;`, `&#229;` and `&#xE5;`. The added zero makes `xE5` a hexadecimal number. @param {string} text */
+const decodeEntities = (text) =>
+  text.replace(/&(#?)(\w+);/g, (entity, numberSign, name) =>
+    numberSign ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? entity),
+  );
+
 /** Returns the text of a cell or a shared string. @param {string} xml */
-const textOf = (xml) =>
-  NUMBER.exec(xml)?.[1] ??
-  Array.from(xml.matchAll(VALUE), ([, , text]) => text ?? "")
-    .join("")
-    .replace(/&(#?)(\w+);/g, (all, sign, name) =>
-      sign ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? all),
-    )
-    .trim();
+function textOf(xml) {
+  const digits = NUMBER.exec(xml)?.[1];
+  if (digits !== undefined) return digits;
+  const pieces = Array.from(xml.matchAll(VALUE), ([, , text]) => text ?? "");
+  return decodeEntities(pieces.join("")).trim();
+}
+
+/** Returns 1 for the column A, and 27 for AA. In base 36, the letter A is 10. @param {string} letters */
+const columnNumber = (letters) => [...letters].reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0);
 
 /**
  * @param {string} xml
@@ -43,9 +55,11 @@ function readRow(xml, strings) {
   const cells = [];
   for (const [, attributes = "", content = ""] of xml.matchAll(CELL)) {
     const letters = /\sr="([A-Z]{1,3})\d/.exec(attributes)?.[1] ?? "";
-    const position = [...letters].reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0);
+    // A cell without a reference follows the cell before it.
+    const index = letters ? columnNumber(letters) - 1 : cells.length;
     const text = textOf(content);
-    cells[position ? position - 1 : cells.length] = text && attributes.includes('t="s"') ? strings[Number(text)] : text;
+    const isSharedString = text !== "" && attributes.includes('t="s"');
+    cells[index] = isSharedString ? strings[Number(text)] : text;
   }
   return Array.from(cells, (cell) => cell ?? "");
 }
@@ -79,6 +93,7 @@ function readCsv(text) {
   // A CSV file's first row has no space after its commas, unlike "Main Street 4, 6, 8" in a plain list.
   const hasCommas = /^[^\n]*,(?! )|^[^\n\d]*,/.test(start.trim());
   const separator = ["\t", ";"].find((candidate) => start.includes(candidate)) ?? (hasCommas ? "," : ";");
+  // Captures a quoted or a plain cell, and what ends it: the separator, a line break or the end of the text.
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`, "g");
   /** @type {Sheet} */
   const rows = [[]];

@@ -30,7 +30,8 @@ export const isNamed = (names) => (/** @type {string} */ name) =>
 /** Lists some distinct values, to say what was found in a file. @param {string[]} values */
 export function listSome(values) {
   const distinct = [...new Set(values)].filter(Boolean);
-  return distinct.slice(0, MAX_LISTED).join(", ") + (distinct.length > MAX_LISTED ? " …" : "") || "–";
+  if (!distinct.length) return "–";
+  return distinct.slice(0, MAX_LISTED).join(", ") + (distinct.length > MAX_LISTED ? " …" : "");
 }
 
 /**
@@ -57,16 +58,23 @@ function examplesOf(rows, index) {
 export function proposeColumns(headers, rows, layout, remembered) {
   const columns = headers.map((name, index) => ({ name, field: "", examples: examplesOf(rows, index) }));
   const known = Object.entries(layout).flatMap(([field, { names }]) => names.map((header) => ({ header, field })));
-  const open = new Set(columns);
+  const undecided = new Set(columns);
   for (const { header, field } of [...remembered, ...known]) {
-    const column = [...open].find(({ name }) => isNamed([header])(name));
-    if (column && !field) open.delete(column);
-    if (!column || !field || !layout[field]) continue;
+    const column = [...undecided].find(({ name }) => isNamed([header])(name));
+    if (!column) continue;
+    if (!field) {
+      // The unit has earlier chosen to leave this column out.
+      undecided.delete(column);
+      continue;
+    }
+    if (!layout[field]) continue;
     const { fits = /./, isRepeatable } = layout[field];
     const isTaken = !isRepeatable && columns.some((otherColumn) => otherColumn.field === field);
-    if (isTaken || column.examples.filter((text) => fits.test(text)).length * 2 < column.examples.length) continue;
+    if (isTaken) continue;
+    const fitting = column.examples.filter((text) => fits.test(text));
+    if (fitting.length < column.examples.length / 2) continue;
     column.field = field;
-    open.delete(column);
+    undecided.delete(column);
   }
   return columns;
 }
@@ -84,8 +92,9 @@ export function findTable(sheets, layout, remembered) {
   const candidates = sheets.flatMap((sheet) =>
     sheet.slice(0, MAX_HEADER_ROW).map((row, index) => {
       const filled = row.filter(Boolean);
-      // A category such as "Turnout" can also be a cell among figures.
-      const known = filled.some((cell) => /^\d+$/.test(cell)) ? 0 : filled.filter(isKnown).length;
+      // A known header such as "Turnout" can also be a cell in a row of data, so a row with numbers scores nothing.
+      const hasNumbers = filled.some((cell) => /^\d+$/.test(cell));
+      const known = hasNumbers ? 0 : filled.filter(isKnown).length;
       return { sheet, index, known, width: filled.length };
     }),
   );

@@ -13,7 +13,7 @@ import { isRemoved, takedownButton } from "../../../subjects/takedown.js";
 import { formatDay, today } from "../../../texts/formats.js";
 import { numbers } from "../figures.js";
 import { t } from "../texts/index.js";
-import "../sections.js";
+import "../sections.js"; // Loads doors.css.
 import {
   changePetition,
   closePetition,

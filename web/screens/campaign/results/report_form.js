@@ -67,6 +67,7 @@ export const openReportForm = (preset) =>
  * @param {Choices} choices
  */
 function reportFields(fields, draft, { topics, campaigns, workplaces }) {
+  // The day, the arena and the campaign decide what other fields offer, so a change is stored in the draft at once.
   const follow = (/** @type {keyof Draft} */ name) => (/** @type {string} */ value) => {
     Object.assign(draft, { [name]: value });
     redraw();
@@ -77,14 +78,14 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
     return all.length ? fields.select(name, label, [{ value: "", label: "–" }, ...all], options) : nothing;
   };
   const day = draft.held_on ?? "";
-  const open = campaigns.filter(
+  const running = campaigns.filter(
     (campaign) => campaign.starts_on <= day && day <= (campaign.ended_on ?? campaign.ends_on ?? day),
   );
   const arenas = ARENAS.map((value) => ({ value, label: t(`goals.name.${value}`) }));
-  // A report can name a workplace of another unit.
+  // A report can name a workplace of another unit, so the draft's workplace is added to the unit's own.
   const names = new Set([...workplaces.map(({ name }) => name), ...(draft.workplace ? [draft.workplace] : [])]);
   const places = draft.arena === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
-  const ownTopics = open.find((campaign) => campaign.id === draft.campaign_id)?.topics;
+  const campaignTopics = running.find((campaign) => campaign.id === draft.campaign_id)?.topics;
   const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: follow("held_on") };
   return html`
     <div class="columns">
@@ -96,14 +97,14 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
     ${optional(
       "campaign_id",
       t("campaigns.campaign"),
-      open.map(({ id, name }) => ({ value: id, label: name })),
+      running.map(({ id, name }) => ({ value: id, label: name })),
     )}
     ${topicChoices(fields, {
       summary: t(draft.id ? "reports.topics_again" : "reports.choose_topics"),
       label: t("reports.topics"),
       hint: t("reports.topics_hint"),
       invalid: t("topics.too_many"),
-      words: ownTopics?.length ? ownTopics : topics,
+      words: campaignTopics?.length ? campaignTopics : topics,
       values: [],
     })}`;
 }

@@ -17,14 +17,20 @@ import { backTo, isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
 import { openNameForm } from "./name_form.js";
 
-/** @typedef {Campaign["WorkplaceResponse"] & {isOwn: boolean, actingUnit: string}} Workplace */
+/**
+ * `isOwn` says that the workplace is within the reader's reach. `actingUnit` gets the new reports and activities.
+ * @typedef {Campaign["WorkplaceResponse"] & {isOwn: boolean, actingUnit: string}} Workplace
+ */
 
 /** @type {Screen} */
 export default function workplaceScreen({ path, unit, session }) {
   const read = () => get("/campaign/workplaces/{workplace_id}", { path: { workplace_id: path.id ?? "" } });
   const workplace = load(async () => {
     const stored = await read();
-    const [isOwn, isBelow] = await Promise.all([session.unit, unit].map(({ code }) => isWithin(stored.unit, code)));
+    const [isOwn, isBelow] = await Promise.all([
+      isWithin(stored.unit, session.unit.code),
+      isWithin(stored.unit, unit.code),
+    ]);
     // A district that reports from a branch's workplace reports for that branch.
     return { ...stored, isOwn: Boolean(isOwn), actingUnit: isBelow ? stored.unit : unit.code };
   });

@@ -38,12 +38,12 @@ const deleteButton = (proposals) => button(t("proposals.delete"), () => deleteAl
 function rowMenu(proposal, unit) {
   const { to_unit, status, consultation_id, duplicates } = proposal;
   if (to_unit !== unit.code) return nothing;
+  const isWaiting = status === "waiting";
+  const canSeparate = isWaiting && duplicates.length > 0;
   const entries = [
-    ...(status === "waiting" ? outcomeButtons([proposal], unit) : []),
+    ...(isWaiting ? outcomeButtons([proposal], unit) : []),
     consultation_id && button(t("proposals.see_consultation"), addressOf(`/consultations/${consultation_id}`)),
-    status === "waiting" &&
-      duplicates.length > 0 &&
-      button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
+    canSeparate && button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
     proposal.topic && button(t("proposals.choose_topic"), () => chooseTopic(proposal), { icon: "pencil" }),
     deleteButton([proposal]),
   ];
@@ -83,6 +83,7 @@ export default function proposals({ unit, query }) {
   const table = new Table({
     label: t(`proposals.list.${view}`),
     key: keyOf,
+    // `selectAs` gives each row a tick box.
     ...(isInbox && { selectAs: (/** @type {Proposal} */ proposal) => nameOf(proposal) }),
     empty: empty(t(`proposals.none.${view}`)),
     columns: [

@@ -21,8 +21,10 @@ import { periodMenu, yearsOf } from "./period.js";
  */
 async function printReport({ unit, year }, { session }) {
   print();
-  if (year !== thisYear() - 1 || unit !== session.unit.code || !session.scopes.includes("membership:appoint")) return;
+  const isOwnReportOfLastYear = year === thisYear() - 1 && unit === session.unit.code;
+  if (!isOwnReportOfLastYear || !session.scopes.includes("membership:appoint")) return;
   await act(async () => {
+    // Marking the step as skipped is what takes it off the checklist.
     await put("/mail/week/steps", { body: { unit, step: "print_report", is_skipped: true } });
   });
 }
@@ -66,10 +68,12 @@ export default function reportScreen(context) {
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
   const back = { label: t("goals.all"), address: addressOf("/goals", { year: query.get("year") }) };
   const yearMenu = loadYearMenu();
-  const asked = Number(query.get("from"));
-  const since = Number.isInteger(asked) && asked >= 2000 && asked < askedYear ? asked : askedYear;
-  // Unless the reader has chosen, the service does: in January, the year that has ended.
-  const period = query.get("year") || since < askedYear ? { year: askedYear, first_year: since } : {};
+  const from = Number(query.get("from"));
+  const spansYears = Number.isInteger(from) && from >= 2000 && from < askedYear;
+  const since = spansYears ? from : askedYear;
+  const hasChosenPeriod = Boolean(query.get("year")) || spansYears;
+  // Without a period, the service chooses the year. In January, it prefers the year that has ended.
+  const period = hasChosenPeriod ? { year: askedYear, first_year: since } : {};
   const loaded = load(() => get("/metrics/annual-report", { query: { unit: unit.code, ...period } }));
   const unreported = load(() => readUnreported(unit.code));
   /** @param {Metrics["AnnualReport"]} report */

@@ -1,4 +1,9 @@
-/** The report's tables. Unlike the application's, they never page, and keep their columns on paper. */
+/**
+ * The report's tables. Unlike the application's, they never page, and keep their columns on paper.
+ *
+ * A goal's `split` depends on its kind. A sum has its parts, such as `{ door: 120, phone: 30 }`. A share of welcome
+ * calls or course offers has how many members were `due` one, got it `on_time`, or are `waiting` with time still left.
+ */
 
 import { html, nothing } from "../../../parts/html.js";
 import { bar } from "../../../parts/layout.js";
@@ -75,7 +80,8 @@ function missingResult(goal) {
   if (goal.status === "not_reported") return t("annual_report.not_reported");
   if (goal.status === "not_measured") return t("goals.state.not_measured");
   if (goal.split.waiting) return waitingLabel(goal);
-  return t(goal.wave ? "goals.too_few_answers" : "annual_report.nobody_due");
+  const isSurvey = Boolean(goal.wave);
+  return t(isSurvey ? "goals.too_few_answers" : "annual_report.nobody_due");
 }
 
 /** A target that has no result beside it: `27` or `at most 27`. @param {Goal} goal */
@@ -93,18 +99,24 @@ export function result(goal) {
   return html`${soft(missingResult(goal))}${target}`;
 }
 
+/** The numbers behind a share. A survey has its answers and margin of error. @param {Goal} goal */
+function shareDetails(goal) {
+  const { wave } = goal;
+  if (!wave?.answers) return deadlineDetails(goal);
+  const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
+  return html`<small>${t("annual_report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
+}
+
 /**
- * The numbers behind a share. For a survey, they are its answers and margin of error. For welcome calls or course
- * offers, 12 `due`, 2 still `waiting` and 7 `on_time` give "7 of 10".
+ * The numbers behind a share of welcome calls or course offers. With 12 `due`, 2 `waiting` and 7 `on_time`, it says
+ * "7 of 10", because the two are neither on time nor late yet. Those who took part in a course are counted out of all 12.
  * @param {Goal} goal
  */
-function shareDetails({ counts, value, wave, split: { due, on_time = 0, took_part, waiting = 0 } }) {
-  if (wave?.answers) {
-    const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
-    return html`<small>${t("annual_report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
-  }
+function deadlineDetails({ counts, value, split }) {
+  const { due, on_time = 0, took_part, waiting = 0 } = split;
   if (!due || due === waiting) return nothing;
-  const inTime = value === null ? t("annual_report.due", { count: due }) : partOf(on_time, due - waiting);
+  const hasShare = value !== null;
+  const inTime = hasShare ? partOf(on_time, due - waiting) : t("annual_report.due", { count: due });
   if (!took_part || !isOffer({ counts })) return html`<small>${inTime}</small>`;
   return html`<small>${inTime}</small>
     <small>${t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) })}</small>`;
@@ -120,13 +132,19 @@ const ownTarget = (goal) =>
     ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${carriedNote(goal.local_carried_from)}`
     : nothing;
 
+/** @param {Goal} goal */
+function valueCell(goal) {
+  const provisional = goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing;
+  return html`${result(goal)}${provisional}${shareDetails(goal)}${ownTarget(goal)}`;
+}
+
 /** @param {Goal[]} goals */
 export const goalTable = (goals) =>
   table(
     [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
       html`${nameWithMeaning(translate(goal.name), translate(goal.meaning))}${lapseNote(goal)}`,
-      html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${shareDetails(goal)}${ownTarget(goal)}`,
+      valueCell(goal),
       formatValue(goal, goal.baseline),
       status(goal),
     ]),
@@ -134,7 +152,7 @@ export const goalTable = (goals) =>
   );
 
 /**
- * Figures without a target. A unit has only those that it is large enough to show.
+ * Figures without a target. A figure is missing from the report if the unit is too small to show it, and then gets no row.
  * @param {AnnualReport} report
  * @param {string[]} keys
  */
@@ -144,8 +162,9 @@ export const figureTable = ({ figures, year }, keys) =>
     keys.flatMap((key) => {
       const value = figures[key];
       if (value === undefined) return [];
-      // For a group of recruits, such as `young_recruited`, null means too few to show. Otherwise it means not reported.
-      const isSuppressed = value === null && key.endsWith("_recruited");
+      // Null usually means not reported. For a group of recruits, such as `young_recruited`, it means too few to show.
+      const isGroupOfRecruits = key.endsWith("_recruited");
+      const isSuppressed = value === null && isGroupOfRecruits;
       const cell = isSuppressed ? soft(t("annual_report.too_few")) : count(value);
       return [[nameWithMeaning(labelOf(key), definitionOf(key)), cell]];
     }),
@@ -157,17 +176,17 @@ export const keyFigures = ({ key_figures, goals }) =>
   key_figures.flatMap((key) => goals.filter((goal) => goal.key === key));
 
 /**
- * The key figures by year, month or unit.
+ * The key figures by year, month or unit. A brief report leaves out the rows that have nothing but zeros and nulls,
+ * and then the columns that have no number left. A column of zeros stays.
  * @param {AnnualReport} report
  * @param {string} label
  * @param {[Content, Pick<Metrics["AnnualReportUnit"], "values">][]} allRows
  */
 export function keyFigureTable(report, label, allRows, { hasBars = false } = {}) {
   const isFull = !isBrief(report);
-  const rows = allRows.filter(([, { values }]) => isFull || Object.values(values).some(Boolean));
-  const goals = keyFigures(report).filter(
-    ({ key }) => isFull || rows.some(([, { values }]) => typeof values[key] === "number"),
-  );
+  const rows = isFull ? allRows : allRows.filter(([, { values }]) => Object.values(values).some(Boolean));
+  const hasNumber = (/** @type {Goal} */ goal) => rows.some(([, { values }]) => typeof values[goal.key] === "number");
+  const goals = isFull ? keyFigures(report) : keyFigures(report).filter(hasNumber);
   /** @type {(goal: Goal, value: number | null) => Content} */
   const cell = (goal, value) => {
     if (value === null) return isFull ? notReported() : soft("–");
@@ -191,9 +210,9 @@ export function partsSentence({ name, counts, kind, split, part_names }) {
   if (!parts.length || countsOnePart || !["flow", "ceiling"].includes(kind)) return nothing;
   const texts = parts
     .sort(([, a], [, b]) => b - a)
-    .map(
-      ([key, value]) =>
-        `${(translate(part_names[key] ?? {}) || labelOf(key)).toLowerCase()}\u00a0${formatNumber(value)}`,
-    );
+    .map(([key, value]) => {
+      const label = translate(part_names[key] ?? {}) || labelOf(key);
+      return `${label.toLowerCase()}\u00a0${formatNumber(value)}`;
+    });
   return html`<p class="split-up"><b>${translate(name)}:</b> ${texts.join(" · ")}</p>`;
 }

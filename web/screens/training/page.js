@@ -166,7 +166,7 @@ class MemberList {
     this.table = new Table({
       label: t(`courses.stage.${filter.stage}`),
       key: (obligation) => obligation.id,
-      selectAs: (obligation) => (this.invited.has(obligation.id) ? null : (obligation.name ?? t("courses.moved_away"))),
+      selectAs: (obligation) => (this.invited.has(obligation.id) ? null : (obligation.name ?? null)),
       columns: columns(filter, unit, this.invited),
       empty: empty(t(`courses.empty.${filter.stage}`)),
     });
@@ -184,12 +184,13 @@ class MemberList {
   buttons(shown) {
     const invitable = shown.filter(({ id, name }) => name !== undefined && !this.invited.has(id));
     if (!invitable.length) return nothing;
+    const chosen = invitable.filter(({ id }) => this.table.selected.has(id));
     return offerButtons({
       ...this.filter,
-      chosen: invitable.filter(({ id }) => this.table.selected.has(id)).map(({ member_id }) => member_id),
+      chosen: chosen.map(({ member_id }) => member_id),
       sessions: () => readSessions(this.filter),
       chooseAll: () => this.select(invitable),
-      onDone: (way) => this.finishOffer(way),
+      onDone: (way) => this.finishOffer(way, chosen),
     });
   }
 
@@ -199,9 +200,12 @@ class MemberList {
     redraw();
   }
 
-  /** @param {string} way How the training was offered. */
-  finishOffer(way) {
-    if (way === "invite") for (const id of this.table.selected) this.invited.add(id);
+  /**
+   * @param {string} way How the training was offered.
+   * @param {Owed[]} chosen
+   */
+  finishOffer(way, chosen) {
+    if (way === "invite") for (const { id } of chosen) this.invited.add(id);
     this.table.selected.clear();
   }
 }

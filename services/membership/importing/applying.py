@@ -167,7 +167,7 @@ def _reject_as_outdated(row: WorkingRow) -> None:
 
 def next_rows(session: Session, upload: Import) -> list[ImportRow]:
     """Lock and return the rows of the next chunk that applying the import has to write."""
-    next_condition = upload.current_row_condition() & (ImportRow.position > upload.rows_done)
+    next_condition = upload.latest_attempt_condition() & (ImportRow.position > upload.rows_done)
     query = select(ImportRow).where(next_condition, ImportRow.status.in_(WRITING_STATUSES))
     # Lock the rows, so that our update cannot restore a row that is being erased.
     query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()

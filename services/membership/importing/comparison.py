@@ -54,7 +54,7 @@ def absent_condition(upload: Import) -> ColumnElement[bool]:
     other = aliased(Member)
     rejected = (
         select(ImportRow)
-        .where(upload.current_row_condition(), ImportRow.status == "rejected")
+        .where(upload.latest_attempt_condition(), ImportRow.status == "rejected")
         .subquery()
     )
     # A row also covers a member without being linked to them, if it is rejected but has one of

@@ -38,7 +38,9 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
     earlier_attempt_condition = own_condition & (ImportRow.attempt < upload.attempt)
     if _delete_rows(session, earlier_attempt_condition):
         return
-    unlisted_condition = upload.current_row_condition() & (ImportRow.position > upload.rows_listed)
+    unlisted_condition = upload.latest_attempt_condition() & (
+        ImportRow.position > upload.rows_listed
+    )
     if _delete_rows(session, unlisted_condition):
         return
     upload.has_leftovers = False

@@ -56,7 +56,7 @@ def _find_holders(chunk: Chunk, numbers: Collection[str]) -> defaultdict[str, se
             holders[by_index[blind_index]].add(holder.id)
     if upload.status == "previewing":
         rows = select(ImportRow).where(
-            upload.current_row_condition(),
+            upload.latest_attempt_condition(),
             ImportRow.status != "rejected",
             among_condition(chunk.session, ImportRow.member_number_index, by_index),
         )

@@ -281,12 +281,12 @@ class Import(ActorMixin, Replayable):
     def update_details(self, vault: Vault, **changes: Unpack[Details]) -> None:
         self.details = vault.encrypt(self.read_details(vault) | changes)
 
-    def current_row_condition(self) -> ColumnElement[bool]:
+    def latest_attempt_condition(self) -> ColumnElement[bool]:
         """SQL condition: the row comes from the most recent attempt to read this import's file."""
         return (ImportRow.import_id == self.id) & (ImportRow.attempt == self.attempt)
 
     def listed_row_condition(self) -> ColumnElement[bool]:
-        return self.current_row_condition() & (ImportRow.position <= self.rows_listed)
+        return self.latest_attempt_condition() & (ImportRow.position <= self.rows_listed)
 
 
 class PieceContent(TypedDict):

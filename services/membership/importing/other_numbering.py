@@ -39,7 +39,9 @@ def report_other_numbering(chunk: Chunk) -> None:
     is_most = (rejected + created) * 2 > upload.rows
     if not (is_most and upload.members and "member_number" in columns.values()):
         return
-    query = select(ImportRow).where(upload.current_row_condition(), ImportRow.member_id.is_(None))
+    query = select(ImportRow).where(
+        upload.latest_attempt_condition(), ImportRow.member_id.is_(None)
+    )
     sample = chunk.session.scalars(query.order_by(ImportRow.position).limit(SAMPLE_ROWS)).all()
     examples = {}
     shown = set()

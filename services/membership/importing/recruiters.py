@@ -48,7 +48,7 @@ def link_next_recruiters(chunk: Chunk) -> bool:
 
 def _lock_next_rows(chunk: Chunk) -> list[ImportRow]:
     query = select(ImportRow).where(
-        chunk.upload.current_row_condition(), ImportRow.position > chunk.upload.rows_linked
+        chunk.upload.latest_attempt_condition(), ImportRow.position > chunk.upload.rows_linked
     )
     query = query.order_by(ImportRow.position).limit(BATCH_SIZE).with_for_update()
     return list(chunk.session.scalars(query))

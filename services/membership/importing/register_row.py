@@ -117,7 +117,7 @@ class RegisterRow(MemberPatch):
             name: value for name, value in fields if value is not None and name not in OWN_FIELDS
         }
 
-    def fields_as_stored(self, personal: Mapping[str, object]) -> dict[str, Any]:
+    def normalised_member_fields(self, personal: Mapping[str, object]) -> dict[str, Any]:
         """Return `member_fields`, with the postal address as it would be stored for this person."""
         fields = self.member_fields
         address = cast("PersonalData", {"country": personal.get("country"), **fields})

@@ -30,14 +30,17 @@ from services.membership.register.fee_system.changes import (
 BATCH_SIZE = 200
 
 
-def settle_next_rows(chunk: Chunk, fields: Collection[str]) -> bool:
-    """Settle a batch of members' changes by the file's `fields`. Returns True if more remain."""
+def settle_next_rows(chunk: Chunk, file_fields: Collection[str]) -> bool:
+    """Settle the changes of a batch of members. Returns True if more remain.
+
+    `file_fields` are the fields that the file has a column for.
+    """
     upload = chunk.upload
     query = (
         select(ImportRow, Member)
         .join(Member, Member.id == ImportRow.member_id)
         .where(
-            upload.current_row_condition(),
+            upload.latest_attempt_condition(),
             ImportRow.position > upload.rows_settled,
             Member.status != "merged",
             ImportRow.member_id.in_(select(UnsentChange.member_id)),
@@ -45,29 +48,40 @@ def settle_next_rows(chunk: Chunk, fields: Collection[str]) -> bool:
     )
     rows = chunk.session.execute(query.order_by(ImportRow.position).limit(BATCH_SIZE)).all()
     for row, member in rows:
+        # No values are stored for a rejected row, for example, or after its member is erased.
         if values := row.read_content(chunk.vault)["values"]:
-            _settle(chunk, member, restore_row(values), fields)
+            _settle(chunk, member, restore_row(values), file_fields)
         upload.rows_settled = row.position
     return len(rows) == BATCH_SIZE
 
 
-def _settle(chunk: Chunk, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
+def _settle(chunk: Chunk, member: Member, row: RegisterRow, file_fields: Collection[str]) -> None:
     """Delete the member's unsent changes that the row shows have arrived, and update the others."""
     personal = chunk.vault.decrypt(member.personal)
-    if chunk.upload.is_fees_only:
-        shown_fields = {"paid_until", "member_number"}.intersection(fields)
-    else:
-        # Even without a column for it, a row shows whether the person counts as a member.
-        shown_fields = {*fields, *row.member_fields, "left_on"}
+    shown_fields = _shown_fields(chunk, row, file_fields)
     arrived_fields = shown_fields & _agreeing_fields(chunk.tree, member, personal, row)
+    obsolete_entries = set()
     if personal.get("member_number"):
-        # The old name and e-mail address were kept only to find a member who had no number.
-        arrived_fields.add(FORMER_IDENTITY)
-    delete_changes(chunk.session, member.id, arrived_fields)
+        # This entry in the queue is not a change. It holds an old name and e-mail address, by which
+        # an import finds a member who has no number, so it is no longer needed.
+        obsolete_entries.add(FORMER_IDENTITY)
+    delete_changes(chunk.session, member.id, arrived_fields | obsolete_entries)
+    _update_remaining_changes(chunk, member, shown_fields)
 
-    # A downloaded change that remains is "sent" if the file shows another value, even if an earlier
-    # file made it "assumed". The joining day is not compared, because a fee system may keep its
-    # own, such as the day of the first payment.
+
+def _shown_fields(chunk: Chunk, row: RegisterRow, file_fields: Collection[str]) -> set[str]:
+    """Return the fields for which the row shows what the fee system has, even if that is empty."""
+    if chunk.upload.is_fees_only:
+        return {"paid_until", "member_number"}.intersection(file_fields)
+    # A row can have a value without a column for it, such as the unit in a branch's own file. And
+    # every row shows whether the person counts as a member, which is the field "left_on".
+    return {*file_fields, *row.member_fields, "left_on"}
+
+
+def _update_remaining_changes(chunk: Chunk, member: Member, shown_fields: set[str]) -> None:
+    """Mark each downloaded change as "sent" if the file contradicts it, or else as "assumed"."""
+    # Another joining day is no contradiction, because a fee system may keep a day of its own, such
+    # as that of the first payment.
     contradicted_condition = UnsentChange.field.in_(shown_fields - {"joined_on"})
     status = case((contradicted_condition, "sent"), else_="assumed")
     downloaded = (

@@ -253,7 +253,7 @@ def update_identity_indexes(
     member_id: UUID,
     personal: PersonalData,
     visible_unit: str | None,
-    apart_from: UUID | None = None,
+    may_match_id: UUID | None = None,
 ) -> None:
     """Recompute a member's blind indexes after their personal data has changed.
 
@@ -261,7 +261,7 @@ def update_identity_indexes(
     unit. Head office leaves it unchanged, because the record may still have an officer's details.
 
     Raises Duplicate if a new value belongs to another member (see `blocks_registration`). A merge
-    and its undoing pass the other record as `apart_from`, because the two may share values.
+    and its undoing pass the other record as `may_match_id`, because the two may share values.
     """
     lock_identities(session)
     member = get_row(session, Member, member_id)
@@ -279,7 +279,7 @@ def update_identity_indexes(
         if indexes[column] is not None and indexes[column] != stored
     }
     if new_values:
-        _check_not_taken(session, member, indexes, new_values, visible_unit, apart_from)
+        _check_not_taken(session, member, indexes, new_values, visible_unit, may_match_id)
         if visible_unit:  # The caller is a unit's officer, and not head office or a job.
             member.identified_by = visible_unit
     change = update(Member).where(Member.id == member_id).values(**indexes)
@@ -292,7 +292,7 @@ def _check_not_taken(
     indexes: Indexes,
     new_values: Indexes,
     visible_unit: str | None,
-    apart_from: UUID | None,
+    may_match_id: UUID | None,
 ) -> None:
     """Raise Duplicate if another member has one of `new_values`, the `indexes` that have changed.
 
@@ -310,7 +310,7 @@ def _check_not_taken(
     others = [
         (column, other)
         for column, other in blocking
-        if column in new_values and other.id not in (member.id, apart_from)
+        if column in new_values and other.id not in (member.id, may_match_id)
     ]
     if others:
         raise Duplicate(others)

@@ -10,8 +10,8 @@ and rejoining saves the old membership as a `PastMembership`. For example, Eva h
 `unlisted_on` lets a voting roll for 5 May still list her, as the one printed on that day did.
 Her erasure waits for some time after `departure_recorded_on`, so that a mistake can be undone.
 
-`FIELDS`, in the second half, says for each field who may change it, how two duplicates' values are
-merged, and whether it is exported and erased.
+`FIELDS`, in the second half, must list every column, so that none is forgotten in an erasure. It
+says who may change each field, whether it is exported and erased, and how most fields are merged.
 """
 
 import operator
@@ -121,7 +121,8 @@ class Member(Joining, Base):
     # The day of the latest transfer, other than by a merge of units.
     moved_on: Mapped[date | None]
 
-    # Leaving. The example at the top shows the three dates.
+    # Leaving. The example at the top shows the three dates. Assigning `left_on` also updates
+    # `departure_recorded_on` and `erasure_unit` (see `_note_recording_day`).
     left_on: Mapped[date | None]
     departure_reason: Mapped[str | None] = mapped_column(String(20))
     departure_recorded_on: Mapped[date | None]
@@ -131,12 +132,14 @@ class Member(Joining, Base):
     # The end of the previous membership, if the member has rejoined.
     previous_left_on: Mapped[date | None]
 
+    # The last day that the fee covers.
     paid_until: Mapped[date | None]
-    # If a fee paid for 2027 is corrected to 2026, this keeps 31 December 2027.
+    # The highest `paid_until` that was afterwards lowered. If a fee paid for 2027 is corrected to
+    # 2026, the assignment to `paid_until` saves 2027 here (see `_note_lowered_fee`).
     once_paid_until: Mapped[date | None]
-    # If Eva has paid for 2026, and a duplicate that paid for 2027 is merged into her, `paid_until`
-    # becomes 2027 and this keeps 2026, for undoing the merge. It is NOTHING_PAID if she had not
-    # paid, and None if no duplicate was ever merged into her.
+    # Needed only for undoing a merge, so it is None until a duplicate is merged into the member.
+    # The first merge copies the member's `paid_until` here, or NOTHING_PAID, and `record_payment`
+    # then keeps it current. See also `paid_until_without_duplicates`.
     own_paid_until: Mapped[date | None]
     # True for an honorary or life member, for example.
     is_fee_exempt: Mapped[bool] = mapped_column(server_default=false())
@@ -146,12 +149,12 @@ class Member(Joining, Base):
     merged_into: Mapped[UUID | None]
     # Rises with each correction, and is sent in events. The API's `revision` is a hash of the row.
     revision: Mapped[int | None]
-    # Memberships that ended by this day were imported as history, and have no events.
+    # No events are published for memberships that ended by this day. They were imported as history.
     unpublished_until: Mapped[date | None]
-    # The day on which a membership that began outside Samtal was entered.
+    # The day of the import, if the membership began outside Samtal.
     imported_on: Mapped[date | None]
-    # The day on which a fee file first listed the member without a payment or a member number. An
-    # imported member who has not paid owes the fee from this day, as earlier years are unknown.
+    # The day on which the member first appeared in a fee file. It is set only if this record lacks
+    # a payment or a member number. An imported member who has not paid owes the fee from this day.
     filed_on: Mapped[date | None]
     # The day since which files that should list all members have lacked this one.
     missing_since: Mapped[date | None]
@@ -217,6 +220,16 @@ class Member(Joining, Base):
         return cls.status.not_in(other_statuses)
 
     @property
+    def paid_until_without_duplicates(self) -> date | None:
+        """The last day that the member's own payments cover. It can be NOTHING_PAID.
+
+        If Eva has paid for 2026, and a duplicate that paid for 2027 is merged into her, her
+        `paid_until` is in 2027, but this day is in 2026.
+        """
+        has_had_duplicate = self.own_paid_until is not None
+        return self.own_paid_until if has_had_duplicate else self.paid_until
+
+    @property
     def may_pay(self) -> bool:
         """Whether a fee file may record a payment: for a member, or one who left as unpaid."""
         return self.status == "member" or (self.status == "left" and self.reason == "unpaid")
@@ -275,20 +288,20 @@ class Member(Joining, Base):
 
     def leave(self, left_on: date, reason: str) -> bool:
         """End the membership. Return False if it already ended with this date and reason."""
-        # A merged duplicate cannot leave. But if it left on this day before the merge, the request
-        # may be a repetition, which the next check handles.
-        if self.status == "merged" and self.left_on != left_on:
-            raise Conflict(
-                "member_erased_or_merged",
-                "The member has been merged. If the person has left, use the record that remains.",
-            )
         if self.status != "member":
-            if (self.left_on, self.departure_reason) != (left_on, reason):
+            is_repeated_request = self.left_on == left_on and self.departure_reason == reason
+            if is_repeated_request:
+                return False
+            if self.status == "merged" and self.left_on != left_on:
                 raise Conflict(
-                    "departure_recorded",
-                    "The member left on another day or for another reason. Send a correction.",
+                    "member_erased_or_merged",
+                    "The member has been merged. "
+                    "If the person has left, use the record that remains.",
                 )
-            return False
+            raise Conflict(
+                "departure_recorded",
+                "The member left on another day or for another reason. Send a correction.",
+            )
         if self.is_fee_exempt and reason == "unpaid":
             raise invalid("reason", "The member owes no fee. Use another reason.")
         self.check_departure_day(left_on)
@@ -351,8 +364,9 @@ class Member(Joining, Base):
 class PastMembership(Joining, Base):
     """An earlier membership of a member who rejoined. `number` starts at 1.
 
-    `later_transfers` has the transfers that were dated after `left_on` when the member rejoined.
-    They do not count, but voting rolls and corrections need them (see `transfers.py`).
+    A departure can be recorded late: Eva is transferred in May, and in July an officer records that
+    she left in April. When she rejoins, that transfer belongs to neither membership. It is moved to
+    `later_transfers`, because the voting roll for June and an undo of the departure still need it.
     """
 
     __tablename__ = "past_membership"
@@ -411,7 +425,8 @@ class Column:
     merge: Callable[[Any, Any], Any] | None = None
     """The function that combines two members' values in a merge.
 
-    If it is None, the column is not merged.
+    If it is None, the target keeps its value. The exceptions are `once_paid_until`,
+    `own_paid_until` and `erasure_unit`, which `_merge_columns` in `merges.py` sets itself.
     """
 
     exported: bool = True
@@ -453,8 +468,6 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "recruited_by": Column(update=WRITE, merge=combine, erased=True),
     "invited_by": Column(merge=combine, exported=False, erased=True),
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
-    # Keep this after `paid_until`. Columns are erased in this order, and clearing `paid_until`
-    # copies its value here (see `_note_lowered_fee`).
     "once_paid_until": Column(erased=True),
     "own_paid_until": Column(erased=True),
     "is_fee_exempt": Column(merge=operator.or_, erased=True, empty=lambda: False),
@@ -528,8 +541,10 @@ def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[
     }
 
 
-def erase_columns(member: Member, *, keep: str | None = None) -> None:
-    """Reset every column that FIELDS marks as `erased`, except the column named `keep`."""
+def erase_columns(member: Member) -> None:
+    """Reset every column that FIELDS marks as `erased`."""
+    # Clearing `paid_until` saves its value in `once_paid_until`, so do it before that is erased.
+    member.paid_until = None
     for name, rule in COLUMNS.items():
-        if rule.erased and name != keep:
+        if rule.erased:
             setattr(member, name, rule.empty())

@@ -1,13 +1,14 @@
 """Records the changes that could let somebody else sign in as a member.
 
 Whoever controls a member's e-mail address can take over their account. So if a registrar changes
-Eva's address, `record_change` does two things:
+Eva's address, `check_and_record_change` guards against that. These are its main steps:
 
+- It refuses the change unless the registrar has just confirmed their identity.
 - It stores an `AddressChange`, from which `address_check.py` warns a chair who later appoints Eva.
 - It publishes `address_changed`, so that a notice, which cannot be cancelled, is mailed to her
   former address.
 
-Other changes are stored as an `AddressChange` too, and its `cause` says which kind it is:
+Despite its name, an `AddressChange` is stored for every change that such a chair should know of:
 
     what happened                                      causes          is a notice mailed?
     the e-mail address changed, or records merged      EmailCause      yes
@@ -55,9 +56,6 @@ AUDIT_KIND_OF_CAUSE = {
 }
 """The audit log's name for each cause. It calls an edit or an import `address_changed`."""
 
-NOBODY_TO_NOTIFY: PersonalData = {}
-"""The `former_details` for a change about which no notice is mailed."""
-
 
 class FormerAddressData(TypedDict):
     """A member's former e-mail address, with their language and unit at the time of the change."""
@@ -91,7 +89,7 @@ class MembershipNotice(Base):
     """A mail that tells a member that their membership was ended, moved or restored.
 
     `notices.py` creates these. `address` is None for the member's current e-mail address. When that
-    is replaced, `record_change` stores the old one here, as an encrypted FormerAddressData.
+    is replaced, the old one is stored here, as an encrypted FormerAddressData.
     """
 
     __tablename__ = "membership_notice"
@@ -143,27 +141,29 @@ def address_of(personal: PersonalData) -> str:
     return (personal.get("email") or "").casefold()
 
 
-def record_change(
+def check_and_record_change(
     session: Session,
     vault: Vault,
     member: Member,
     former_details: PersonalData,
     cause: EmailCause | NumberCause,
     *,
+    sends_notice: bool = True,
     keeps_address: bool = False,
 ) -> None:
     """Record that a member's e-mail address or single sign-on number changed, and mail a notice.
 
-    The notice goes to the e-mail address in `former_details`, if there is one. `keeps_address` is
-    true for the remaining member of a merge, if the merge leaves their e-mail address unchanged.
+    Refuses the request if the caller must first confirm their identity. The notice goes to the
+    e-mail address in `former_details`, if there is one. `keeps_address` is true for the remaining
+    member of a merge, if the merge leaves their e-mail address unchanged.
     """
-    is_by_member = context.current().caller == str(member.id)
     change = _new_change(member.id, cause)
     # "import" counts too, because a registrar's own record can be in the file that they import.
-    is_own_address = is_by_member and cause in ("edit", "import")
-    if not is_own_address:
+    changes_own_email = change.who == str(member.id) and cause in ("edit", "import")
+    if not changes_own_email:
         _require_recent_auth_and_audit(session, member, cause)
-    if email := former_details.get("email"):
+    email = former_details.get("email")
+    if email and sends_notice:
         language = former_details.get("language")
         former = FormerAddressData(email=email, language=language, unit=member.unit)
         change.former = vault.encrypt(former)
@@ -171,8 +171,14 @@ def record_change(
     session.add(change)
     # Cancel pending requests, which could give the account back to the former address's owner.
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
+    _publish_change(session, member, change, keeps_address=keeps_address)
+
+
+def _publish_change(
+    session: Session, member: Member, change: AddressChange, *, keeps_address: bool
+) -> None:
     # An imported address came from a file, so only an edit counts as the member's own choice.
-    is_chosen_by_member = is_by_member and cause == "edit"
+    is_chosen_by_member = change.who == str(member.id) and change.cause == "edit"
     outbox.append(
         session,
         AddressChanged(
@@ -180,7 +186,7 @@ def record_change(
             member_id=member.id,
             had_address=change.former is not None,
             is_imposed=not (is_chosen_by_member or keeps_address),
-            cause=cause,
+            cause=change.cause,
         ),
     )
 
@@ -205,10 +211,13 @@ def _redirect_earlier_notices(session: Session, member: Member, former_address: 
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
-    """Store an UNSHARED change for each officer who has `former`, the address this member gave up.
+    """Store an UNSHARED change for each officer whose e-mail address is the member's `former` one.
 
-    The member may still be able to read those officers' mail. Only the member's unit is searched,
-    or else a caller could register a fake member to learn who in another unit has an address.
+    For example, Bo and the treasurer Eva both have ek@example.se, and Bo changes to another e-mail
+    address. The register no longer shows that they share a mailbox, but Bo may still read her mail.
+
+    Only the member's unit is searched. Otherwise a caller could register a fake member with some
+    e-mail address, change it, and so learn who has that address in another unit.
     """
     query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
@@ -233,11 +242,17 @@ def record_merge(
     """
     member_details = vault.decrypt(member.personal)
     target_details = vault.decrypt(target.personal)
-    record_change(session, vault, member, member_details, cause)
-    if address_of(member_details) == address_of(target_details):
-        # The first notice already goes to this e-mail address.
-        target_details = NOBODY_TO_NOTIFY
-    record_change(session, vault, target, target_details, cause, keeps_address=keeps_address)
+    check_and_record_change(session, vault, member, member_details, cause)
+    is_already_notified = address_of(member_details) == address_of(target_details)
+    check_and_record_change(
+        session,
+        vault,
+        target,
+        target_details,
+        cause,
+        sends_notice=not is_already_notified,
+        keeps_address=keeps_address,
+    )
     who = context.current().caller or "service:membership"
     ids = [member.id, target.id]
     log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][cause], what="patch")
@@ -248,31 +263,31 @@ def record_change_without_notice(
 ) -> None:
     """Record a change without mailing the members, to warn a chair who later appoints them.
 
-    Nothing is recorded if the caller may appoint officers in the whole party.
+    No warning is needed if the caller may appoint officers in the whole party.
     """
-    if _appoints_in(cause) != ROOT:
+    is_by_public_form = cause == "joining"
+    if is_by_public_form or _caller_appoints_in() != ROOT:
         changes = [_new_change(member_id, cause) for member_id in member_ids]
         insert_ignore(session, AddressChange, changes)
 
 
 def _new_change(member_id: UUID, cause: EmailCause | NumberCause | NoNoticeCause) -> AddressChange:
+    is_by_public_form = cause == "joining"  # Anybody can fill it in, whatever token it uses.
     return AddressChange(
         id=new_id(),
         member_id=member_id,
         at=clock.now(),
         who=context.current().caller,
-        appoints_in=_appoints_in(cause),
+        appoints_in=None if is_by_public_form else _caller_appoints_in(),
         cause=cause,
     )
 
 
-def _appoints_in(cause: EmailCause | NumberCause | NoNoticeCause) -> str | None:
+def _caller_appoints_in() -> str | None:
     """Return the unit in which the caller may appoint officers, or None.
 
-    The operator and party-wide systems count as the party's chair, and the public form as nobody.
+    The operator and party-wide systems count as the party's chair.
     """
-    if cause == "joining":
-        return None
     current = context.current()
     is_system = current.person is None
     is_limited_to_unit = current.unit not in (None, ROOT)

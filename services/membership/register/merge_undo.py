@@ -32,17 +32,16 @@ from services.membership.member_details.identities import (
     lock_identities,
     update_identity_indexes,
 )
-from services.membership.member_details.member import Member, latest, merged_values
+from services.membership.member_details.member import NOTHING_PAID, Member, latest, merged_values
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.addresses import address_of, record_merge
 from services.membership.register.corrections import update_days_since_joined
 from services.membership.register.departure_undo import void_rejoin
 from services.membership.register.duplicates import mark_different, merged_ids_of
-from services.membership.register.fee_system.changes import note_update, void_noted_merge
+from services.membership.register.fee_system.changes import note_update, void_retired_number
 from services.membership.register.merges import (
     MERGEABLE_STATUSES,
-    NEVER_PAID,
     POSTAL_ADDRESS,
     REFERENCES,
     MemberSnapshot,
@@ -64,10 +63,10 @@ from services.membership.roles.held_roles import correcting_role, flag_first_rol
 from services.membership.roles.holders import check_chair_remains, check_may_change
 from services.membership.roles.member_changes import resume_roles
 from services.membership.roles.models import HeldRole
-from services.membership.roles.willingness import restore_consent, snapshot_consent
+from services.membership.roles.willingness import ConsentSnapshot, restore_consent, snapshot_consent
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
-from services.membership.welcome.onboarding_events import return_journey
+from services.membership.welcome.onboarding_events import move_journey_back
 
 
 def void_merge(
@@ -83,9 +82,11 @@ def void_merge(
     members = lock_members(session, member_id, into_id)
     duplicate = members[member_id]
     require_access(duplicate.unit)
-    if duplicate.status in MERGEABLE_STATUSES:  # It is not merged, so there is nothing to undo.
+    is_separate_record = duplicate.status in ("member", "left")
+    if is_separate_record:
         return Updated(duplicate, has_changed=False)
     merge = session.get(MergeDetails, member_id)
+    # The snapshot is deleted after 30 days, or when either member is erased.
     if into_id is None or merge is None:
         raise Conflict(
             "merge_too_old", "The merge is older than 30 days. Register the person as a new member."
@@ -93,23 +94,29 @@ def void_merge(
     target = members[into_id]
     _check_voidable(session, tree, duplicate, target, require_access)
     snapshot = vault.decrypt_as(MergeSnapshot, merge.details)
+    merged_on = merge.merged_on
 
-    # Remember the target's replaced values, so that the fee system's file cannot bring them back.
+    # First make the duplicate a member of its own again, with its details and memberships.
+    # `note_update` stores the target's replaced values, so that a fee file cannot bring them back.
     with note_update(session, vault, target):
         _restore_personal(session, vault, duplicate, target, snapshot)
         _restore_columns(session, vault, duplicate, target, snapshot)
-    _separate_records(session, merge, duplicate, target)
+    session.delete(merge)
+    _separate_records(session, duplicate, target)
     _publish_void(session, duplicate, target)
 
+    # Then give it back its rows in other tables.
     with publish_welcomes(session, duplicate, target):  # The moved calls may count as welcomes.
         _return_references(session, duplicate, target, snapshot)
-    # Move completed courses and attendance back too.
-    return_journey(session, member_id, into_id, merged_ids_of(session, member_id))
-    _return_consents(session, vault, merge, snapshot)
-    resume_mentorships(session, member_id, merge.merged_on)
+    move_journey_back(session, member_id, into_id, merged_ids_of(session, member_id))
+    _return_consents(session, vault, duplicate, target, snapshot)
+
+    # The remaining steps need each role and mentorship to be back with its owner. The merge ended
+    # any mentorship that would have made the target their own mentor, or given them a second one.
+    resume_mentorships(session, member_id, merged_on)
     _correct_roles(session, tree, duplicate, target)
     if _has_rejoined_by_merge(target, snapshot):
-        with without_notice(target):
+        with without_notice(target):  # `_restore_personal` has already caused a mail.
             void_rejoin(session, target)
     mark_different(session, member_id, into_id)  # Don't suggest the two as duplicates again.
     return Updated(duplicate, has_changed=True)
@@ -126,6 +133,7 @@ def _check_voidable(
     will_be_current_member = duplicate.left_on is None
     if will_be_current_member:
         duplicate.check_home(tree)
+    # The undo moves roles, so the caller must be allowed to appoint to both members' roles.
     for member in (duplicate, target):
         check_may_change(session, member, moves_roles=True)
 
@@ -146,7 +154,7 @@ def _restore_personal(
     # again since the merge.
     erase_identity_indexes(session, duplicate.id)
     update_identity_indexes(
-        session, vault, duplicate.id, of_duplicate, caller_unit(), apart_from=target.id
+        session, vault, duplicate.id, of_duplicate, caller_unit(), may_match_id=target.id
     )
     index_names(session, vault, {duplicate.id: of_duplicate["name"]})
 
@@ -191,8 +199,8 @@ def _restore_columns(
     session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
 ) -> None:
     """Restore both members' unencrypted values, except those that changed after the merge."""
-    # `once_paid_until` is not in the snapshot. The merge gave the target the later of the two days,
-    # so the duplicate gets that day, which is at least as late as its own was.
+    # The snapshot lacks the duplicate's `once_paid_until`. Use the target's, which cannot be too
+    # early, because the merge gave the target the later of the two.
     duplicate.once_paid_until = target.once_paid_until
     if snapshot["member_own_paid_until"]:
         duplicate.own_paid_until = date.fromisoformat(snapshot["member_own_paid_until"])
@@ -202,6 +210,7 @@ def _restore_columns(
     for name, value_after_merge in merged_values(of_target, of_duplicate).items():
         is_unchanged_since_merge = getattr(target, name) == value_after_merge
         if is_unchanged_since_merge:
+            # If this lowers `paid_until`, `Member` saves the higher day in `once_paid_until`.
             setattr(target, name, of_target[name])
         setattr(duplicate, name, of_duplicate[name])
     _keep_other_payments(session, vault, duplicate, target, paid_until_while_merged)
@@ -221,12 +230,12 @@ def _keep_other_payments(
     restores 2025, and this function raises that to 2026. Payments of other duplicates, which remain
     merged, count in the same way. The result is never later than `paid_until_while_merged`.
     """
-    paid_without_duplicate = target.own_paid_until or NEVER_PAID
+    paid_without_duplicate = target.own_paid_until or NOTHING_PAID
     snapshots = select(MergeDetails.details).filter_by(into_id=target.id)
     for encrypted in session.scalars(snapshots.where(MergeDetails.id != duplicate.id)):
         other_duplicate = _columns_of(vault.decrypt_as(MergeSnapshot, encrypted)["member"])
         paid_without_duplicate = latest(paid_without_duplicate, other_duplicate["paid_until"])
-    restored = target.paid_until or NEVER_PAID
+    restored = target.paid_until or NOTHING_PAID
     if paid_until_while_merged and paid_without_duplicate > restored:
         target.paid_until = min(paid_without_duplicate, paid_until_while_merged)
 
@@ -243,17 +252,15 @@ def _columns_of(snapshot: MemberSnapshot) -> dict[str, Any]:
     return values
 
 
-def _separate_records(
-    session: Session, merge: MergeDetails, duplicate: Member, target: Member
-) -> None:
-    """Make the duplicate a record of its own again, and delete what the merge stored."""
+def _separate_records(session: Session, duplicate: Member, target: Member) -> None:
+    """Make the duplicate a record of its own again."""
     duplicate.status = "member" if duplicate.left_on is None else "left"
     duplicate.merged_into = None
     duplicate.revision = next_version(session, duplicate.revision)
     # Cancel a waiting request to erase the target, because it may have been the duplicate's.
     target.erasure_unit = None
-    session.delete(merge)
-    void_noted_merge(session, duplicate.id, target.id)  # The fee system need not drop a number.
+    # The duplicate's member number is in use again, so stop asking the fee system to delete it.
+    void_retired_number(session, duplicate.id, target.id)
     session.flush()
 
 
@@ -294,23 +301,37 @@ def _return_role(session: Session, held_role: HeldRole, duplicate: Member) -> No
 
 
 def _return_consents(
-    session: Session, vault: Vault, merge: MergeDetails, snapshot: MergeSnapshot
+    session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
 ) -> None:
     """Give both members back their own consents to be asked about tasks and offices.
 
     If the target has changed its consents since the merge, it keeps them.
     """
-    current = snapshot_consent(session, merge.into_id)
+    current = snapshot_consent(session, target.id)
     of_duplicate = snapshot["member_consent"]
     of_target = snapshot["target_consent"]
-    restore_consent(session, merge.id, of_duplicate)
+    restore_consent(session, duplicate.id, of_duplicate)
     if not of_duplicate:
         return
     if current == of_duplicate:
-        restore_consent(session, merge.into_id, of_target)
-    # Suppose that A and then B were merged into the target, and that A's merge is being undone. B's
-    # snapshot has A's consents as the target's. Correct it, or undoing B would bring them back.
-    for other_merge in session.scalars(select(MergeDetails).filter_by(into_id=merge.into_id)):
+        restore_consent(session, target.id, of_target)
+    _correct_other_snapshots(session, vault, target, of_duplicate, of_target)
+
+
+def _correct_other_snapshots(
+    session: Session,
+    vault: Vault,
+    target: Member,
+    of_duplicate: ConsentSnapshot,
+    of_target: ConsentSnapshot,
+) -> None:
+    """Remove the duplicate's consents from the snapshots of other merges into the target.
+
+    A merge only fills gaps in the personal details, but it replaces older consents with newer ones.
+    Suppose that A's consents replaced the target's, and a second merge replaced them with B's. That
+    merge saved A's consents as the target's own, so undoing it would give them to the target again.
+    """
+    for other_merge in session.scalars(select(MergeDetails).filter_by(into_id=target.id)):
         other_snapshot = vault.decrypt_as(MergeSnapshot, other_merge.details)
         if other_snapshot["target_consent"] == of_duplicate:
             other_snapshot["target_consent"] = of_target

@@ -39,6 +39,7 @@ from services.membership.member_details.identities import (
     update_identity_indexes,
 )
 from services.membership.member_details.member import (
+    NOTHING_PAID,
     Member,
     combine,
     erase_columns,
@@ -103,7 +104,6 @@ The snapshot lists these rows' ids. The merge itself moves them with REASSIGN_FU
 """
 
 
-NEVER_PAID = date.min
 MERGEABLE_STATUSES = ("member", "left")
 POSTAL_ADDRESS: Final = ("street", "postal_code", "city", "country")
 
@@ -362,7 +362,9 @@ def _move_details(session: Session, vault: Vault, duplicate: Member, target: Mem
     note_merge(session, vault, duplicate.id, target.id, retired_number)
 
     # Keep the digest, so that a replay of the original registration request is still recognised.
-    erase_columns(duplicate, keep="digest")
+    digest = duplicate.digest
+    erase_columns(duplicate)
+    duplicate.digest = digest
 
 
 def _details_in_fee_system(
@@ -385,7 +387,7 @@ def _move_indexes(
     erase_identity_indexes(session, duplicate.id, LIKELY_INDEXES)
     erase_name(session, duplicate.id)
     update_identity_indexes(
-        session, vault, target.id, merged, caller_unit(), apart_from=duplicate.id
+        session, vault, target.id, merged, caller_unit(), may_match_id=duplicate.id
     )
 
 
@@ -397,7 +399,7 @@ def _merge_columns(duplicate: Member, target: Member) -> None:
     is_first_merge = target.own_paid_until is None
     if is_first_merge:
         # Remember how long the target had paid without any duplicate, in case of an undo.
-        target.own_paid_until = target.paid_until or NEVER_PAID
+        target.own_paid_until = target.paid_until or NOTHING_PAID
     combined = merged_values(mergeable_values(target), mergeable_values(duplicate))
     for name, value in combined.items():
         setattr(target, name, value)

@@ -19,7 +19,7 @@ from infra.validation.fields import ChoiceField
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.register.addresses import NumberCause, record_change
+from services.membership.register.addresses import NumberCause, check_and_record_change
 from services.membership.roles.holders import has_roles
 
 
@@ -83,7 +83,7 @@ def record_number_change(
     """
     if (former := _number_of(vault, before)) != _number_of(vault, after):
         cause: NumberCause = "number_changed" if former else "number_added"
-        record_change(session, vault, member, before, cause)
+        check_and_record_change(session, vault, member, before, cause)
 
 
 def check_holder_keeps_number(

@@ -42,7 +42,7 @@ from services.membership.member_details.vocabulary import check_words
 from services.membership.register.addresses import (
     EmailCause,
     address_of,
-    record_change,
+    check_and_record_change,
     record_change_without_notice,
     record_unsharing,
 )
@@ -176,7 +176,7 @@ def _record_identity_changes(
     # A new number for single sign-on, or a new e-mail address, is mailed to the old address.
     record_number_change(session, vault, member, before, after)
     if address_of(before) != address_of(after):
-        record_change(session, vault, member, before, cause)
+        check_and_record_change(session, vault, member, before, cause)
         # If an officer shares the old e-mail address, this member may still read their mail.
         record_unsharing(session, vault, member, address_of(before))
 

@@ -197,7 +197,7 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     erase_journey(session, from_id)
 
 
-def return_journey(
+def move_journey_back(
     session: Session, member_id: UUID, into_id: UUID, own_ids: Collection[UUID]
 ) -> None:
     """Undo a merge's move of courses and attendance, from the survivor `into_id` to `member_id`.

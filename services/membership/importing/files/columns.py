@@ -135,7 +135,7 @@ def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
     if OTHER_PERSON.search(header):
         return None
     # "Still a member" holds membership statuses, which are all read as a `reason` for leaving.
-    if WORDS["still_member"].fullmatch(fold_words(header)) and "reason" in known.values():
+    if WORDS["still_member_header"].fullmatch(fold_words(header)) and "reason" in known.values():
         return Guess(Likeness.SIMILAR, 0, "reason")
     # A header such as "2026" holds that year's fees.
     if re.fullmatch(r"20\d\d", text) and "paid_until" in known.values():

@@ -108,7 +108,7 @@ class MemberRows:
             date_texts.update(row.cells[header] for header in date_headers)
             if self._text(row, "roles"):
                 rows_with_roles.append(row)
-        self._places.plan(rows_by_unit_cells)
+        self._places.resolve_all(rows_by_unit_cells)
         days = Days(sorted(end_of_period(text) or text for text in date_texts), self._answers)
         return days, rows_with_roles
 
@@ -133,7 +133,7 @@ class MemberRows:
                 content = self._rejected_content(row, rejection)
             values = content["values"]
             unit = values.get("unit", "")
-            new_units = {unit: self._places.new[unit]} if unit in self._places.new else {}
+            new_units = {unit: self._places.planned[unit]} if unit in self._places.planned else {}
             yield {
                 "number": row.number,
                 "content": content,

@@ -8,12 +8,11 @@ which names a unit inside that branch. For example:
     Malmöö   (empty)        Malmö, as the default answer to a question about the misspelling
     Malmö    Limhamn        that association in Malmö, which is created if it does not exist
 
-Nothing is written here. An association to create is only planned, which gives it a code in `new`.
+Nothing is written here. An unknown association is only planned, and the uploader is asked about it.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
-from contextlib import suppress
 from hashlib import sha256
 from itertools import count
 from typing import NamedTuple
@@ -51,9 +50,12 @@ FEW_ASSOCIATIONS = 20
 class Place(NamedTuple):
     """The unit that an imported row was resolved to.
 
-    `unit` is None if the row gives no usable unit.
-    `is_guess` means that a misspelt name was corrected, so the row's roles become doubtful.
-    `is_lost` means that a name could not be identified and was ignored, so its roles are dropped.
+    `unit` is None if the row gives no usable unit. `is_guess` means that a name was replaced with a
+    similar one, and `is_lost` that a name was ignored. An unknown association in Malmö that is not
+    created gives the unit Malmö, with `is_lost`.
+
+    A row may also say "chair", meaning the chair of its unit. `role_cells.py` doubts such a role if
+    the unit is a guess, and drops it if a name was ignored.
     """
 
     unit: str | None
@@ -69,7 +71,8 @@ UNUSABLE_ASSOCIATION = Place(None, (Finding("unreadable", "association"),), is_l
 class Places:
     """Works out which unit each row of a file belongs to.
 
-    `top` is the unit that the file is imported into, or None for the whole party.
+    `top` is the unit that the file is imported into, or None for the whole party. First call
+    `resolve_all` with the whole file's cells, and then `of` for each row.
     """
 
     def __init__(
@@ -81,25 +84,26 @@ class Places:
         may_create: bool,
     ) -> None:
         self.names = UnitNames(units, HOME_KINDS)
-        self.new: dict[str, dict[str, str]] = {}
-        """The name and parent of each association that the import will create, by unit code."""
+        self.planned: dict[str, dict[str, str]] = {}
+        """The name and parent of each unknown association in the file, by its future unit code.
+
+        The import creates only those that become a row's place, and not those that are skipped.
+        """
         self._top = top
         self._answers = answers
         self._may_create = may_create
         self._default = top if top and self.names.kind_of(top) in HOME_KINDS else None
         """The place of a row that names no unit: `top`, if members can belong to it."""
-        self._planned_by_branch: dict[str, list[str]] = defaultdict(list)
+        self._planned_codes_by_branch: dict[str, list[str]] = defaultdict(list)
         self._places: dict[tuple[str, str], Place | Rejected] = {}
-        self._creation_choices = [CREATE, SKIP]
-        """The answers to whether the new associations should be created. The first is default."""
+        self._is_wrong_column = False
+        """Whether the column that is mapped to `association` seems to hold something else."""
 
-    def plan(self, row_counts: Counter[tuple[str, str]]) -> None:
+    def resolve_all(self, row_counts: Counter[tuple[str, str]]) -> None:
         """Find the place of each pair of unit and association cells that occurs in the file."""
         names = {association for _, association in row_counts}
         # If most rows have an association of their own, the column probably holds something else.
-        is_wrong_column = len(names) > max(FEW_ASSOCIATIONS, row_counts.total() / 2)
-        if is_wrong_column:
-            self._creation_choices = [SKIP, CREATE]
+        self._is_wrong_column = len(names) > max(FEW_ASSOCIATIONS, row_counts.total() / 2)
         for unit, association in _best_spellings_first(row_counts):
             try:
                 self._places[unit, association] = self._resolve(unit, association)
@@ -115,8 +119,8 @@ class Places:
 
     def branch_of(self, code: str | None) -> str | None:
         """Return the branch of an association or club. Any other code is returned as it is."""
-        if code in self.new:
-            return self.new[code]["parent"]
+        if code in self.planned:
+            return self.planned[code]["parent"]
         if code and self.names.kind_of(code) in LOCAL_KINDS:
             return self.names.parent_of(code)
         return code
@@ -126,10 +130,10 @@ class Places:
         association = _name_in(association)
         # A branch's own file may have "Limhamns S-förening" in its only column about units. If no
         # such unit exists, treat the cell as an association, so that it can be created.
-        is_local_file = self.branch_of(self._default) is not None
+        is_local_file = self._default is not None
         if is_local_file and not association and names_association(unit):
-            with suppress(ValueError):
-                return Place(self._find_home(unit, self._top, "unit"))
+            if code := self._find_home(unit, self._top, "unit"):
+                return Place(code)
             association = unit
             unit = ""
         unit_place = self._find_or_ask(unit, self._top, "unit") if unit else Place(self._default)
@@ -140,6 +144,7 @@ class Places:
             # Without a branch to create it in, the association must exist already.
             return self._find_or_ask(association, self._top, "association")
         local_place = self._find_or_plan_association(association, branch)
+        # If the association cannot be used, the row stays in the unit of its first cell.
         return Place(
             unit=local_place.unit or unit_place.unit,
             findings=unit_place.findings + local_place.findings,
@@ -147,20 +152,31 @@ class Places:
             is_lost=local_place.is_lost,
         )
 
-    def _find_home(self, text: str, top: str | None, field: str) -> str:
-        """Return the code of the named unit, if members can belong to it. Else raise ValueError."""
+    def _find_home(self, text: str, top: str | None, field: str) -> str | None:
+        """Return the code of the named unit, or None unless it exists and can have members.
+
+        Raises Rejected if the unit lies outside `top`.
+        """
         try:
             code = self.names.code_of(text, top)
         except OtherUnit as error:
             raise Rejected("other_unit", field, str(error)) from error
-        if self.names.kind_of(code) not in HOME_KINDS:
-            raise ValueError("no home for members")
-        return code
+        except ValueError:
+            return None
+        return code if self.names.kind_of(code) in HOME_KINDS else None
+
+    def _find_in_branch(self, text: str, branch: str) -> str | None:
+        """Return the code of the branch's unit with this name, or None."""
+        try:
+            return self.names.code_of(text, branch)
+        except ValueError:
+            # This includes OtherUnit: another branch's "Centrum" does not stop this one having one.
+            return None
 
     def _find_or_ask(self, text: str, top: str | None, field: str) -> Place:
         """Find an existing unit below `top`, or ask the uploader to choose among similar ones."""
-        with suppress(ValueError):
-            return Place(self._find_home(text, top, field))
+        if code := self._find_home(text, top, field):
+            return Place(code)
         likely, others = self.names.similar(text, top)
         # The first choice is the default, so a name is skipped unless one unit is likely.
         choices = [likely, *others, SKIP] if likely else [SKIP, *others]
@@ -174,22 +190,24 @@ class Places:
         """Find the branch's association or club with this name, or plan a new association."""
         if ERROR_VALUE.fullmatch(text):
             return UNUSABLE_ASSOCIATION
-        with suppress(ValueError):
-            return Place(self.names.code_of(text, branch))
-        planned = {code: self.new[code]["name"] for code in self._planned_by_branch[branch]}
+        if existing := self._find_in_branch(text, branch):
+            return Place(existing)
+        planned = {
+            code: self.planned[code]["name"] for code in self._planned_codes_by_branch[branch]
+        }
         for code, name in planned.items():
             if is_same_unit_name(text, name):
-                return self._ask_to_create(code)
+                return self._place_if_approved(code)
 
         names = self.names.local_names(branch) | planned
         # For "Limhamn", "Limhamm" is alike, and "Limhamn Norra" is related.
         alike = [code for code, name in names.items() if may_mean(text, name)]
         related = [code for code, name in names.items() if is_part(text, name)]
         if alike or (related and self._may_create):
-            return self._ask_which_association(text, branch, alike, related)
-        return self._propose_association(text, branch)
+            return self._choose_among_similar(text, branch, alike, related)
+        return self._plan_association(text, branch)
 
-    def _ask_which_association(
+    def _choose_among_similar(
         self, text: str, branch: str, alike: list[str], related: list[str]
     ) -> Place:
         """Let the uploader choose between the associations with similar names and a new one."""
@@ -202,30 +220,32 @@ class Places:
         question = Finding(cause, "association", subject=subject, choices=choices)
         question = ask(self._answers, question)
         if question.answer == CREATE:
-            place = self._propose_association(text, branch)
-        elif question.answer in self.new:
-            place = self._ask_to_create(question.answer)._replace(is_guess=True)
+            place = self._plan_association(text, branch)
+        elif question.answer in self.planned:
+            place = self._place_if_approved(question.answer)._replace(is_guess=True)
         else:
             return _chosen_place(question)
         return place._replace(findings=(question, *place.findings))
 
-    def _propose_association(self, name: str, branch: str) -> Place:
-        """Plan a new association in the branch, and ask whether to create it."""
-        planned = self._planned_by_branch[branch]
+    def _plan_association(self, name: str, branch: str) -> Place:
+        """Give a new association a code, and return it as the place if its creation is approved."""
+        planned = self._planned_codes_by_branch[branch]
         if "association" not in PROGRAMME.levels or len(planned) >= MAX_NEW_IN_BRANCH:
             return UNUSABLE_ASSOCIATION
         codes = (_derive_code(branch, name, attempt) for attempt in count())
         code = next(code for code in codes if not self.names.has(code))
-        self.new[code] = {"name": name, "parent": branch}
+        self.planned[code] = {"name": name, "parent": branch}
         planned.append(code)
-        return self._ask_to_create(code)
+        return self._place_if_approved(code)
 
-    def _ask_to_create(self, code: str) -> Place:
+    def _place_if_approved(self, code: str) -> Place:
         """Return a planned association as the place, if the uploader may and will create it."""
-        name = self.new[code]["name"]
+        name = self.planned[code]["name"]
         if not self._may_create:
             return Place(None, (Finding("no_association", "association", name),), is_lost=True)
-        question = Finding("new_associations", "association", name, choices=self._creation_choices)
+        # The first choice is the default.
+        choices = [SKIP, CREATE] if self._is_wrong_column else [CREATE, SKIP]
+        question = Finding("new_associations", "association", name, choices=choices)
         question = ask(self._answers, question)
         if question.answer == CREATE:
             return Place(code, (question,))

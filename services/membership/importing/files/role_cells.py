@@ -161,8 +161,8 @@ class RoleCells:
             with suppress(ValueError):
                 return {"unit": self._places.names.code_of(words, branch)}
             # The row's association may be one that this import will create.
-            if place.unit in self._places.new and is_same_unit_name(
-                words, self._places.new[place.unit]["name"]
+            if place.unit in self._places.planned and is_same_unit_name(
+                words, self._places.planned[place.unit]["name"]
             ):
                 return {"unit": place.unit}
         return None
@@ -180,7 +180,7 @@ def _split_cell(text: str) -> list[str]:
     return [
         part
         for part in parts
-        if not WORDS["nothing"].fullmatch(part) and not WORDS["member"].fullmatch(part)
+        if not WORDS["nothing"].fullmatch(part) and not WORDS["member_status"].fullmatch(part)
     ]
 
 

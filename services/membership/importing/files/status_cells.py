@@ -20,7 +20,7 @@ from services.membership.importing.files.meanings import (
     DEPARTURES,
     EFFECTS,
     MEANING_FIELDS,
-    NOTHING,
+    NO_EFFECT,
     Polarity,
     Reading,
 )
@@ -50,18 +50,18 @@ class StatusCells:
         is_consent_column = field == "refuses_mail" and polarity is Polarity.OPPOSITE
         if is_consent_column:
             self._consents[header] = reading
-            return NOTHING
-        if reading == meanings.HARMLESS:
+            return NO_EFFECT
+        if reading == meanings.AS_USUAL:
             # The status "unpaid" does not end the membership, but it does show a debt.
             if WORDS["unpaid"].fullmatch(text):
                 self.fee.add_debt()
-            return NOTHING
+            return NO_EFFECT
         if field == "reason" and "left_on" in self.values and reading.certainty == "doubtful":
             # The leaving date shows that the person has left, so only the reason is unknown.
             is_column_of_reasons = polarity is Polarity.SAME
-            if is_column_of_reasons and reading.meaning == NOTHING:
+            if is_column_of_reasons and reading.meaning == NO_EFFECT:
                 self.findings.append(Finding("unreadable", field, text))
-            return NOTHING
+            return NO_EFFECT
         return self._ask_and_store(field, header, reading)
 
     def store_consents(self) -> None:
@@ -70,7 +70,7 @@ class StatusCells:
         With "Newsletter: no" and "Announcements: yes", the no may concern only one kind of mail,
         and an opt-out is hard to undo.
         """
-        said_yes = meanings.HARMLESS
+        said_yes = meanings.AS_USUAL
         has_any_yes = said_yes in self._consents.values()
         for header, reading in self._consents.items():
             if reading != said_yes:
@@ -103,10 +103,10 @@ class StatusCells:
         meaning = reading.meaning
         is_doubtful = reading.certainty == "doubtful"
         if is_doubtful and not self._matters(reading):
-            return NOTHING
+            return NO_EFFECT
         if reading.certainty != "certain":
             # Offer every meaning once. The likeliest comes first, which makes it the default.
-            choices = [*dict.fromkeys((meaning, NOTHING, MEANING_FIELDS[field], *EFFECTS))]
+            choices = [*dict.fromkeys((meaning, NO_EFFECT, MEANING_FIELDS[field], *EFFECTS))]
             subject = f"{header}: {reading.value}"
             meaning = self.ask(Finding(cause, field, quote, subject, choices, is_open=is_doubtful))
         self._store_meaning(meaning)

@@ -13,11 +13,13 @@ from typing import Any
 
 from infra.core.errors import Invalid, invalid
 from infra.localisation import clock
-from infra.security import context
 from infra.validation.partial_dates import agree, first_day, includes, last_day
 from services.membership.importing.findings import Rejected
 from services.membership.importing.register_row import RegisterRow
-from services.membership.importing.rows.first_chair import is_first_chairs_row
+from services.membership.importing.rows.first_chair import (
+    is_first_chairs_row,
+    mark_first_chair_matched,
+)
 from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
@@ -50,7 +52,7 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
     The result includes "left_on" if the member has left the party but the row does not say so.
     """
     fields = []
-    for name, value in row.fields_as_stored(personal).items():
+    for name, value in row.normalised_member_fields(personal).items():
         stored = personal.get(name) if name in PERSONAL_FIELDS else stored_value(member, name)
         is_half_name = name == "name" and row.is_name_partial
         if not _adds_nothing(name, value, stored) and not is_half_name:
@@ -64,7 +66,7 @@ def stored_value(member: Member, name: str) -> Any:
     if name == "paid_until":
         # If Ada has paid for 2025 and her merged duplicate for 2026, a row in which she pays for
         # 2026 is still a change. She must keep that payment if the merge is undone.
-        return member.own_paid_until or member.paid_until
+        return member.paid_until_without_duplicates
     return member.joined if name == "joined_on" else getattr(member, name)
 
 
@@ -94,7 +96,9 @@ def is_rejoin(member: Member, row: RegisterRow) -> bool:
     """Return whether the row describes a new membership that began after the member left."""
     if member.left_on is None or row.joined_on is None:
         return False
-    return first_day(row.joined_on) >= member.left_on and not includes(row.joined_on, member.joined)
+    # If Ada joined and left on 1 March, a row in which she joins on 1 March is not a return.
+    is_same_start = includes(row.joined_on, member.joined)
+    return first_day(row.joined_on) >= member.left_on and not is_same_start
 
 
 def find_changes(run: Run, member: Member, row: RegisterRow) -> list[str]:
@@ -105,9 +109,9 @@ def find_changes(run: Run, member: Member, row: RegisterRow) -> list[str]:
     if not run.can_access(member.unit):
         text = "The member has moved to another unit. Remove the row."
         raise Rejected("other_unit", "unit", text)
-    personal = run.vault.decrypt(member.personal)
     if member.has_code_name:
-        return []
+        return []  # The member's identity is protected, so the row's details must not be stored.
+    personal = run.vault.decrypt(member.personal)
     fields = differences(member, personal, row)
     if not fields:
         return []
@@ -193,31 +197,41 @@ def apply_row(run: Run, member: Member, row: RegisterRow) -> None:
         _correct(run, member, row)
     if member.status == "member":
         _move_and_leave(run, member, row)
+    _update_details(run, member, row)
+
+
+def _update_details(run: Run, member: Member, row: RegisterRow) -> None:
+    """Store the row's details, such as the name. Raises Invalid if any other field still differs.
+
+    The earlier steps cannot make every change. For example, none gives a former member who was once
+    transferred another unit. So the row is compared with the member again here.
+    """
     fields = differences(member, run.vault.decrypt(member.personal), row)
     updatable = (*PERSONAL_FIELDS, *UPDATABLE_COLUMNS)
     details = {name: getattr(row, name) for name in fields if name in updatable}
-    if remaining := [name for name in fields if name not in details]:
+    if unchangeable := [name for name in fields if name not in updatable]:
         text = "An import cannot change this field of the member. Correct the row, or the member."
-        raise Invalid("Some fields cannot be changed.", {name: [text] for name in remaining})
+        raise Invalid("Some fields cannot be changed.", {name: [text] for name in unchangeable})
     if details:
         update_member(run.session, member, MemberPatch(**details), run.vault, "import")
 
 
 def _correct(run: Run, member: Member, row: RegisterRow) -> None:
     """Correct how the latest membership began and ended, where the row differs from the record."""
-    correctable = ["joined_on", "source"]
+    is_first_chair = is_first_chairs_row(run.vault, member, row)
+    if is_first_chair:
+        mark_first_chair_matched(member)
+    has_left = member.status == "left"
     has_moved = member.moved_on is not None or member.unit != member.joined_unit
-    if is_first_chairs_row(run.vault, member, row):
-        # The row replaces what `samtal setup` registered, so later rows are ordinary changes.
-        member.registered_by = context.current().caller
-        if not has_moved:
-            correctable.append("unit")
-    if member.status == "left":
+
+    correctable = ["joined_on", "source"]
+    if has_left:
         correctable += ["left_on", "reason"]
-        # A correction changes the member's original unit, so correct `unit` only if the member was
-        # never transferred.
-        if not has_moved:
-            correctable.append("unit")
+    # Another unit usually means a transfer, which `_move_and_leave` makes. But a former member
+    # cannot be transferred, and the first chair's row replaces the unit from `samtal setup`.
+    # A correction changes the unit that the member joined, so it is wrong for one who has moved.
+    if (has_left or is_first_chair) and not has_moved:
+        correctable.append("unit")
     corrections = {
         name: value
         for name, value in row.member_fields.items()

@@ -10,6 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import among_condition
+from infra.security import context
 from services.membership.importing.register_row import RegisterRow
 from services.membership.member_details.formats import typed_words
 from services.membership.member_details.identities import Indexes
@@ -34,6 +35,11 @@ SAME_SOUNDS = (
 def is_unmatched_first_chair(member: Member) -> bool:
     is_from_setup = member.registered_by == SETUP and member.identified_by is None
     return is_from_setup and member.status == "member"
+
+
+def mark_first_chair_matched(member: Member) -> None:
+    """Replace SETUP with the uploader, so that later rows treat the chair as any other member."""
+    member.registered_by = context.current().caller
 
 
 def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:

@@ -162,7 +162,7 @@ def note_merge(
         _store(session, into_id, {RETIRED_NUMBERS: duplicate_id})
 
 
-def void_noted_merge(session: Session, member_id: UUID, into_id: UUID) -> None:
+def void_retired_number(session: Session, member_id: UUID, into_id: UUID) -> None:
     duplicate_ids = [str(member_id), *_earlier_duplicate_ids(session, member_id)]
     of_target = delete(UnsentChange).filter_by(member_id=into_id, field=RETIRED_NUMBERS)
     session.execute(of_target.where(UnsentChange.former.in_(duplicate_ids)))

@@ -86,6 +86,6 @@ def test_ambiguous_name_is_resolved_when_branch_is_given() -> None:
 def test_code_of_a_closed_unit_does_not_reject_the_row_of_its_successor() -> None:
     places = Places(UNITS, "1281", {}, may_create=False)
 
-    places.plan(Counter([("1280-old", "")]))
+    places.resolve_all(Counter([("1280-old", "")]))
 
     assert [finding.cause for finding in places.of("1280-old", "").findings] == ["unknown_unit"]

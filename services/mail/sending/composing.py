@@ -90,7 +90,10 @@ def _is_utf8(content: bytes) -> bool:
 
 @dataclass(frozen=True)
 class Composer:
-    """Builds the e-mails of one message in one language. `files` come from `encode_files`."""
+    """Builds the e-mails of one message in one language. `files` come from `encode_files`.
+
+    A *summons* invites members to a meeting that takes decisions, and cannot be turned off.
+    """
 
     settings: Config
     kind: str
@@ -105,48 +108,75 @@ class Composer:
 
         Raises UnicodeError if the e-mail address cannot be encoded safely.
         """
-        kind = KINDS[self.kind]
-        sender = self.settings.mail.sender
-        address = _with_ascii_domain(address)
-        # The officer's own words have a plain and an HTML form, which replace a placeholder later.
-        words = format_text(content.values.get("text", ""))
-        variables = content.variables | {"text": OFFICER_TEXT_PLACEHOLDER if words.plain else ""}
-        subject, text = render(self.template, variables)
-        if kind.has_payment_link:
-            text = with_payment_link(text, content.values.get("payment_link", ""), self.language)
-        if OFFICER_TEXT_PLACEHOLDER in subject:
-            subject = subject.replace(OFFICER_TEXT_PLACEHOLDER, " ".join(words.plain.split()))
-        contact = _with_ascii_domain(content.values.get("contact_address", ""))
+        address = _check_and_encode_address(address)
+        officer_text = format_text(content.values.get("text", ""))
+        subject, body = self._render_template(content, officer_text)
+        contact = _check_and_encode_address(content.values.get("contact_address", ""))
         email = self._new_email(address, contact, subject)
-        site = self.settings.site
-        can_opt_out = bool(kind.choice) and not self.is_summons
-        if can_opt_out:
-            email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
-            email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
-        phrases = PHRASES[self.language]
-        if kind.has_membership_links:
-            text += f"\n\n{phrases.own_page}:\n{site}/start"
-            text += f"\n\n{phrases.unwanted_membership}:\n{site}{ADDRESSES['meet']}"
-        notice = (phrases.privacy_notice, f"{site}{ADDRESSES['privacy']}")
-        if kind.is_security:
-            _set_security_body(email, self.language, text, _footer("", [notice]))
+        self._add_unsubscribe_headers(email, token)
+        if KINDS[self.kind].is_security:
+            # No template of a security mail prints an officer's text, so `body` has no placeholder.
+            _set_security_body(email, self.language, body, _footer("", [self._privacy_link()]))
         else:
-            choices = f"{site}{ADDRESSES['unsubscribe']}#k={token}"
-            label = phrases.withdraw_consent if self.is_to_prospects else phrases.choose_mail
-            unit = content.values.get("unit")
-            origin = f"{phrases.sent_by} {unit}." if unit else ""
-            footer = _footer(origin, [(label, choices), notice])
-            _set_body(email, self.language, text, words, footer)
+            footer = self._footer_with_choices(token, content.values.get("unit"))
+            _set_body(email, self.language, body, officer_text, footer)
+        organiser = contact or self.settings.mail.sender.addr_spec
+        self._attach_calendars(email, content, organiser, address)
+        return Envelope(self._return_address(delivery_id), address, self._with_files(email))
+
+    def _render_template(self, content: Content, officer_text: Formatted) -> tuple[str, str]:
+        """Return the subject and the body, with any links that this kind of mail ends with.
+
+        Where the template has `{{ text }}`, the body gets a placeholder. `_set_body` replaces it
+        twice: with the officer's text as plain text, and as HTML.
+        """
+        kind = KINDS[self.kind]
+        placeholder = OFFICER_TEXT_PLACEHOLDER if officer_text.plain else ""
+        # `variables` has both the `values` that a template prints, and the flags that it tests.
+        subject, body = render(self.template, content.variables | {"text": placeholder})
+        if OFFICER_TEXT_PLACEHOLDER in subject:
+            one_line = " ".join(officer_text.plain.split())
+            subject = subject.replace(OFFICER_TEXT_PLACEHOLDER, one_line)
+        if kind.has_payment_link:
+            body = with_payment_link(body, content.values.get("payment_link", ""), self.language)
+        if kind.has_membership_links:
+            site = self.settings.site
+            phrases = PHRASES[self.language]
+            body += f"\n\n{phrases.own_page}:\n{site}/start"
+            # The phrase says "If you did not ask to become a member, contact us".
+            contact_page = f"{site}{ADDRESSES['meet']}"
+            body += f"\n\n{phrases.unwanted_membership}:\n{contact_page}"
+        return subject, body
+
+    def _add_unsubscribe_headers(self, email: EmailMessage, token: str) -> None:
+        """Let mail programs turn this kind of mail off with one click, if it can be turned off."""
+        if KINDS[self.kind].choice and not self.is_summons:
+            url = f"{self.settings.site}/mail/unsubscribe?token={token}"
+            email.set_raw("List-Unsubscribe", f"<{url}>")
+            email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
+
+    def _footer_with_choices(self, token: str, unit_name: str | None) -> Formatted:
+        """Build a footer that links to all the recipient's choices of mail, even in a summons."""
+        phrases = PHRASES[self.language]
+        choices_url = f"{self.settings.site}{ADDRESSES['unsubscribe']}#k={token}"
+        label = phrases.withdraw_consent if self.is_to_prospects else phrases.choose_mail
+        origin = f"{phrases.sent_by} {unit_name}." if unit_name else ""
+        return _footer(origin, [(label, choices_url), self._privacy_link()])
+
+    def _privacy_link(self) -> tuple[str, str]:
+        return PHRASES[self.language].privacy_notice, f"{self.settings.site}{ADDRESSES['privacy']}"
+
+    def _attach_calendars(
+        self, email: EmailMessage, content: Content, organiser: str, attendee: str
+    ) -> None:
         # A calendar message can have only one UID (RFC 5546), so each date gets its own file.
         for calendar in content.calendars:
-            organiser = contact or sender.addr_spec
-            method, entry = ical.render_for_mail(calendar, organiser, address)
+            method, entry = ical.render_for_mail(calendar, organiser, attendee)
             parameters = {"method": method, "charset": "utf-8"}
             name = CATALOGUES[self.language]["calendars"]["file"]
             if len(content.calendars) > 1:
                 name = f"{calendar.starts:%Y-%m-%d}-{name}"
             email.add_attachment(entry, "text", "calendar", filename=name, params=parameters)
-        return Envelope(self._return_address(delivery_id), address, self._with_files(email))
 
     def _with_files(self, email: EmailMessage) -> bytes:
         if not self.files:
@@ -194,7 +224,11 @@ def _encode_subject(subject: str) -> str:
     return Header(subject.replace("=?", "= ?"), header_name="Subject").encode()
 
 
-def _with_ascii_domain(address: str) -> str:
+def _check_and_encode_address(address: str) -> str:
+    """Return an e-mail address with its domain in ASCII, for a header. An empty one stays empty.
+
+    Raises UnicodeError if the address could inject another header, as with a line break.
+    """
     if not address.isprintable() or "=?" in address:
         raise UnicodeError("The address has a control character, or could encode one.")
     name, _, domain = address.rpartition("@")
@@ -218,12 +252,12 @@ def _footer(origin: str, links: list[tuple[str, str]]) -> Formatted:
 
 
 def _set_security_body(
-    email: EmailMessage, language: Language, text: str, footer: Formatted
+    email: EmailMessage, language: Language, body: str, footer: Formatted
 ) -> None:
     """Set the body of a mail such as a sign-in code, without caching HTML that holds a secret."""
-    paragraphs = "\n".join(f"<p>{_as_html(paragraph)}</p>" for paragraph in text.split("\n\n"))
+    paragraphs = "\n".join(f"<p>{_as_html(paragraph)}</p>" for paragraph in body.split("\n\n"))
     html = HTML.format(language=language, text=paragraphs, footer=footer.html)
-    _set_alternatives(email, plain=f"{text}\n\n-- \n{footer.plain}\n", html=html)
+    _set_alternatives(email, plain=f"{body}\n\n-- \n{footer.plain}\n", html=html)
 
 
 def _as_paragraphs(text: str) -> str:
@@ -233,12 +267,13 @@ def _as_paragraphs(text: str) -> str:
 
 
 def _set_body(
-    email: EmailMessage, language: Language, text: str, words: Formatted, footer: Formatted
+    email: EmailMessage, language: Language, body: str, officer_text: Formatted, footer: Formatted
 ) -> None:
-    plain = text.replace(OFFICER_TEXT_PLACEHOLDER, words.plain)
-    # The officer's words are HTML already, so only the template's text around them is converted.
-    around_words = [_as_paragraphs(part) for part in text.split(OFFICER_TEXT_PLACEHOLDER)]
-    html = HTML.format(language=language, text=words.html.join(around_words), footer=footer.html)
+    plain = body.replace(OFFICER_TEXT_PLACEHOLDER, officer_text.plain)
+    # The officer's text is HTML already, so only the template's parts around it are converted.
+    template_parts = [_as_paragraphs(part) for part in body.split(OFFICER_TEXT_PLACEHOLDER)]
+    html_body = officer_text.html.join(template_parts)
+    html = HTML.format(language=language, text=html_body, footer=footer.html)
     _set_alternatives(email, plain=f"{plain}\n\n-- \n{footer.plain}\n", html=html)
 
 

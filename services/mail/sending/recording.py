@@ -1,4 +1,13 @@
-"""The stage "record": stores the attempts' results, and returns what a batch did not use."""
+"""The stage "record": stores the attempts' results, and returns what a batch did not use.
+
+    `attempt.result`   what happened                        what becomes of the delivery
+    Outcome            it was dropped, or got a reply       it gets the outcome's state and reason
+    Refusal            the SMTP relay refused it            `relay.py` defers it or fails it
+    Skipped            an earlier stage held it back        it is retried when its lease expires
+    None               the batch ended before it was tried  `close_batch` requeues it at once
+
+Whatever is stored is also noted in `attempt.recorded`, from which `close_batch` writes the log.
+"""
 
 from collections import Counter, defaultdict
 
@@ -36,7 +45,7 @@ def record_reply(settings: Config, database: Database, batch: Batch, attempt: At
     """Store the mail server's reply to one e-mail, and what the reply says about the relay."""
     result = attempt.result
     if result is None or isinstance(result, Skipped):
-        return  # The e-mail was held back, so there is no reply.
+        return  # The e-mail was untried or held back, so there is no reply.
     if isinstance(result, Outcome) and result.state == "sent":
         _record_sent(settings, database, attempt, result)
         _record_relay_accepts(database, batch, attempt)
@@ -46,16 +55,21 @@ def record_reply(settings: Config, database: Database, batch: Batch, attempt: At
 
 def _record_sent(settings: Config, database: Database, attempt: Attempt, outcome: Outcome) -> None:
     attempt.recorded = outcome
-    offered_id = attempt.mail.content.offered_id if attempt.mail else None
+    course_session_id = attempt.mail.content.offered_id if attempt.mail else None
     with database.transaction() as session:
         is_marked = deliveries.mark_sent(session, attempt.delivery.id, outcome.reason)
-        if is_marked and offered_id and has_reached_recipient(outcome, settings):
+        if is_marked and course_session_id and has_reached_recipient(outcome, settings):
+            # The e-mail invited to a course session, so it counts as an offer of training.
             delivery = session.get_one(Delivery, attempt.delivery.id)
-            deliveries.record_offer(session, delivery, offered_id)
+            deliveries.record_offer(session, delivery, course_session_id)
 
 
 def _record_relay_accepts(database: Database, batch: Batch, attempt: Attempt) -> None:
-    # If a sign-in code could end a pause, the pause would reveal who is a member.
+    """End the relay's run of refusals, and with it any pause, because it has accepted an e-mail.
+
+    A sign-in code ends nothing, because only members are sent one. A stranger could otherwise
+    request a code for somebody's e-mail address, and learn from the pause's end that it was sent.
+    """
     if batch.relay is RelayState.REFUSING and attempt.delivery.priority != CODE:
         with database.transaction() as session:
             relay.record_acceptance(session, attempt.message.id)
@@ -65,6 +79,7 @@ def _record_relay_accepts(database: Database, batch: Batch, attempt: Attempt) ->
 def _record_failure(
     database: Database, batch: Batch, attempt: Attempt, failure: Outcome | Refusal
 ) -> None:
+    # `has_begun` means that the state "sending" was committed before the failure.
     expected_states = deliveries.BEGUN if attempt.has_begun else ("waiting",)
     with database.transaction() as session:
         relay_row = relay.lock_relay(session)
@@ -72,7 +87,10 @@ def _record_failure(
         if delivery.state not in expected_states:
             # A bounce or an erasure has settled the delivery meanwhile.
             return
-        delivery.address_id = attempt.address_id if delivery.addressee_id else None
+        # `address_id` says which e-mail address a bounce counts against. An erasure clears it
+        # together with the person's id, and it must not be stored again after that.
+        is_recipient_erased = delivery.addressee_id is None
+        delivery.address_id = None if is_recipient_erased else attempt.address_id
         if isinstance(failure, Refusal):
             is_paused = relay.record_refusal(session, relay_row, delivery, failure)
             batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING

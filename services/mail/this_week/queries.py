@@ -38,9 +38,9 @@ from services.mail.this_week.rules import (
     UndoneResponse,
     WeekResponse,
     by_urgency,
-    chore,
-    join_calls,
+    combine_phone_calls,
     may_do,
+    suggest_chore,
     things_to_do,
 )
 from services.mail.this_week.year_turn import apply_skips, list_steps
@@ -71,23 +71,25 @@ def read_week(database: Database, lookups: Lookups, tree: Tree, unit: str) -> We
     request = WeekRequest(unit=unit, skip_branch_work=is_above_branches)
     responses = _fetch_all(lookups, request, list(WEEK_CALLS))
     facts = _facts(tree, unit, responses)
-    lapses = chore(facts, "end_lapses")
-    if lapses:
-        # A district or the party only ends lapses in the branches that have no officer for that.
-        is_too_early = _is_too_early_to_end(database, lookups, lapses.branches or [unit])
+    line_about_lapses = suggest_chore(facts, "end_lapses")  # None if no membership has lapsed.
+    if line_about_lapses:
+        # A branch ends its own lapsed memberships, and its line names no `branches`. A district or
+        # the party ends only those of the named branches, which have no officer for that.
+        units_with_lapses = line_about_lapses.branches or [unit]
+        is_too_early = _is_too_early_to_end(database, lookups, units_with_lapses)
         facts = replace(facts, is_too_early_to_end=is_too_early)
     return WeekResponse(
-        things=join_calls(things_to_do(facts)),
+        things=combine_phone_calls(things_to_do(facts)),
         year_turn=_yearly_steps(facts, responses),
-        not_started=facts.not_started,
+        not_started=facts.has_no_members,
         missing=responses.missing,
     )
 
 
 def _is_too_early_to_end(database: Database, lookups: Lookups, units: list[str]) -> bool:
-    """Whether any lapsed member has not yet had 30 days to pay after the last reminder.
+    """Whether any lapsed member is *unwarned*: has not had 30 days to pay after a last reminder.
 
-    Ending lapsed memberships is suggested only when that time has passed for all of them.
+    Ending lapsed memberships is suggested only when all those members have been warned.
     """
     for page in debtor_pages(lookups, units):
         with database.read_only() as session:
@@ -97,7 +99,7 @@ def _is_too_early_to_end(database: Database, lookups: Lookups, units: list[str])
 
 
 def _yearly_steps(facts: Facts, responses: Responses) -> list[Thing]:
-    if responses.missing or facts.not_started:
+    if responses.missing or facts.has_no_members:
         return []
     people = not_none(responses.membership)
     return list_steps(facts, people, not_none(responses.campaign), not_none(responses.metrics))
@@ -109,8 +111,10 @@ def list_for_reader(
     """Return one officer's list, with only the things and steps that pass `is_listed`.
 
     The yearly checklist takes only one line among the things: the officer's first open step.
+    `skipped` has the kinds of the steps that the unit's chair has skipped.
+
     A thing such as `end_lapses` can also be a step. Until that step is done, the thing gets no
-    line of its own. `skipped` has the kinds of the steps that the unit's chair has skipped.
+    line of its own. Skipping the step therefore takes the thing off the list altogether.
     """
     steps = [apply_skips(step, skipped) for step in week.year_turn if is_listed(step)]
     unfinished = {step.kind for step in steps if step.state != "done"}
@@ -132,17 +136,18 @@ def is_mailed(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
-    """Return the overdue items on the weekly to-do lists of a unit and of its child units.
+    """Return the things that a unit and its child units have left undone, which means overdue.
 
     The training and metrics services are not called, because their data (course sessions and
-    goals) never makes an item overdue.
+    goals) never makes a thing overdue.
     """
     request = WeekRequest(unit=unit, children=True)
     responses = _fetch_all(lookups, request, ["membership", "campaign"])
     items = []
     for code in request.units(tree):
         things = things_to_do(_facts(tree, code, responses))
-        items.append(UndoneOfUnit(unit=code, things=[thing for thing in things if thing.is_undone]))
+        overdue = [thing for thing in things if thing.is_undone]
+        items.append(UndoneOfUnit(unit=code, things=overdue))
     return UndoneResponse(items=items, missing=responses.missing)
 
 
@@ -160,35 +165,36 @@ def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) ->
 def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
     """Collect what the services that answered say about one unit."""
     is_above_branches = tree.check_known(unit).kind in ABOVE_BRANCHES
-    facts = Facts(today=clock.today())
-    if responses.membership:
-        facts = replace(
-            facts,
-            people=_people_of(unit, responses.membership),
-            passed_up=responses.membership.passed_up,
-            waiting=responses.membership.waiting,
-        )
-    if responses.campaign:
-        campaign = responses.campaign
-        facts = replace(
-            facts,
-            unanswered=campaign.unanswered.get(unit),
-            proposals=campaign.proposals.get(unit),
-            unreported=campaign.unreported,
-            waiting={**facts.waiting, **campaign.waiting},
-        )
-        if is_above_branches:
-            facts = replace(facts, branches=_calendars(tree, _open_branches(tree, unit), campaign))
-        else:
-            [calendar] = _calendars(tree, [unit], campaign)
-            facts = replace(facts, calendar=calendar)
-    if responses.training:
-        nearest = None if is_above_branches else responses.training
-        facts = replace(facts, nearest=nearest, unreported_sessions=responses.training.unreported)
-    if responses.metrics:
-        goals = responses.metrics
-        facts = replace(facts, goals=goals.items, targets_year=goals.targets_year)
-    return facts
+    membership = responses.membership or PeopleOfUnits(items=[])
+    campaign = responses.campaign or Calendars(items=[])
+    training = responses.training
+    metrics = responses.metrics
+
+    # If campaign did not answer, make no calendars. An empty one would say that nothing is planned.
+    own_calendar = None
+    branch_calendars = []
+    if responses.campaign and is_above_branches:
+        branch_calendars = _calendars(tree, _open_branches(tree, unit), campaign)
+    elif responses.campaign:
+        [own_calendar] = _calendars(tree, [unit], campaign)
+
+    return Facts(
+        today=clock.today(),
+        people=_people_of(unit, membership),
+        calendar=own_calendar,
+        branches=branch_calendars,
+        unanswered_consultations=campaign.unanswered.get(unit),
+        proposals=campaign.proposals.get(unit),
+        # The rest is about the unit that the request named, even if `unit` is one of its children.
+        # Only `read_undone` asks about children, and none of these facts makes a thing overdue.
+        branches_without_officer=membership.passed_up,
+        waiting_counts={**membership.waiting, **campaign.waiting},
+        unreported_activities=campaign.unreported,
+        nearby_training=None if is_above_branches else training,
+        unreported_sessions=training.unreported if training else None,
+        goals=metrics.items if metrics else (),
+        targets_year=metrics.targets_year if metrics else None,
+    )
 
 
 def _people_of(unit: str, response: PeopleOfUnits) -> PeopleFacts | None:

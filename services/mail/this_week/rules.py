@@ -89,7 +89,7 @@ class Thing:
 
     kind: Kind
     count: int = 0
-    others: int = 0  # Set by `join_calls`, which has an example.
+    others: int = 0  # Set by `combine_phone_calls`, which has an example.
     day: date | None = None
     year: int | None = None
     role: str | None = None  # The vacant role of `fill_role`.
@@ -199,31 +199,31 @@ class Facts:
     today: date
     people: PeopleFacts | None = None
     """The unit's chores, vacant roles and expired terms of office."""
-    nearest: TrainingWeek | None = None
+    nearby_training: TrainingWeek | None = None
     """Only for a local unit. Its `seats` are in the closest course session with room, if any."""
     calendar: Calendar | None = None
     """Only for a local unit."""
     branches: Sequence[Calendar] = ()
     """Only for a district or the party: the calendars of its branches."""
-    unanswered: Group | None = None
+    unanswered_consultations: Group | None = None
     """The consultations that the board must answer, with the first deadline."""
     proposals: Group | None = None
     """The proposals that await an outcome, with the Monday of the oldest one's week."""
     goals: Sequence[GoalPace] = ()
     targets_year: int | None = None
     """The year for which it is time to set targets."""
-    unreported: Group | None = None
+    unreported_activities: Group | None = None
     """The activities that have ended without a report."""
     unreported_sessions: UnreportedSessions | None = None
-    waiting: Mapping[str, int] = field(default_factory=dict)
+    waiting_counts: Mapping[str, int] = field(default_factory=dict)
     """The things that have only a count, and so are never overdue: {"merge_duplicates": 3}."""
-    passed_up: Mapping[str, list[str]] = field(default_factory=dict)
+    branches_without_officer: Mapping[str, list[str]] = field(default_factory=dict)
     """By kind of chore, the branches that have no officer for it, so that this unit must do it."""
     is_too_early_to_end: bool = False
     """Whether some lapsed member has not yet had 30 days to pay after the last reminder."""
 
     @property
-    def not_started(self) -> bool:
+    def has_no_members(self) -> bool:
         """Whether the unit has no members."""
         return self.people is not None and self.people.unit in self.people.without_members
 
@@ -236,7 +236,7 @@ def check_expelled(facts: Facts) -> Thing | None:
 
 def report_activities(facts: Facts) -> Thing | None:
     """Suggest reporting the activities that have ended."""
-    ended = facts.unreported
+    ended = facts.unreported_activities
     if not ended:
         return None
     return Thing(kind="report_activities", count=ended.count, day=ended.first_on)
@@ -255,7 +255,7 @@ def set_targets(facts: Facts) -> Thing | None:
     return Thing(kind="set_targets", year=facts.targets_year) if facts.targets_year else None
 
 
-def chore(facts: Facts, kind: Kind) -> Thing | None:
+def suggest_chore(facts: Facts, kind: Kind) -> Thing | None:
     """Suggest one kind of chore, if anybody is waiting. It is overdue after a week."""
     waiting = facts.people.chores.get(kind) if facts.people else None
     if not waiting:
@@ -264,14 +264,14 @@ def chore(facts: Facts, kind: Kind) -> Thing | None:
         kind=kind,
         count=waiting.count,
         day=waiting.first_on,
-        branches=facts.passed_up.get(kind, []),
+        branches=facts.branches_without_officer.get(kind, []),
         is_undone=waiting.first_on + WEEK < facts.today,
     )
 
 
 def end_lapses(facts: Facts) -> Thing | None:
     """Suggest ending the lapsed memberships, once all of those members have had time to pay."""
-    return None if facts.is_too_early_to_end else chore(facts, "end_lapses")
+    return None if facts.is_too_early_to_end else suggest_chore(facts, "end_lapses")
 
 
 def offer_course(facts: Facts) -> Thing | None:
@@ -282,16 +282,16 @@ def offer_course(facts: Facts) -> Thing | None:
     - `offer_course`: the deadline is within 60 days, but nothing is known of nearby sessions. That
       is so for a district or the party, and when the training service is down.
     """
-    owed = chore(facts, "offer_course")
+    owed = suggest_chore(facts, "offer_course")
     if not owed or not owed.day:
         return None
     deadline = owed.day  # Other chores have the day on which the wait began.
     owed = replace(owed, is_undone=deadline < facts.today)
-    if facts.nearest and facts.nearest.seats:
-        return replace(owed, kind="invite_to_course", seats=facts.nearest.seats)
+    if facts.nearby_training and facts.nearby_training.seats:
+        return replace(owed, kind="invite_to_course", seats=facts.nearby_training.seats)
     if deadline > facts.today + COURSE_NOTICE:
         return None
-    return replace(owed, kind="plan_course") if facts.nearest else owed
+    return replace(owed, kind="plan_course") if facts.nearby_training else owed
 
 
 def fill_role(facts: Facts) -> Thing | None:
@@ -327,7 +327,7 @@ def confirm_boards_below(facts: Facts) -> Thing | None:
 
 def answer_consultation(facts: Facts) -> Thing | None:
     """Ask the board to answer the results of its consultations."""
-    owed = facts.unanswered
+    owed = facts.unanswered_consultations
     if not owed:
         return None
     is_late = owed.first_on < facts.today
@@ -396,12 +396,12 @@ def things_to_do(facts: Facts) -> list[Thing]:
     RULES do not apply to a unit without members, but it can still have chores, such as deciding
     on its first application.
     """
-    results = [] if facts.not_started else [rule(facts) for rule in RULES]
-    results += [chore(facts, kind) for kind in PLAIN_CHORES]
+    results = [] if facts.has_no_members else [rule(facts) for rule in RULES]
+    results += [suggest_chore(facts, kind) for kind in PLAIN_CHORES]
     results.append(end_lapses(facts))
     things = [thing for thing in results if thing]
-    waiting_kinds = [kind for kind in get_args(Kind) if facts.waiting.get(kind)]
-    things += [Thing(kind=kind, count=facts.waiting[kind]) for kind in waiting_kinds]
+    waiting_kinds = [kind for kind in get_args(Kind) if facts.waiting_counts.get(kind)]
+    things += [Thing(kind=kind, count=facts.waiting_counts[kind]) for kind in waiting_kinds]
     return by_urgency(_drop_repeated_remedy(things))
 
 
@@ -411,7 +411,7 @@ def _drop_repeated_remedy(things: Sequence[Thing]) -> list[Thing]:
     return [thing for thing in things if thing.remedy not in listed]
 
 
-def join_calls(things: Sequence[Thing]) -> list[Thing]:
+def combine_phone_calls(things: Sequence[Thing]) -> list[Thing]:
     """Combine all kinds of call into one line, because they all link to the same call list.
 
     `things` is sorted by urgency. For example, calls to 4 new members, 2 prospects and 1 other

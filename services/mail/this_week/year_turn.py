@@ -11,9 +11,9 @@ from services.mail.this_week.rules import (
     Kind,
     State,
     Thing,
-    chore,
     record_completions,
     report_activities,
+    suggest_chore,
 )
 
 RUNNING_TERM = timedelta(days=183)
@@ -40,7 +40,7 @@ def list_steps(
             steps.append(replace(ended, state="open"))
         elif goals.has_last_report:
             steps.append(Thing(kind=kind, state="done"))
-    if lapses := chore(facts, "end_lapses"):
+    if lapses := suggest_chore(facts, "end_lapses"):
         steps.append(replace(lapses, state="later" if facts.is_too_early_to_end else "open"))
     elif people.records_fees:
         steps.append(Thing(kind="end_lapses", state="done"))

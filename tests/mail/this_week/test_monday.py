@@ -227,7 +227,7 @@ def test_passed_deadline_is_not_worded_as_a_coming_one(language, words: str, sea
     for deadline in (date(2026, 1, 11), today):
         owed = weeks.Group(count=4, first_on=deadline)
         people = weeks.PeopleFacts(unit="1280", chores={"offer_course": owed}, vacancies=[])
-        facts = Facts(today=today, people=people, nearest=weeks.TrainingWeek(seats=seats))
+        facts = Facts(today=today, people=people, nearby_training=weeks.TrainingWeek(seats=seats))
         text = format_things(things_to_do(facts), PHRASES[language], "", "1280")
         assert (words in text) == (deadline < today)
 

@@ -14,7 +14,14 @@ from infra.contracts.weeks import (
     TrainingWeek,
 )
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
-from services.mail.this_week.rules import Facts, Kind, Thing, join_calls, may_do, things_to_do
+from services.mail.this_week.rules import (
+    Facts,
+    Kind,
+    Thing,
+    combine_phone_calls,
+    may_do,
+    things_to_do,
+)
 
 TODAY = date(2026, 9, 28)
 SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)
@@ -65,7 +72,10 @@ def test_call_is_undone_after_a_week(who: str, since: int, is_undone: bool) -> N
     ],
 )
 def test_course_follows_seats_and_deadline(due: int, nearest: object, expected: object) -> None:
-    assert kinds(people=people(chores={"offer_course": group(due)}), nearest=nearest) == expected
+    assert (
+        kinds(people=people(chores={"offer_course": group(due)}), nearby_training=nearest)
+        == expected
+    )
 
 
 def test_vacancy_needs_willing_members_and_waits_from_later_day() -> None:
@@ -160,8 +170,8 @@ def test_each_role_gets_the_counts_that_it_can_act_on(role: str, own: list[str])
     facts = Facts(
         today=TODAY,
         people=people(chores=chores),
-        unreported=group(-1),
-        waiting={"read_nominations": 2, "merge_duplicates": 1},
+        unreported_activities=group(-1),
+        waiting_counts={"read_nominations": 2, "merge_duplicates": 1},
     )
     assert [
         thing.kind for thing in things_to_do(facts) if may_do(thing, SCOPES_OF_ROLES[role])
@@ -185,7 +195,9 @@ def test_match_with_expelled_member_is_only_for_registrars(role: str, is_told: b
 @pytest.mark.parametrize(("days_left", "is_undone"), [(0, False), (-1, True)])
 def test_unanswered_result_is_undone_after_its_due_day(days_left: int, is_undone: bool) -> None:
     due_on = TODAY + timedelta(days=days_left)
-    things = things_to_do(Facts(today=TODAY, unanswered=Group(count=2, first_on=due_on)))
+    things = things_to_do(
+        Facts(today=TODAY, unanswered_consultations=Group(count=2, first_on=due_on))
+    )
     assert things == [Thing(kind="answer_consultation", count=2, day=due_on, is_undone=is_undone)]
 
 
@@ -204,8 +216,9 @@ def test_every_action_has_scopes_that_a_chair_holds() -> None:
 def test_most_urgent_calls_stand_for_the_whole_call_list() -> None:
     chores = dict.fromkeys(("call_members", "call_prospects", "reinstate_members"), group(0))
     passed_up = {"call_members": ["0580"], "call_prospects": ["0581"]}
-    facts = Facts(today=TODAY, people=people(chores=chores), passed_up=passed_up)
+    facts = Facts(today=TODAY, people=people(chores=chores), branches_without_officer=passed_up)
     lines = {
-        thing.kind: (thing.others, thing.branches) for thing in join_calls(things_to_do(facts))
+        thing.kind: (thing.others, thing.branches)
+        for thing in combine_phone_calls(things_to_do(facts))
     }
     assert lines == {"call_prospects": (3, ["0580", "0581"]), "reinstate_members": (0, [])}

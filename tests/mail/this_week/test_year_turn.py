@@ -37,7 +37,12 @@ def steps(
         unit="0581", vacancies=[], chores={"end_lapses": lapsed} if lapsed else {}
     )
     listed = list_steps(
-        Facts(today=today, people=facts, unreported=unreported, unreported_sessions=sessions),
+        Facts(
+            today=today,
+            people=facts,
+            unreported_activities=unreported,
+            unreported_sessions=sessions,
+        ),
         weeks.PeopleOfUnits(items=[facts], **people),
         weeks.Calendars(items=[], annual_meeting=meeting),
         weeks.GoalPaces(items=[], **goals or {}),

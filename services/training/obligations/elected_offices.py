@@ -1,7 +1,7 @@
 """The elected offices and elected roles, such as chair, that members hold."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -21,8 +21,9 @@ from services.training.known_members import lock_members, resolve_merged_ids
 class ElectedOffice(ElectedPeriod, Base):
     """The period during which a member holds an elected office.
 
-    `holder_id` is the member id given in the event. `member_id` is the same id, unless that member
-    was merged into another. In that case it is the surviving member's id.
+    `holder_id` is the member who took up the office, and is None until the start event arrives.
+    `member_id` is the same member, or the survivor if that member was merged into another. If the
+    merge is undone, `merge_reversal.py` uses `holder_id` to give the office back.
     """
 
     __tablename__ = "elected_office"
@@ -37,10 +38,10 @@ class ElectedOffice(ElectedPeriod, Base):
 class OfficeSummary:
     """A summary of all elected offices that one member holds or has held.
 
-    `since` is the start date of the member's first office. `current` is true if the member still
-    holds an office whose term has not expired. `unit` is the unit of the oldest such office, or
-    else of the most recent office. `due_on` is the deadline for offering leader education in the
-    latest unbroken time in office, or None if no office lasted a day.
+    `since` is the start date of the member's first office. `current` is true if some office is
+    open-ended (see `_is_open_ended`). `unit` is the unit of the oldest such office, or else of the
+    most recent office. `due_on` is the deadline for offering leader education in the latest
+    unbroken time in office, or None if no office lasted a day.
     """
 
     since: date
@@ -58,10 +59,7 @@ def store_offices(
     was merged into another, the surviving member gets the offices.
     """
     elected = [event for event in events if may_owe_training(event.data)]
-    members = {event.data.member_id for event in elected}
-    lock_members(session, members)
-    current_ids = resolve_merged_ids(session, members)
-    lock_members(session, set(current_ids.values()) - members)
+    current_ids = _lock_with_survivors(session, {event.data.member_id for event in elected})
     offices = rows_by_id(session, ElectedOffice, {event.data.role_id for event in elected})
     for event in elected:
         office_id = event.data.role_id
@@ -74,12 +72,25 @@ def store_offices(
                 revision=0,
             )
             session.add(offices[office_id])
-        has_set_start = offices[office_id].apply(event)
-        if has_set_start:
-            offices[office_id].holder_id = member_id
-            offices[office_id].member_id = current_ids[member_id]
+        office = offices[office_id]
+        # `apply` stores the event's dates, and returns True for a start event that is not outdated.
+        # Only that event names the original holder, since a later one may name a merge's survivor.
+        is_valid_start = office.apply(event)
+        if is_valid_start:
+            office.holder_id = member_id
+            office.member_id = current_ids[member_id]
     session.flush()
     return {current_ids[event.data.member_id]: event for event in elected}
+
+
+def _lock_with_survivors(session: Session, members: set[UUID]) -> Mapping[UUID, UUID]:
+    """Lock the members and any whom they were merged into. Return each member's id after merges."""
+    # Lock before reading the merges, so that no merge of these members can commit in between.
+    lock_members(session, members)
+    current_ids = resolve_merged_ids(session, members)
+    survivors = set(current_ids.values()) - members
+    lock_members(session, survivors)
+    return current_ids
 
 
 def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, OfficeSummary]:
@@ -99,11 +110,15 @@ def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, O
 
 def _summarise(offices: Sequence[ElectedOffice]) -> OfficeSummary:
     """Summarise one member's offices, which are in the order in which they started."""
-    # An office counts as still held only if it has no end at all, not even in the future.
-    still_held = [office for office in offices if office.is_held(date.max)]
+    open_ended = [office for office in offices if _is_open_ended(office)]
     return OfficeSummary(
         since=not_none(offices[0].started_on),
-        unit=still_held[0].unit if still_held else offices[-1].unit,
-        current=bool(still_held),
+        unit=open_ended[0].unit if open_ended else offices[-1].unit,
+        current=bool(open_ended),
         due_on=max(offer_deadlines(offices).values(), default=None),
     )
+
+
+def _is_open_ended(office: ElectedOffice) -> bool:
+    """Whether no end is recorded, not even a future one, and no term has expired unrenewed."""
+    return office.is_held(date.max)  # Every recorded change has taken effect by that day.

@@ -159,7 +159,7 @@ class Obligation(Base):
         """Update the obligation from the member's current state.
 
         Returns the class of the event to publish, or None if subscribers need none. The caller
-        raises `version` and publishes the event.
+        saves RECOMPUTED_COLUMNS, raises `version` and publishes the event.
         """
         status_before = self.status
         progress_before = self._progress
@@ -297,6 +297,11 @@ class Obligation(Base):
             return NOT_ENDED
         return member.membership_end(self.opened_on, self.previous_left_on)
 
+
+RECOMPUTED_COLUMNS = (
+    "unit", "counted_in", "opened_on", "due_on", "offered_on", "completed_on", "status",
+)  # fmt: skip
+"""The columns that `Obligation.recompute` can change, and that its caller must save."""
 
 LOCK_ORDER = (Obligation.member_id, Obligation.id)
 """The order in which transactions lock several obligations, so that they cannot deadlock."""

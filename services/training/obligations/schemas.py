@@ -119,3 +119,9 @@ class JoinedSourceData(JoinedData):
     has_code_name: bool | None = None
     imported: bool | None = None
     imported_on: date | None = None
+
+    @property
+    def is_imported(self) -> bool:
+        # `imported` says that the membership came from a file, but is left out when a correction
+        # publishes the event again. `imported_on` marks any membership that began elsewhere.
+        return bool(self.source == "import" or self.imported or self.imported_on)

@@ -3,6 +3,15 @@
 Obligations open in three ways: when a member joins (`open_obligations`), when a member is elected
 (`recompute_leader_education`), and when the operator makes the digital introduction due for
 existing members (`open_introductions`). After any other change, `recompute_members` updates them.
+
+An obligation has two counters. `version` rises with each event that is published about it, whereas
+`revision` is the member's, and rises when a registrar corrects their memberships.
+
+It also has three units: `opened_in` is where the member joined, `unit` owes the offer now, and
+`counted_in` keeps it in the statistics of a unit that the member left after the deadline's year.
+
+A membership is identified by its member, `joined_on` and `previous_left_on`. The last is needed
+because a member can leave and rejoin on the day they joined.
 """
 
 from collections import defaultdict
@@ -45,7 +54,13 @@ from services.training.obligations.deadlines import (
 )
 from services.training.obligations.elected_offices import elected_offices
 from services.training.obligations.events import ObligationEvent, ObligationOpened
-from services.training.obligations.models import LOCK_ORDER, MemberStates, Obligation, member_states
+from services.training.obligations.models import (
+    LOCK_ORDER,
+    RECOMPUTED_COLUMNS,
+    MemberStates,
+    Obligation,
+    member_states,
+)
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
 
 
@@ -70,9 +85,9 @@ class _Opening(NamedTuple):
 def recompute_members(session: Session, causes: Causes) -> None:
     """Recompute the obligations to offer these members training, and publish what changed."""
     # Lock before reading the members' state, so that changes committed during the wait are seen.
-    owed = lock_obligations(session, causes)
-    obligations = [obligation for group in owed.values() for obligation in group]
-    recompute_obligations(session, obligations, member_states(session, owed), causes)
+    by_member = lock_obligations(session, causes.keys())
+    obligations = [obligation for group in by_member.values() for obligation in group]
+    recompute_obligations(session, obligations, member_states(session, by_member.keys()), causes)
 
 
 def recompute_obligations(
@@ -91,8 +106,7 @@ def recompute_obligations(
             events.append((obligation.event(event_cls), causes.get(obligation.member_id)))
         if event_cls is not None or session.is_modified(obligation):
             changed.append(obligation)
-    day_columns = ("opened_on", "due_on", "offered_on", "completed_on")
-    flush_all(session, Obligation, changed, "unit", "counted_in", *day_columns, "status", "version")
+    flush_all(session, Obligation, changed, *RECOMPUTED_COLUMNS, "version")
     outbox.append_all(session, events)
 
 
@@ -161,7 +175,7 @@ def _apply_corrections(session: Session, starts: Sequence[Event[JoinedSourceData
     kept revision 0.
     """
     causes = {start.data.member_id: start for start in starts}
-    obligations = lock_obligations(session, causes)
+    obligations = lock_obligations(session, causes.keys())
     for start in starts:
         joining = start.data
         for obligation in obligations[joining.member_id]:
@@ -187,7 +201,7 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[obj
     row locks on the members.
     """
     openings = []
-    offices = elected_offices(session, causes) if LEADERS in PROGRAMME.obligations else {}
+    offices = elected_offices(session, causes.keys()) if LEADERS in PROGRAMME.obligations else {}
     for member_id, office in offices.items():
         obligation = _new_obligation(
             member_id, LEADERS, unit=office.unit, opened_on=office.since, due_on=office.due_on
@@ -208,7 +222,7 @@ def update_leader_deadlines(session: Session) -> None:
     stored_deadlines = dict(session.execute(query).all())
     outdated = [
         member_id
-        for member_id, office in elected_offices(session, stored_deadlines).items()
+        for member_id, office in elected_offices(session, stored_deadlines.keys()).items()
         if office.due_on != stored_deadlines[member_id]
     ]
     if outdated:
@@ -226,7 +240,8 @@ def open_introductions(
     In the result, `selected` is the number of members processed. `changed` is the number of members
     who got an open obligation. Call again until `selected` is less than `limit`.
     """
-    if INTRODUCTION not in MONTHS:
+    has_deadline_in_programme = INTRODUCTION in MONTHS
+    if not has_deadline_in_programme:
         raise invalid("kind", f"Add {INTRODUCTION} to the programme.")
     today = clock.today()
     tree.check_active_on(request.unit, today)
@@ -273,13 +288,13 @@ def _memberships_without_introduction(
         ~void_condition(MembershipEnd),
     )
     erased_condition = exists().where(KnownMember.member_id == member_id, KnownMember.is_erased)
-    # A merge that was undone is stored as a merge of the member into their own id.
-    merged_condition = exists().where(
-        MergedMember.member_id == member_id, MergedMember.into_id.is_distinct_from(member_id)
-    )
+    # Undoing a merge keeps its row, but sets `into_id` to the member's own id. Ignore such rows.
+    still_merged_condition = MergedMember.into_id.is_distinct_from(member_id)
+    merged_condition = exists().where(MergedMember.member_id == member_id, still_merged_condition)
     has_obligation_condition = exists().where(
         Obligation.member_id == member_id,
         Obligation.kind == INTRODUCTION,
+        # These two days identify the membership. In a first one, `previous_left_on` is NULL.
         Obligation.opened_on == MembershipStart.joined_on,
         Obligation.previous_left_on.is_not_distinct_from(MembershipStart.previous_left_on),
     )
@@ -337,10 +352,9 @@ def _obligations_of_new_membership(start: Event[JoinedSourceData]) -> Iterator[O
     is_date_unknown = joining.joined_on == LONG_AGO
     if joining.has_code_name or is_date_unknown:
         return
-    is_imported = bool(joining.source == "import" or joining.imported or joining.imported_on)
     recorded_on = joining.imported_on or clock.day_of(datetime.fromisoformat(start.time))
     deadlines = deadlines_of_new_membership(
-        joining.joined_on, imported=is_imported, known_on=recorded_on
+        joining.joined_on, imported=joining.is_imported, known_on=recorded_on
     )
     for kind, due_on in deadlines.items():
         yield _new_obligation(
@@ -366,7 +380,6 @@ def _new_obligation(
 ) -> Obligation:
     return Obligation(
         # Derive the id from the membership, so that a redelivered event creates no duplicate.
-        # Include `previous_left_on`, because a member can leave and rejoin on the day they joined.
         id=uuid5(ID_NAMESPACE, f"{member_id}/{kind}/{opened_on}/{previous_left_on}"),
         member_id=member_id,
         unit=unit,

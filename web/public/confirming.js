@@ -1,14 +1,13 @@
 /**
- * Signing a petition and joining: the two forms that are confirmed with a mailed code, or with the link beside it.
- * A page has one of the two, and goes through these steps, each of which is a template:
+ * Signing a petition and joining: the two forms that a mailed code confirms. Each step is a template:
  *
  * 1. The form is sent with a random `token`, and the page shows "waiting", where the visitor enters the mailed `code`.
- *    The mail's link has the code and the `form_id`, and opens "linked" instead, possibly on another device.
+ *    The mail's link has the code and the `form_id`, and opens "linked" instead, on any device.
  * 2. The code is confirmed. A signer gets "signed". A joiner gets "joined", or "applied" if a registrar must approve.
  *
- * A browser that has just confirmed the same e-mail address sends the `proof` of that, and needs no code. A joiner then
- * gets "mailed", since only a mail tells the result: the page must not reveal who is a member already.
- * Somebody who is too young to join gets "young".
+ * A browser that has just confirmed the same e-mail address sends its `proof`, and needs no code. A joiner then gets
+ * "mailed", since the page must not reveal who is a member already.
+ * "Terms" in web/README.md explains the tokens and what is `stored`.
  */
 
 import * as stored from "../api/visitor.js";
@@ -40,7 +39,7 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
 
 /** @typedef {{token: string, email?: string, requestId?: string, isOverLimit?: boolean, at: number}} Pending */
 
-/** The form that waits for its code. A phone may drop the page while its owner reads mail. @type {stored.Memory<Pending>} */
+/** What was sent and awaits its code. A phone may drop the page while its owner reads mail. @type {stored.Memory<Pending>} */
 const pending = new stored.Memory("sessionStorage", `pending ${formName}`);
 
 const NO_ATTEMPT = { token: "", content: "" };
@@ -63,11 +62,11 @@ async function checkMail() {
   if (status) update({ isMailStopped: status.is_stopped });
 }
 
-/** @param {Pending} form */
-function waitForCode(form) {
+/** @param {Pending} sent */
+function waitForCode(sent) {
   lastAttempt = NO_ATTEMPT;
-  pending.write(form);
-  show("waiting", { email: form.email, isOverLimit: form.isOverLimit, isBadLink: false, isLinkUnread: false });
+  pending.write(sent);
+  show("waiting", { email: sent.email, isOverLimit: sent.isOverLimit, isBadLink: false, isLinkUnread: false });
   checkMail();
 }
 
@@ -86,9 +85,10 @@ function showInBranch(step, unit, values) {
 
 /** @type {(step: string, unit: string, values?: object) => void} */
 function thankJoiner(step, unit, values) {
+  // Forget the member's link or the conversation that brought the visitor.
   stored.via.write(null);
   stored.conversation.write(null);
-  // A receipt can withdraw a request to be contacted, which a member no longer needs.
+  // A member no longer needs the receipts of their requests to be contacted.
   if (step !== "applied") stored.receipts.write(null);
   showInBranch(step, unit, values);
 }
@@ -141,7 +141,7 @@ forms.join = async (form) => {
     union_consent: isTicked(form, "union_consent"),
     consent: true,
     source: stored.conversation.read() ? "conversation" : "digital",
-    // The receipt for an invited sign-up has no token.
+    // The latest token from a request to be contacted, if any.
     interest_token: stored.receipts.read()?.find(({ token }) => token)?.token ?? null,
   };
   const body = withToken(request);
@@ -160,11 +160,10 @@ forms.join = async (form) => {
 };
 
 /**
- * Confirms the form, and remembers the confirmed address for the next forms.
- * @param {{token: string, code: string, form_id?: string}} confirmation The token is new unless this tab sent the form.
- *   The server ties it to the new member, so that it can sign them in.
+ * Confirms the form, and remembers the e-mail address for the next forms.
+ * @param {{token: string, code: string, form_id?: string}} confirmation Its token then signs a new member in.
  * @param {string} email
- * @param {string} [requestId] The id of the form's own request, which is repeated for the log.
+ * @param {string} [requestId] The id of the form's own request, for the log.
  */
 async function confirm(confirmation, email, requestId = newId()) {
   const result = await (isPetition
@@ -175,6 +174,7 @@ async function confirm(confirmation, email, requestId = newId()) {
   const session = hasJoined && (await send("/access/sign-in/joining", { token: confirmation.token }).catch(() => null));
   if (session) stored.isSignedIn.write(true);
   pending.write(null);
+  // Remove the code from the URL.
   history.replaceState(null, "", location.origin + location.pathname + location.search);
   if (result.confirmed) {
     const { name, email } = result.confirmed;
@@ -190,8 +190,9 @@ async function confirm(confirmation, email, requestId = newId()) {
 const codeOf = (form) => textOf(form, "code").replace(/\D/g, "");
 
 forms.code = (form) => {
-  const { token = newId(), email = textOf(form, "email"), requestId } = pending.read() ?? {};
-  return confirm({ token, code: codeOf(form) }, email, requestId);
+  const sent = pending.read(); // Null if it has expired.
+  const email = sent?.email ?? textOf(form, "email"); // Typed after `haveCode`.
+  return confirm({ token: sent?.token ?? newId(), code: codeOf(form) }, email, sent?.requestId);
 };
 
 /** For a visitor who has sent the form elsewhere. The step then asks for the e-mail address too. */
@@ -199,7 +200,7 @@ actions.haveCode = () => waitForCode({ token: newId(), at: Date.now() });
 
 actions.startAgain = () => {
   pending.write(null);
-  show(null);
+  show(null); // The first step.
 };
 
 /** Shows what a mail's link is about to confirm, and waits for a tap. @type {(form_id: string, code: string) => Promise<void>} */
@@ -213,10 +214,10 @@ async function openLink(form_id, code) {
   } catch (error) {
     return update(hasCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
   }
-  // For joining, both ids are undefined.
-  if (preview.petition_id !== petitionId) return update({ isBadLink: true });
+  if (isPetition && preview.petition_id !== petitionId) return update({ isBadLink: true });
   const token = newId();
   const { email } = preview;
+  // The tap submits the form "link".
   forms.link = (form) => confirm({ token, code: codeOf(form), form_id }, email);
   show("linked", { ...preview, place: preview.unit_name });
   fieldOf(findForm("link"), "code")?.setAttribute("value", code.replace(/(\d{4})(?=\d)/g, "$1 "));
@@ -224,11 +225,11 @@ async function openLink(form_id, code) {
 
 /** Leaves the step that waits for a code, if the mail's link was tapped in another tab. */
 function followOtherTab() {
-  const form = pending.read();
+  const sent = pending.read();
   const latest = stored.confirmed.read();
-  if (!form || !latest) return;
-  const isSameForm = latest.form === formName && latest.email === form.email;
-  const isConfirmedSince = latest.at >= form.at;
+  if (!sent || !latest) return;
+  const isSameForm = latest.form === formName && latest.email === sent.email;
+  const isConfirmedSince = latest.at >= sent.at;
   if (!isSameForm || !isConfirmedSince) return;
   pending.write(null);
   if (isPetition) thankSigner();
@@ -239,10 +240,10 @@ function followOtherTab() {
 export async function resumeConfirming() {
   if (!firstForm) return;
   const code = linkValue("code");
-  const form = pending.read();
+  const sent = pending.read();
   setInterval(checkMail, MAIL_CHECK_MS);
   addEventListener("storage", followOtherTab);
   if (code !== null) return openLink(linkValue("form") ?? "", code);
-  if (form) waitForCode(form);
+  if (sent) waitForCode(sent);
   followOtherTab();
 }

@@ -21,7 +21,7 @@ const service = (name) => html`<a class="service ${name}" href="/${name}/docs" t
 /** @type {(lane: Lane, level: number) => unknown} */
 function counter(lane, level) {
   const board = state.boards[level];
-  const before = state.boardsBefore[level];
+  const before = state.baselineBoards[level];
   const value = counterOf(board, lane);
   const change = before?.year === board?.year ? Number(value) - Number(counterOf(before, lane)) : 0;
   return html`<li>

@@ -31,7 +31,7 @@ export const LANES = /** @type {const} */ ([
  * @property {string} [id] The request's id, which is missing if the event was caused elsewhere.
  * @property {{path: string, body: object}} [request]
  * @property {boolean} [isRepeated] Whether the service has recognised the request as a repetition.
- * @property {boolean} [isWaiting] Whether metrics has answered, and had not handled the event.
+ * @property {boolean} [isKnownUnhandled] Whether metrics has answered, and had not handled the event.
  * @property {Campaign["FeedEvent"]} [event]
  * @property {number} [sentAt]
  * @property {number} [publishedAt]
@@ -45,14 +45,16 @@ export const state = {
   expected: new Map(),
   /** The latest events, with the newest first. @type {Published[]} */
   latest: [],
-  /** The list as it was when the visitor paused it. @type {Published[] | null} */
-  paused: null,
+  /** The list as it was when the visitor paused it, or null while it is live. @type {Published[] | null} */
+  pausedList: null,
   /** @type {Trace | null} */
   selected: null,
   /** The goal boards of the branch, the district and the party. @type {Metrics["BoardResponse"][]} */
   boards: [],
   /** The goal boards before the latest click, or before the latest event from elsewhere. @type {Metrics["BoardResponse"][]} */
-  boardsBefore: [],
+  baselineBoards: [],
+  /** The goal boards when an event was last confirmed as counted. @type {Metrics["BoardResponse"][]} */
+  boardsAtLastCount: [],
   /** @type {Map<unknown, string>} */
   unitNames: new Map(),
   /** The services that did not answer when they were last asked. @type {Set<string>} */
@@ -61,5 +63,6 @@ export const state = {
   failures: [],
   /** The number of requests that are being sent, or are waiting for their turn. */
   queued: 0,
+  /** False once the server has turned out not to be a local demo, which alone hands out tokens. */
   isLocal: true,
 };

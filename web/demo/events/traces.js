@@ -31,8 +31,8 @@ function timeOrDay(time) {
 
 /** @param {Published} trace */
 function row(trace) {
-  const { event, lane, step, isWaiting } = trace;
-  const uncounted = isWaiting ? t("events.uncounted") : nothing;
+  const { event, lane, step, isKnownUnhandled } = trace;
+  const uncounted = isKnownUnhandled ? t("events.uncounted") : nothing;
   const select = () => {
     state.selected = trace;
     redraw();
@@ -45,13 +45,13 @@ function row(trace) {
 }
 
 function togglePause() {
-  state.paused = state.paused ? null : [...state.latest];
+  state.pausedList = state.pausedList ? null : [...state.latest];
   redraw();
 }
 
 export function latestEvents() {
-  const traces = state.paused ?? state.latest;
-  const actions = button(t(state.paused ? "events.resume" : "events.pause"), togglePause, { variant: "tertiary" });
+  const traces = state.pausedList ?? state.latest;
+  const actions = button(t(state.pausedList ? "events.resume" : "events.pause"), togglePause, { variant: "tertiary" });
   const list = html`<ul class="latest">${repeat(traces, ({ event }) => event.id, row)}</ul>`;
   return card({ title: t("events.latest"), actions }, traces.length ? list : empty(t("events.none")));
 }

@@ -3,6 +3,9 @@
  *
  * A lane is one of the three core events, with its service. A trace follows one event: it is "published" when the feed
  * shows it, and "counted" when metrics has handled it. The page shows the steps of one trace, `state.selected`.
+ * A trace is the page's "own" if a click here caused the event. It then exists, with the request's id, from the click on.
+ *
+ * The counters show `state.boards`, the latest goal boards, and how much they have risen since `state.baselineBoards`.
  */
 
 /** @import { Lane, Published } from "./state.js" */
@@ -31,6 +34,7 @@ export const wake = (name) => wakers.get(name)?.();
 
 /**
  * Calls `read` for as long as the page is open and visible. After `wake`, the pauses start short and double.
+ * All loops stop if `readAccess` finds that the server is not a local demo.
  * @param {string} name
  * @param {() => Promise<unknown>} read
  */
@@ -122,30 +126,37 @@ function trimList(lane, start) {
 
 /** @type {(lane: Lane, event: Campaign["FeedEvent"], isNew: boolean) => void} */
 function addEvent(lane, event, isNew) {
-  // If this page caused the event, it has had a trace since the click.
-  const own = state.expected.get(event.data[lane.idField]);
-  state.expected.delete(own?.id);
-  const step = /** @type {const} */ ("published");
-  const trace = Object.assign(own ?? { lane }, { step, event, publishedAt: performance.now() });
+  const ownTrace = takeOwnTrace(event.data[lane.idField]);
+  const published = { step: /** @type {const} */ ("published"), event, publishedAt: performance.now() };
+  // An own trace is updated in place, because `state.selected` may be the same object.
+  const trace = ownTrace ? Object.assign(ownTrace, published) : { lane, ...published };
   state.latest.unshift(trace);
   // The demo's own flood of events must neither take over the page, nor make it ask so often that the demo slows down.
-  if (!own && demo.progress < 1) return;
-  if (isNew && !own && !state.paused && !isAwaitingOwn()) {
+  if (!ownTrace && demo.progress < 1) return;
+  const isListPaused = state.pausedList !== null;
+  if (isNew && !ownTrace && !isListPaused && !isAwaitingOwn()) {
     state.selected = trace;
-    state.boardsBefore = confirmedBoards;
+    // `state.boards` may include this event already, and would then show no rise. So compare with older boards.
+    state.baselineBoards = state.boardsAtLastCount;
   }
   wake("lag");
 }
 
-/** Whether the visitor is watching a request of their own that is still on its way. Only such traces have an id. */
-const isAwaitingOwn = () => state.selected?.id && !["counted", "failed"].includes(state.selected.step);
+/** Returns the trace of this page's request with the id, if any, and stops expecting its event. @param {unknown} requestId */
+function takeOwnTrace(requestId) {
+  const trace = state.expected.get(requestId);
+  state.expected.delete(requestId);
+  return trace;
+}
+
+/** Whether the visitor is watching a request of their own that is still on its way. */
+function isAwaitingOwn() {
+  const trace = state.selected;
+  const isOwn = trace?.id !== undefined;
+  return isOwn && !["counted", "failed"].includes(trace.step);
+}
 
 let boardsAskedAt = 0;
-/**
- * The goal boards when an event was last confirmed as counted. Later boards may include an event that the feed has yet to show.
- * @type {Metrics["BoardResponse"][]}
- */
-let confirmedBoards = [];
 
 async function readBoards() {
   const askedAt = performance.now();
@@ -162,20 +173,21 @@ async function readBoards() {
 }
 
 function uncounted() {
-  const shown = [state.selected, ...state.latest, ...(state.paused ?? [])];
+  const shown = [state.selected, ...state.latest, ...(state.pausedList ?? [])];
   return /** @type {Published[]} */ (shown.filter((trace) => trace?.step === "published"));
 }
 
 /** Asks metrics which events it has handled. A moving counter proves nothing, since another event may have moved it. */
 async function confirmCounted() {
-  const waiting = uncounted();
+  const traces = uncounted();
   const askedAt = performance.now();
   const lag = await withToken((token) => get("/metrics/freshness", { token }));
-  const counted = waiting.filter((trace) => isHandled(trace, lag, askedAt));
-  for (const trace of waiting) trace.isWaiting = !counted.includes(trace);
+  const counted = traces.filter((trace) => isHandled(trace, lag, askedAt));
+  // The list calls an event uncounted only after metrics has said so, and not as soon as it is published.
+  for (const trace of traces) trace.isKnownUnhandled = !counted.includes(trace);
   if (!counted.length) return;
   await readBoards();
-  confirmedBoards = state.boards;
+  state.boardsAtLastCount = state.boards;
   for (const trace of counted) Object.assign(trace, { step: "counted", countedAt: performance.now() });
 }
 
@@ -187,7 +199,9 @@ async function confirmCounted() {
 function isHandled({ lane, event, publishedAt }, lag, askedAt) {
   const source = lag.sources.find((sourceLag) => sourceLag.source === lane.service);
   if (lag.dead_letters || !source?.position || source.position < event.position) return false;
-  const oldestUnhandledMs = (source.behind_seconds ?? Infinity) * 1000;
+  // `behind_seconds` is the age of the oldest unhandled event. It is 0 if there is none, and null if it is unknown.
+  if (typeof source.behind_seconds !== "number") return false;
+  const oldestUnhandledMs = source.behind_seconds * 1000;
   const eventAgeMs = askedAt - publishedAt;
   return oldestUnhandledMs <= eventAgeMs;
 }

@@ -1,7 +1,7 @@
 /** Ends a role, or sends its holder a new invitation. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Holder, Place } from "../../subjects/roles/holders.js" */
+/** @import { Holder, NamedUnit } from "../../subjects/roles/holders.js" */
 import { patch, post } from "../../api/client.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
@@ -45,7 +45,7 @@ export function inviteAgain(holder) {
 
 /**
  * @param {Holder} holder
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {boolean} isOwn
  */
 export function endRole(holder, unit, isOwn) {

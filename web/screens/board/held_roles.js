@@ -1,7 +1,7 @@
 /** Starts, ends and evaluates the roles that grant no permissions, such as a task, an elected office or being a mentor. */
 
 /** @import { Name } from "../../subjects/roles/cells.js" */
-/** @import { Place } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
 import { get, post, put } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { openForm } from "../../parts/form.js";
@@ -27,7 +27,7 @@ export const titleOf = ({ role, title }) => title ?? roleName(role);
 
 /**
  * @param {string} title
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {string} purpose
  */
 export const chooseMember = (title, unit, purpose) =>
@@ -61,7 +61,7 @@ export const give = (heldRole, name) =>
 /**
  * Finds a member, and gives them a role that several can have in a unit, but each only once.
  * @param {"mentor"} role
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {string} purpose
  */
 export async function addTo(role, unit, purpose) {

@@ -3,7 +3,7 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { listsScreen } from "./sections.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Place } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
 import { get, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { button, tag } from "../../parts/layout.js";
@@ -21,7 +21,7 @@ import { t } from "./texts/index.js";
 
 const purpose = PURPOSES.mentors;
 
-/** @type {(unit: Place) => Parameters<typeof listsScreen>[2]} */
+/** @type {(unit: NamedUnit) => Parameters<typeof listsScreen>[2]} */
 export function mentorLists(unit) {
   const actions = button(t("tasks.add.mentor"), () => addTo("mentor", unit, purpose), {
     variant: "primary",
@@ -43,7 +43,7 @@ const mentorButtons = (mentor) => [
   endMenu({ id: mentor.id, role: "mentor" }, mentor.name),
 ];
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 const mentorList = (unit) =>
   pagedList("mentors", (paging) => get("/membership/mentors", { query: { unit: unit.code, ...paging }, purpose }), [
     {
@@ -55,7 +55,7 @@ const mentorList = (unit) =>
     { cell: mentorButtons },
   ]);
 
-/** @type {(unit: Place) => Column<Mentorship>[]} */
+/** @type {(unit: NamedUnit) => Column<Mentorship>[]} */
 const menteeColumns = (unit) => [
   {
     label: t("mentors.mentee"),
@@ -72,7 +72,7 @@ const menteeColumns = (unit) => [
   },
 ];
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 const menteeList = (unit) =>
   pagedList(
     "mentorships",

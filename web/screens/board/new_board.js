@@ -2,11 +2,13 @@
  * `/roles/new-board`: one form for everybody whom the annual meeting elected. It has a row for each seat, in which the
  * officer says whether the holder was re-elected, who succeeds them, or that the seat is vacant. One request saves it all,
  * and the access service then mails invitations to the new officers.
+ *
+ * Each `Row` holds its decision and successor, because they change what is drawn. The dates are the form's own values.
  */
 
 /** @import { Content, Screen } from "../../types.js" */
 /** @import { Fields, Values } from "../../parts/fields.js" */
-/** @import { Holder, Place, Seat } from "../../subjects/roles/holders.js" */
+/** @import { Holder, NamedUnit, Seat } from "../../subjects/roles/holders.js" */
 import { post } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { isSelf } from "../../api/session.js";
@@ -35,7 +37,8 @@ await loadStyles(new URL("roles.css", import.meta.url));
  * @property {number} key Ends the names of the row's fields, as in `decision-3`.
  * @property {string} role
  * @property {string | null} title An elected office's title, such as "Auditor". The programme's roles have none.
- * @property {Membership["Mandate"]["sphere"]} sphere Where an elected office is: on the board, off it, or in public life.
+ * @property {Membership["Mandate"]["sphere"]} sphere Where an elected office is: "party" (on the board), "off_board"
+ *   (such as auditor) or "public" (such as councillor). The programme's roles have none.
  * @property {Holder | undefined} holder Who had the seat before the meeting.
  * @property {string} decision "same", "new" or "vacant".
  * @property {{id: string, name: string, address: ReturnType<typeof readAddress> | null}} [successor] `address` is the
@@ -46,8 +49,6 @@ await loadStyles(new URL("roles.css", import.meta.url));
 const RUNNING_TERM_DAYS = 183;
 /** If a role started more days ago than this, the access service sends no automatic invitation. */
 const INVITATION_DAYS = 30;
-/** The offices that a party meeting fills: on the board ("party"), or outside it, such as auditor. */
-const SPHERES = /** @type {const} */ (["party", "off_board"]);
 
 /** @param {Row} row */
 const titleOf = ({ role, title }) => title ?? roleTitle(role);
@@ -76,7 +77,8 @@ const sendsInvitations = (electedOn) => electedOn >= addDays(today(), -INVITATIO
  * @param {Seat} seat
  */
 function isUpForElection({ role, holder }) {
-  if (holder?.title) return holder.sphere !== "public";
+  const isElectedOffice = Boolean(holder?.title);
+  if (isElectedOffice) return holder?.sphere !== "public";
   return role === FIRST_LEADER || programme.roles[role]?.elected || Boolean(holder?.mandate_until);
 }
 
@@ -94,10 +96,18 @@ const rowOf = ({ role, holder }, key) => ({
 function suggestedEnd({ decision, holder }) {
   const present = decision === "same" ? holder?.mandate_until : null;
   if (present && present > addDays(today(), RUNNING_TERM_DAYS)) return present;
-  return new Date(Date.UTC(thisYear() + 1, Number(today().slice(5, 7)), 0)).toISOString().slice(0, 10);
+  const thisMonth = Number(today().slice(5, 7));
+  return lastDayOfMonth(thisYear() + 1, thisMonth);
 }
 
-/** @type {(fields: Fields, row: Row, unit: Place) => Content} */
+/** For example, 2028 and 2 give "2028-02-29". @type {(year: number, month: number) => string} */
+function lastDayOfMonth(year, month) {
+  // `Date.UTC` counts months from 0, so it takes `month` for the following month.
+  const firstOfNextMonth = new Date(Date.UTC(year, month, 1)).toISOString().slice(0, 10);
+  return addDays(firstOfNextMonth, -1);
+}
+
+/** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
 function successorField(fields, row, unit) {
   const label = t("board.successor", roleWords(row));
   const field = fields.declare(`member_id-${row.key}`, label, {});
@@ -118,7 +128,7 @@ function successorField(fields, row, unit) {
     ${field.error}${address ? part(address, addressFacts) : nothing}${lacksAddress(row) ? remedy : nothing}</div>`;
 }
 
-/** @type {(fields: Fields, row: Row, unit: Place) => Content} */
+/** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
 function seatView(fields, row, unit) {
   const { key, holder, decision } = row;
   const choices = [
@@ -141,40 +151,44 @@ function seatView(fields, row, unit) {
   </li>`;
 }
 
-/** Adds a row for a further holder of a role, or for a title such as auditor. @param {Row[]} rows */
+/** @typedef {Pick<Row, "role" | "sphere"> & {value: string, label: string}} SeatChoice An option in the menu of seats to add. */
+
+/** @type {(sphere: "party" | "off_board") => SeatChoice} */
+const officeChoice = (sphere) => ({ value: sphere, label: t(`board.title.${sphere}`), role: "elected_office", sphere });
+/** @type {(role: string) => SeatChoice} */
+const roleChoice = (role) => ({ value: `role:${role}`, label: roleTitle(role), role, sphere: null });
+
+/** Adds a row for a further holder of a role, or for an elected office such as auditor. @param {Row[]} rows */
 async function addSeat(rows) {
-  const rowCount = rows.length;
-  let choice = "party";
-  const choices = [
-    ...SPHERES.map((value) => ({ value, label: t(`board.title.${value}`) })),
-    ...ROLES.map((role) => ({ value: `role:${role}`, label: roleTitle(role) })),
-  ];
+  const officeOnBoard = officeChoice("party");
+  const choices = [officeOnBoard, officeChoice("off_board"), ...ROLES.map(roleChoice)];
+  let chosen = officeOnBoard;
+  let isAdded = false;
   const onChange = (/** @type {string} */ value) => {
-    choice = value;
+    chosen = choices.find((choice) => choice.value === value) ?? chosen;
     redraw();
   };
-  const chosenSphere = () => SPHERES.find((sphere) => sphere === choice) ?? null;
   const look = { maxLength: 80, hint: t("board.title_hint") };
   await openForm({
     title: t("board.add"),
     submit: t("board.add_submit"),
-    fields: (f) => html`${f.select("role", t("roles.role"), choices, { value: choice, onChange })}
-      ${chosenSphere() ? f.input("title", t("board.title"), look) : nothing}`,
+    fields: (f) => html`${f.select("role", t("roles.role"), choices, { value: chosen.value, onChange })}
+      ${chosen.sphere ? f.input("title", t("board.title"), look) : nothing}`,
     save: async (values) => {
-      const sphere = chosenSphere();
-      const role = sphere ? "elected_office" : choice.slice("role:".length);
-      rows.push({
-        key: rows.length,
-        role,
-        title: values.optional("title"),
-        sphere,
-        holder: undefined,
-        decision: "new",
-      });
+      const { role, sphere } = chosen;
+      const title = values.optional("title");
+      rows.push({ key: rows.length, role, title, sphere, holder: undefined, decision: "new" });
+      isAdded = true;
     },
   });
-  if (rows.length > rowCount) noteChange();
+  // Now that the dialog has closed, this marks the board's own form as unsaved.
+  if (isAdded) noteChange();
 }
+
+/** Returns the holders of the seats that were not vacant before the meeting. @param {Row[]} rows */
+const holdersOf = (rows) => rows.map((row) => row.holder).filter((holder) => holder !== undefined);
+/** Returns the names of the successors who have been chosen so far. @param {Row[]} rows */
+const successorNames = (rows) => rows.map((row) => row.successor?.name).filter((name) => name !== undefined);
 
 /** Says what saving will do. @type {(rows: Row[], electedOn: string) => Content} */
 function summary(rows, electedOn) {
@@ -183,9 +197,10 @@ function summary(rows, electedOn) {
   const officers = rows.filter(givesRights);
   const staying = new Set(officers.map(electedId));
   const incoming = officers.filter(({ decision }) => decision === "new");
-  const invited = incoming.filter((row) => !lacksAddress(row)).flatMap(({ successor }) => successor?.name ?? []);
-  const uninvited = incoming.filter(lacksAddress).flatMap(({ successor }) => successor?.name ?? []);
-  const leaving = officers.flatMap(({ holder }) => (holder && !staying.has(holder.member_id) ? nameOf(holder) : []));
+  const invited = successorNames(incoming.filter((row) => !lacksAddress(row)));
+  const uninvited = successorNames(incoming.filter(lacksAddress));
+  const leavers = holdersOf(officers).filter((holder) => !staying.has(holder.member_id));
+  const leaving = leavers.map((holder) => nameOf(holder));
   /** @param {string[]} names */
   const listed = (names) => ({ names: new Intl.ListFormat(document.documentElement.lang).format(new Set(names)) });
   return html`<div aria-live="polite">
@@ -198,15 +213,17 @@ function summary(rows, electedOn) {
 /** Whether the user leads the unit now, and none of its present leaders will do so afterwards. @param {Row[]} rows */
 function handsOverLeadership(rows) {
   const leaderRows = rows.filter(({ role }) => responsibilitiesOf(role).includes("leadership"));
-  const presentLeaders = leaderRows.flatMap(({ holder }) => holder?.member_id ?? []);
-  const someLeaderStays = leaderRows.some((row) => presentLeaders.includes(electedId(row) ?? ""));
-  return presentLeaders.some(isSelf) && !someLeaderStays;
+  const idsBefore = holdersOf(leaderRows).map((holder) => holder.member_id);
+  const idsAfter = leaderRows.map(electedId);
+  const someLeaderStays = idsBefore.some((id) => idsAfter.includes(id));
+  return idsBefore.some(isSelf) && !someLeaderStays;
 }
 
 /**
- * Raises Invalid if a successor is not chosen, if there is no chair, or if the new chair could not sign in.
+ * Raises Invalid if a successor is not chosen, if there is no chair, or if the user hands over the leadership too late.
  * For example, Anna enters on 1 May that Bo replaced her as chair on 10 March. That is too long ago for an automatic
  * invitation, and saving would end Anna's right to invite him. So she must first appoint and invite him by hand.
+ * A successor without a working e-mail address is accepted, and `summary` only warns of that.
  * @type {(rows: Row[], electedOn: string) => void}
  */
 function checkBoard(rows, electedOn) {
@@ -224,18 +241,24 @@ function checkBoard(rows, electedOn) {
 function atField(error, sent) {
   if (!(error instanceof ApiError)) return error;
   // The API names the field as in `seats.2.mandate_until`.
-  const [list, index, name] = Object.keys(error.errors)[0]?.split(".") ?? [];
+  const [list, index, apiField] = Object.keys(error.errors)[0]?.split(".") ?? [];
   const row = list === "seats" ? sent[Number(index)] : undefined;
   if (!row) return error;
-  if (name === "mandate_until") return new Invalid({ [`mandate_until-${row.key}`]: t("board.refused.term") });
-  const key = `refusal.${error.code}`;
-  // A title is refused if it has a telephone number or an e-mail address in it, as a task's description is.
-  const invalid = t(name === "title" ? "tasks.no_contact" : "board.refused.member");
-  const field = `${row.decision === "new" ? "member_id" : "decision"}-${row.key}`;
-  return new Invalid({ [field]: error.code !== "invalid" && isTextKey(key) ? t(key) : invalid });
+  if (apiField === "mandate_until") return new Invalid({ [`mandate_until-${row.key}`]: t("board.refused.term") });
+  const formField = row.decision === "new" ? `member_id-${row.key}` : `decision-${row.key}`;
+  return new Invalid({ [formField]: describeRefusal(error, apiField) });
 }
 
-/** @type {(rows: Row[], unit: Place, values: Values) => Promise<never>} */
+/** Returns the error code's own text, or else a text for the refused field. @type {(error: ApiError, apiField?: string) => string} */
+function describeRefusal(error, apiField) {
+  const textKey = `refusal.${error.code}`;
+  const isSpecificCode = error.code !== "invalid";
+  if (isSpecificCode && isTextKey(textKey)) return t(textKey);
+  // A title is refused if it has a telephone number or an e-mail address in it, as a task's description is.
+  return t(apiField === "title" ? "tasks.no_contact" : "board.refused.member");
+}
+
+/** @type {(rows: Row[], unit: NamedUnit, values: Values) => Promise<never>} */
 async function saveBoard(rows, unit, values) {
   checkBoard(rows, values.text("elected_on"));
   const sent = rows.filter(electedId);
@@ -246,7 +269,7 @@ async function saveBoard(rows, unit, values) {
     sphere: row.sphere,
     mandate_until: values.text(`mandate_until-${row.key}`),
   }));
-  const ending = rows.flatMap(({ holder, decision }) => (holder && decision !== "same" ? holder : []));
+  const ending = holdersOf(rows.filter(({ decision }) => decision !== "same"));
   const body = { unit: unit.code, elected_on: values.text("elected_on"), seats, outgoing: ending.map(({ id }) => id) };
   await post("/membership/boards", { body }).catch((error) => {
     throw atField(error, sent);
@@ -260,6 +283,7 @@ async function saveBoard(rows, unit, values) {
 export default function newBoard(context) {
   const { unit } = context;
   const seats = loadOnce(async () => (await readOwnSeats(unit)).filter(isUpForElection).map(rowOf));
+  // A copy of the field `elected_on`, with which the summary is redrawn before anything is saved.
   let electedOn = today();
   const onChange = (/** @type {string} */ value) => {
     electedOn = value;

@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Resource } from "../../parts/loading.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Place, Seat } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit, Seat } from "../../subjects/roles/holders.js" */
 /** @import { ListView } from "./sections.js" */
 import { get } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
@@ -57,7 +57,7 @@ export default function nominations(context) {
   );
 }
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 function boardCard(unit) {
   const seats = load(async () => (await readOwnSeats(unit)).filter(isOnBoard));
   /** @param {Seat} seat */
@@ -94,7 +94,7 @@ function holderFacts({ holders }) {
 /** The two lists have the name in different fields, and only a ListedRole has `started_on`. @param {Mandate} mandate */
 const nameOf = (mandate) => ("started_on" in mandate ? mandate.contact?.name : mandate.name);
 
-/** @type {(unit: Place, canEnd: boolean) => Column<Mandate>[]} */
+/** @type {(unit: NamedUnit, canEnd: boolean) => Column<Mandate>[]} */
 const mandateColumns = (unit, canEnd) => [
   { label: t("roles.who"), cell: (mandate) => personLink(mandate.member_id, nameOf(mandate)) },
   { label: t("roles.role"), cell: (mandate) => withUnit(titleOf(mandate), mandate.unit, unit) },
@@ -104,7 +104,7 @@ const mandateColumns = (unit, canEnd) => [
   { cell: (mandate) => canEnd && mandate.title && endMenu(mandate, nameOf(mandate)) },
 ];
 
-/** @type {(unit: Place, canEnd: boolean) => ListView} */
+/** @type {(unit: NamedUnit, canEnd: boolean) => ListView} */
 const endingMandates = (unit, canEnd) =>
   pagedList(
     "ending_mandates",
@@ -112,7 +112,7 @@ const endingMandates = (unit, canEnd) =>
     mandateColumns(unit, canEnd),
   );
 
-/** @type {(unit: Place, canEnd: boolean) => ListView} */
+/** @type {(unit: NamedUnit, canEnd: boolean) => ListView} */
 function electedOffices(unit, canEnd) {
   const filter = /** @type {const} */ ({ unit: unit.code, elected: true });
   return pagedList(
@@ -124,7 +124,7 @@ function electedOffices(unit, canEnd) {
 
 /**
  * The members who are willing to stand for an office, with links that filter them by competence.
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {string | null} competence
  * @param {Resource<Summary>} summary
  * @param {boolean} canChange
@@ -159,7 +159,7 @@ function candidates(unit, competence, summary, canChange) {
   };
 }
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 async function recordElection(unit) {
   const member = await chooseMember(t("nominations.elect"), unit, purpose);
   if (!member) return;

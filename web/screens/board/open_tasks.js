@@ -3,7 +3,7 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Outcome } from "../../parts/notice.js" */
 /** @import { Name } from "../../subjects/roles/cells.js" */
-/** @import { Place } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
 /** @import { Willing } from "./willing.js" */
 import { get, getAll, patch, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
@@ -55,7 +55,7 @@ function openTaskForm(heading, before, save) {
   });
 }
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 export function createTask(unit) {
   const id = newId();
   return openTaskForm(t("tasks.new"), { title: "", description: null, interests: [] }, async (details) => {
@@ -143,7 +143,7 @@ export async function chooseHolder(task) {
 
 /**
  * @param {Willing} member
- * @param {Place} top
+ * @param {NamedUnit} top
  */
 export async function chooseTask(member, top) {
   /** @type {Task[] | undefined} */

@@ -2,7 +2,7 @@
 
 /** @import { Screen } from "../../types.js" */
 /** @import { HeldRole } from "./held_roles.js" */
-/** @import { Place } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
 /** @import { Task } from "./open_tasks.js" */
 import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
@@ -59,7 +59,7 @@ function taskButtons(task) {
   ];
 }
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 function openTasks(unit) {
   const words = load(() => readWords("interest"));
   return pagedList("open_tasks", (paging) => get("/membership/open-tasks", { query: { unit: unit.code, ...paging } }), [
@@ -70,7 +70,7 @@ function openTasks(unit) {
   ]);
 }
 
-/** @param {Place} unit */
+/** @param {NamedUnit} unit */
 const willing = (unit) =>
   pagedList(
     "willing",
@@ -96,7 +96,7 @@ function roleButtons(heldRole) {
 }
 
 /**
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {{isCurrent: boolean}} filter Whether to list the tasks that members hold now, or those that have ended.
  */
 const heldTasks = (unit, { isCurrent }) =>

@@ -2,7 +2,7 @@
 
 /** @import { Column } from "../../parts/table.js" */
 /** @import { Name } from "../../subjects/roles/cells.js" */
-/** @import { Place } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
 import { get, put } from "../../api/client.js";
 import { Invalid } from "../../parts/errors.js";
 import { openForm } from "../../parts/form.js";
@@ -19,7 +19,7 @@ import { t } from "./texts/index.js";
 const WISHES = /** @type {const} */ (["tasks", "offices"]);
 
 /**
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {(member: Willing) => unknown} [firstButton]
  * @returns {Column<Willing>[]}
  */
@@ -43,7 +43,7 @@ export function willingColumns(unit, firstButton) {
 }
 
 /**
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {Wish} wish
  * @param {string} purpose
  */

@@ -25,17 +25,21 @@ import { OWED_KINDS } from "./kinds.js";
 import sessionsScreen from "./sessions.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Training["ObligationResponse"] & {name: string | undefined}} Owed */
+/**
+ * One row of the list. `name` is the member's, and is missing if they have moved away.
+ * @typedef {Training["ObligationResponse"] & {name: string | undefined}} Obligation
+ */
 /** @typedef {Map<string, ReturnType<typeof countsOf>>} Counts By kind of training. */
-/** @typedef {{unit: string, kind: Owed["kind"], stage: (typeof STAGES)[number]}} Filter */
+/** @typedef {{unit: string, kind: Obligation["kind"], stage: (typeof STAGES)[number]}} Filter */
 
-const NEAREST = 2;
+const SESSIONS_SHOWN = 2;
+/** The lists of members. "owed" has all who await an offer, and "late" and "due_this_year" each have some of them. */
 const STAGES = /** @type {const} */ (["owed", "late", "due_this_year", "offered"]);
-/** "late" and "due_this_year" narrow "owed", and are reached from a goal's page. The menu has them only while selected. */
+/** The menu always has these stages. A goal's page links to the other two, which the menu has only while selected. */
 const MENU_STAGES = ["owed", "offered"];
 
 /** @type {Screen} */
-export default function owed(context) {
+export default function trainingScreen(context) {
   const { unit, query } = context;
   const kind = OWED_KINDS.find((knownKind) => knownKind === query.get("kind")) ?? OWED_KINDS[0];
   if (!kind) return sessionsScreen(context);
@@ -50,7 +54,6 @@ export default function owed(context) {
     variant: "primary",
     icon: "plus",
   });
-  // The shares who were offered and took part are goals. A second calculation here would disagree with them.
   const more = [button(t("courses.see_goals"), addressOf("/goals"))];
   return () =>
     page(
@@ -74,17 +77,17 @@ const readSessions = async ({ unit, kind }) =>
   nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), kind);
 
 /** @type {(filter: Filter, kind: string, stage: string) => boolean} */
-const isOpen = (filter, kind, stage) => kind === filter.kind && stage === filter.stage;
+const isSelected = (filter, kind, stage) => kind === filter.kind && stage === filter.stage;
 
 /** @type {(filter: Filter, counts: Counts | undefined) => unknown} */
 const lists = (filter, counts) =>
   listMenu(
     t("frame.list"),
     OWED_KINDS.flatMap((kind) =>
-      STAGES.filter((stage) => MENU_STAGES.includes(stage) || isOpen(filter, kind, stage)).map((stage) => ({
+      STAGES.filter((stage) => MENU_STAGES.includes(stage) || isSelected(filter, kind, stage)).map((stage) => ({
         label: `${courseKindName(kind)}: ${t(`courses.stage.${stage}`).toLowerCase()}`,
         address: addressWith({ kind, stage }),
-        isCurrent: isOpen(filter, kind, stage),
+        isCurrent: isSelected(filter, kind, stage),
         count: counts?.get(kind)?.[stage],
       })),
     ),
@@ -96,31 +99,38 @@ function nearestCard(sessions, unit) {
   return card({ title: t("courses.nearest") }, content);
 }
 
-/** @type {(sessions: Upcoming[], unit: Unit) => unknown} */
-function nearestRows(sessions, unit) {
-  const entries = sessions
-    .filter((session) => session.free_seats !== 0)
-    .slice(0, NEAREST)
-    .sort((a, b) => (a.starts_on ?? "").localeCompare(b.starts_on ?? ""))
-    .map((session) => ({
-      lead: session.starts_on && dateBadge(session.starts_on),
-      title:
-        session.unit === unit.code && session.starts_on
-          ? html`<a href=${addressOf(`/courses/sessions/${session.id}`)}>${session.title}</a>`
-          : session.title,
-      about: besideDate(session),
-    }));
+/** Lists the nearest sessions that have room, by date. @type {(byDistance: Upcoming[], unit: Unit) => unknown} */
+function nearestRows(byDistance, unit) {
+  // `free_seats` is null if the seats are unlimited.
+  const withRoom = byDistance.filter((session) => session.free_seats !== 0);
+  const nearest = withRoom.slice(0, SESSIONS_SHOWN);
+  const byDate = nearest.sort((a, b) => (a.starts_on ?? "").localeCompare(b.starts_on ?? ""));
+  const entries = byDate.map((session) => sessionEntry(session, unit));
   return entries.length ? rows(entries) : empty(t("courses.none_near"));
 }
 
-/** @param {Owed} owed */
+/**
+ * @param {Upcoming} session
+ * @param {Unit} unit
+ */
+function sessionEntry(session, unit) {
+  const isSelfPaced = !session.starts_on;
+  const hasLink = session.unit === unit.code && !isSelfPaced;
+  return {
+    lead: session.starts_on && dateBadge(session.starts_on),
+    title: hasLink ? html`<a href=${addressOf(`/courses/sessions/${session.id}`)}>${session.title}</a>` : session.title,
+    about: besideDate(session),
+  };
+}
+
+/** @param {Obligation} obligation */
 const deadline = ({ due_on }) =>
   due_on && html`${dayCell(due_on)} ${due_on < today() ? tag(t("courses.late"), "warning") : nothing}`;
 
 /**
  * The column with the day that matters at this stage. It is never the day of joining (`opened_on`), which can mislead:
  * if the register knows only the month or the year, that is its first day.
- * @type {(filter: Filter) => Column<Owed>}
+ * @type {(filter: Filter) => Column<Obligation>}
  */
 const dayColumn = ({ stage }) => {
   if (stage === "offered")
@@ -128,27 +138,33 @@ const dayColumn = ({ stage }) => {
   return { label: t("courses.offer_by"), cell: deadline };
 };
 
-/** A member who has moved away has no name here, but is counted. @type {(owed: Owed, unit: Unit) => unknown} */
-const nameCell = (owed, unit) =>
-  owed.name === undefined ? t("courses.moved_away") : withUnit(personLink(owed.member_id, owed.name), owed.unit, unit);
+/** @type {(obligation: Obligation, unit: Unit) => unknown} */
+function nameCell(obligation, unit) {
+  if (obligation.name === undefined) return t("courses.moved_away");
+  return withUnit(personLink(obligation.member_id, obligation.name), obligation.unit, unit);
+}
 
-/** @type {(filter: Filter, unit: Unit, invited: Set<string>) => Column<Owed>[]} */
-function columns(filter, unit, invited) {
+/** @type {(filter: Filter, unit: Unit, isInvited: (obligation: Obligation) => boolean) => Column<Obligation>[]} */
+function columns(filter, unit, isInvited) {
   const day = dayColumn(filter);
   const mark = html` ${tag(t("courses.just_invited"), "success")}`;
   return [
     { label: t("calls.name"), cell: (obligation) => nameCell(obligation, unit) },
     {
       ...day,
-      cell: (obligation) => (invited.has(obligation.id) ? html`${day.cell(obligation)}${mark}` : day.cell(obligation)),
+      cell: (obligation) => (isInvited(obligation) ? html`${day.cell(obligation)}${mark}` : day.cell(obligation)),
     },
   ];
 }
 
 /** The table of members, with the buttons that offer training to the selected ones. */
 class MemberList {
-  /** An invitation counts only when it has been sent, so its rows stay for a while. @type {Set<string>} */
-  invited = new Set();
+  /**
+   * The ids of the rows whose members were just invited. The server lists them until the mail has been sent, so
+   * meanwhile they get a mark and cannot be invited again.
+   * @type {Set<string>}
+   */
+  invitedIds = new Set();
 
   /**
    * @param {Filter} filter
@@ -162,14 +178,21 @@ class MemberList {
       for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
       return { items: await withNames(items, PURPOSES.owed), next };
     });
-    /** @type {Table<Owed>} */
+    /** @type {Table<Obligation>} */
     this.table = new Table({
       label: t(`courses.stage.${filter.stage}`),
       key: (obligation) => obligation.id,
-      selectAs: (obligation) => (this.invited.has(obligation.id) ? null : (obligation.name ?? null)),
-      columns: columns(filter, unit, this.invited),
+      // `selectAs` returns the label of the row's tick box, or null for a row without one.
+      selectAs: (obligation) => (this.canOffer(obligation) ? (obligation.name ?? null) : null),
+      columns: columns(filter, unit, ({ id }) => this.invitedIds.has(id)),
       empty: empty(t(`courses.empty.${filter.stage}`)),
     });
+  }
+
+  /** @param {Obligation} obligation */
+  canOffer({ id, name }) {
+    const hasMovedAway = name === undefined;
+    return !hasMovedAway && !this.invitedIds.has(id);
   }
 
   /** @param {number | undefined} total */
@@ -180,9 +203,9 @@ class MemberList {
     );
   }
 
-  /** @param {Owed[]} shown */
+  /** @param {Obligation[]} shown */
   buttons(shown) {
-    const invitable = shown.filter(({ id, name }) => name !== undefined && !this.invited.has(id));
+    const invitable = shown.filter((obligation) => this.canOffer(obligation));
     if (!invitable.length) return nothing;
     const chosen = invitable.filter(({ id }) => this.table.selected.has(id));
     return offerButtons({
@@ -194,7 +217,7 @@ class MemberList {
     });
   }
 
-  /** @param {Owed[]} members */
+  /** @param {Obligation[]} members */
   select(members) {
     for (const { id } of members) this.table.selected.add(id);
     redraw();
@@ -202,10 +225,10 @@ class MemberList {
 
   /**
    * @param {string} way How the training was offered.
-   * @param {Owed[]} chosen
+   * @param {Obligation[]} chosen
    */
   finishOffer(way, chosen) {
-    if (way === "invite") for (const { id } of chosen) this.invited.add(id);
+    if (way === "invite") for (const { id } of chosen) this.invitedIds.add(id);
     this.table.selected.clear();
   }
 }

@@ -4,7 +4,7 @@
  */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Holder, Place } from "./holders.js" */
+/** @import { Holder, NamedUnit } from "./holders.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { getUnit, isSelf, PARTY } from "../../api/session.js";
@@ -27,7 +27,7 @@ const PAUSE_MS = 250;
 
 /**
  * Finds a member of a unit, and opens the form. `role` is vacant there.
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {string} [role]
  */
 export async function appoint(unit, role) {
@@ -39,7 +39,7 @@ export async function appoint(unit, role) {
 
 /**
  * Returns the units in which a member can hold a role: from `top` down to the member's own.
- * @param {Place} top
+ * @param {NamedUnit} top
  * @param {string} home
  */
 async function readPlaces(top, home) {
@@ -50,7 +50,7 @@ async function readPlaces(top, home) {
 
 /**
  * @param {{id: string, unit: string, contact: {name?: string | null}}} member
- * @param {Place} top The highest unit that can be chosen.
+ * @param {NamedUnit} top The highest unit that can be chosen.
  * @param {string | undefined} suggestedRole
  */
 export function openAppointment(member, top, suggestedRole) {
@@ -104,7 +104,7 @@ export function openAppointment(member, top, suggestedRole) {
  * The sentences follow the scopes in infra/domain/organisation/role_scopes.py.
  * @param {string} name
  * @param {string} role
- * @param {Place} unit
+ * @param {NamedUnit} unit
  */
 function describeRights(name, role, unit) {
   const responsibilities = responsibilitiesOf(role);
@@ -136,7 +136,7 @@ function explainRefusal({ code, errors }, role) {
 
 /**
  * @param {{id: string, role: string}} heldRole
- * @param {{name: string, unit: Place, isShared: boolean | undefined, replaced: Holder | undefined}} about
+ * @param {{name: string, unit: NamedUnit, isShared: boolean | undefined, replaced: Holder | undefined}} about
  */
 async function describeOutcome({ id, role }, { name, unit, isShared, replaced }) {
   const words = { name, role: roleInSentence(role), unit: placeName(unit) };

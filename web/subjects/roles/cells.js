@@ -1,7 +1,7 @@
 /** What the lists of tasks, mentors and nominations show about people, units and interests. */
 
 /** @import { Content } from "../../types.js" */
-/** @import { Place } from "./holders.js" */
+/** @import { NamedUnit } from "./holders.js" */
 import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
@@ -33,7 +33,7 @@ export const personLink = (id, name) =>
  * Names a row's unit beneath the content, unless it is the screen's own.
  * @param {Content} content
  * @param {string} code
- * @param {Place} unit
+ * @param {NamedUnit} unit
  */
 export const withUnit = (content, code, unit) =>
   html`${content}${code === unit.code ? nothing : html`<small class="detail">${unitName(code)}</small>`}`;

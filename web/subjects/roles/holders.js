@@ -10,8 +10,8 @@ import { FIRST_LEADER, isLeader, ROLES, roleTitle } from "../../texts/roles.js";
 import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["ListedRole"]} Holder */
-/** @typedef {Pick<Unit, "code" | "name">} Place */
-/** @typedef {{role: string, unit: Place, holder?: Holder}} Seat A role in a unit. Without a holder, it is vacant. */
+/** @typedef {Pick<Unit, "code" | "name">} NamedUnit */
+/** @typedef {{role: string, unit: NamedUnit, holder?: Holder}} Seat A role in a unit. Without a holder, it is vacant. */
 
 export const PURPOSE = storedText("purpose.roles");
 
@@ -37,7 +37,7 @@ export function readHolders(level, filter, extras = {}) {
 
 /**
  * @param {string} role
- * @param {Place} unit
+ * @param {NamedUnit} unit
  * @param {Holder[]} holders
  * @returns {Seat[]}
  */
@@ -47,7 +47,7 @@ function seatsOf(role, unit, holders) {
   return held.length ? held.map((holder) => ({ role, unit, holder })) : [{ role, unit }];
 }
 
-/** Returns the unit's roles, and then the other titles that it has elected people to. @param {Place} unit */
+/** Returns the unit's roles, and then the other titles that it has elected people to. @param {NamedUnit} unit */
 export async function readOwnSeats(unit) {
   const holders = await readHolders("own", { unit: unit.code, open: true }, { purpose: PURPOSE });
   const roles = ROLES.flatMap((role) => seatsOf(role, unit, holders));
@@ -72,7 +72,7 @@ export async function readChairSeats(unit) {
   ]);
 }
 
-/** A unit's name inside a sentence. @param {Place} unit */
+/** A unit's name inside a sentence. @param {NamedUnit} unit */
 export const placeName = ({ code, name }) => (code === PARTY ? t("roles.party") : name);
 
 /** Returns, by role, how a unit's holders and the chairs directly below can sign in. @param {string} unit */

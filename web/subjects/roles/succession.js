@@ -1,7 +1,7 @@
 /** The question whether a new holder of a role replaces a present one. */
 
 /** @import { Fields, Values } from "../../parts/fields.js" */
-/** @import { Holder, Place } from "./holders.js" */
+/** @import { Holder, NamedUnit } from "./holders.js" */
 import { getAll, post } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { Invalid } from "../../parts/errors.js";
@@ -18,7 +18,7 @@ export class Succession {
   /**
    * @param {string} memberId The new holder.
    * @param {string} role
-   * @param {Place} unit
+   * @param {NamedUnit} unit
    */
   constructor(memberId, role, unit) {
     this.words = { role: roleInSentence(role), unit: placeName(unit) };

@@ -9,10 +9,17 @@ from prometheus_client.metrics import MetricWrapperBase
 from infra.domain import mailed_codes
 from infra.observability import telemetry
 from services.access.members import owners
-from services.mail.messages import deliveries
+from services.mail.messages import deliveries, delivery_counts
 from services.metrics.goals import entrypoints
 
-MODULES: tuple[ModuleType, ...] = (telemetry, entrypoints, deliveries, mailed_codes, owners)
+MODULES: tuple[ModuleType, ...] = (
+    telemetry,
+    entrypoints,
+    deliveries,
+    delivery_counts,
+    mailed_codes,
+    owners,
+)
 SUFFIXES = {"counter": ("_total",), "gauge": ("",), "histogram": ("_bucket", "_sum", "_count")}
 
 

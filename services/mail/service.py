@@ -1,7 +1,7 @@
 """The mail service owns e-mail messages, their deliveries, and what recipients have turned off.
 
 It mostly reacts to the other services' events, in `automatic/entrypoints.py`. Its own main event is
-`CourseOffered`, in `messages/deliveries.py`. The use case `record_offer`, in the same module,
+`CourseOffered`, in `messages/course_offers.py`. The use case `record_offer`, in the same module,
 publishes it when an invitation to a course has been sent. The service's README lists all its
 events.
 """

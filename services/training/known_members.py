@@ -151,7 +151,8 @@ class Member:
         """Return the day on which the membership that began on `joined_on` ended, or NOT_ENDED.
 
         `previous_left_on` is the day the member's previous membership ended. It is needed because a
-        member can leave and rejoin on the same day.
+        member can leave and rejoin on the same day. If Anna does so on 3 May, that departure must
+        not also end the membership that began on 3 May.
         """
         ends = [day for day in self.departure_days if day >= joined_on]
         if previous_left_on is not None:
@@ -170,7 +171,7 @@ def _current_revision_condition(model: type[MembershipEnd | Transfer]) -> Column
 
 
 # A member has only a few rows in each table, so one join is cheaper than a query for each.
-MEMBERS = (
+_SELECT_MEMBER_ROWS = (
     select(KnownMember, MergedMember, MembershipStart, MembershipEnd.left_on, Transfer)
     .select_from(KnownMember)
     .outerjoin(MergedMember, MergedMember.member_id == KnownMember.member_id)
@@ -184,7 +185,8 @@ MEMBERS = (
 
 def load_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
     members = {member_id: Member() for member_id in ids}
-    query = MEMBERS.where(among_condition(session, KnownMember.member_id, ids))
+    query = _SELECT_MEMBER_ROWS.where(among_condition(session, KnownMember.member_id, ids))
+    # The join gives a row for each combination, so the same start or transfer can come repeatedly.
     for known, merge, start, left_on, transfer in session.execute(query):
         member = members[known.member_id]
         member.revision = known.revision
@@ -240,11 +242,11 @@ def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID
     return {member_id: end.last_id for member_id, end in ends.items()}
 
 
-def lock_members(session: Session, members: Collection[UUID]) -> None:
+def create_and_lock_members(session: Session, members: Collection[UUID]) -> None:
     """Lock these members until the commit, creating rows for unknown members.
 
     Without the lock, two replicas could handle events about the same member concurrently and miss
-    each other's changes. Event handlers use this function, and requests use `lock_known_members`.
+    each other's changes. This is for event handlers. Requests use `lock_and_follow_merges`.
     """
     rows = [{"member_id": member_id} for member_id in members]
     # Overwriting an id with itself changes nothing, but locks a row that already exists.
@@ -266,7 +268,7 @@ def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeD
         upsert_all(session, KnownMember, rows, overwrite=["revision"])
 
 
-def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+def lock_and_follow_merges(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
     """Lock these members until the commit, and map each id to the member's id after any merges.
 
     For example, if Bo was merged into Anna, asking for Bo locks both and returns `{Bo: Anna}`.

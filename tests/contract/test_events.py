@@ -26,7 +26,7 @@ from infra.security.caller import Person
 from samtal.feeds.catalogue import all_event_classes
 from scripts.published import documents
 from services.mail.messages.bounces import record_bounce
-from services.mail.messages.deliveries import record_offer
+from services.mail.messages.course_offers import record_offer
 from services.mail.sending.unsubscribe_links import unsubscribe
 from tests.access.client import Member
 from tests.conftest import System

@@ -29,7 +29,8 @@ from services.mail.messages.models import Message
 from services.membership.member_details.contact_flags import CallChoice
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import update_unit
-from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from services.training import known_members as training
 from services.training.enrolments.models import Enrolment

@@ -56,7 +56,8 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members
-from services.membership.roles.held_roles import start_role, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.calls import MemberCallRequest, record_call, void_call

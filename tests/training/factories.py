@@ -24,15 +24,17 @@ from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
 from services.training.courses.catalogue import CourseRequest, create_course
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import SessionRequest, plan_session
+from services.training.courses.session_schemas import SessionRequest
+from services.training.courses.sessions import plan_session
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
-from services.training.known_members import lock_known_members
+from services.training.known_members import lock_and_follow_merges
 from services.training.members.changes import ErasedData, TransferredData
-from services.training.obligations.models import Obligation, member_states
-from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.obligations.member_state import member_states
+from services.training.obligations.models import Obligation
+from services.training.obligations.offers import record_offer
 from services.training.obligations.records import Completion
-from services.training.obligations.schemas import JoinedSourceData
+from services.training.obligations.schemas import JoinedSourceData, OfferRequest
 from services.training.service import TrainingService
 from tests.support.changed_records import OTHER_EVENTS
 from tests.support.databases import new_database
@@ -299,7 +301,7 @@ def create_enrolments(
 
 def enrol(session: Session, course_session: CourseSession, *members: UUID) -> list[str]:
     """Enrol the members in a course session, and return their enrolment states."""
-    current_ids = lock_known_members(session, members)
+    current_ids = lock_and_follow_merges(session, members)
     enrolments = create_enrolments(
         session, course_session, [current_ids[member_id] for member_id in members]
     )

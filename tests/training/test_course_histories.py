@@ -18,16 +18,14 @@ from infra.core.errors import Problem
 from infra.database import Database
 from infra.domain.organisation import units
 from infra.localisation import clock
-from services.training.completions.use_cases import void_completion
+from services.training.completions.voiding import void_completion
 from services.training.courses.models import CourseSession
-from services.training.courses.sessions import SessionChange, change_session
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
 from services.training.enrolments.models import STATES
+from services.training.enrolments.session_changes import cancel_session, update_participants
 from services.training.enrolments.unit_merges import hand_over_courses
-from services.training.enrolments.use_cases import (
-    cancel_session,
-    update_participants,
-    withdraw_enrolment,
-)
+from services.training.enrolments.use_cases import withdraw_enrolment
 from tests.metrics.factories import board, create_metrics, publish
 from tests.support.example_counts import max_examples
 from tests.training import factories as make

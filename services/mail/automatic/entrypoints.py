@@ -12,19 +12,20 @@ from infra.events.event import Event
 from infra.programme.tree import ROOT
 from infra.service import event_handler, internal_rpc, timer
 from services.mail.automatic import schemas, use_cases
+from services.mail.automatic.participants import notify_participant, notify_participants
+from services.mail.automatic.scheduled import (
+    is_monday_mail_due,
+    queue_monday_mail,
+    queue_reminders,
+    reminder_day,
+)
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (
-    is_monday_mail_due,
     new_events,
-    notify_participant,
-    notify_participants,
     queue_board_answer,
-    queue_monday_mail,
     queue_notice,
-    queue_reminders,
     queue_requested_mail,
     queue_welcomes,
-    reminder_day,
 )
 from services.mail.dependencies import MailBase
 from services.mail.members.changes import merge_joined_prospects

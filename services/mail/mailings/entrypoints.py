@@ -55,7 +55,7 @@ class MailingEntrypoints(MailBase):
         tree.check_active_on(body.unit, clock.today())
         audience = audiences.audience_of(body)
         counts = audiences.count_audience(self.database, self.lookups(), audience, body.sent_as)
-        return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
+        return schemas.AudienceResponse(**counts, local_mailbox=self._uses_local_mailbox())
 
     @http(
         "POST",
@@ -100,18 +100,15 @@ class MailingEntrypoints(MailBase):
         party = self.lookups().party_name(self.settings.mail.party)
         unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, author)
-        return schemas.SentTestResponse(local_mailbox=self._is_local())
+        return schemas.SentTestResponse(local_mailbox=self._uses_local_mailbox())
 
     @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, needs_recent_passkey=False)
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
         """Send a mailing. It is sent in the background: `GET /messages/{id}` has the result."""
-        with self.database.read_only() as session:
-            is_replay = session.get(Message, body.id) is not None
-        if is_replay:
-            # The id and the digest suffice to return the stored message, or to refuse another body.
-            return self._create(tree, Message(id=body.id, digest=digest(body)))
+        if self._is_stored(body.id):
+            return self._replay(tree, body)
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
@@ -136,10 +133,8 @@ class MailingEntrypoints(MailBase):
         is_to_whole_list = body.member_ids is None
         if is_to_whole_list or body.send_at:
             self.caller.require("mail:send")
-        with self.database.read_only() as session:
-            is_replay = session.get(Message, body.id) is not None
-        if is_replay:
-            return self._create(tree, Message(id=body.id, digest=digest(body)))
+        if self._is_stored(body.id):
+            return self._replay(tree, body)
         return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
 
     @http("GET", "/fee-reminders/preview", "membership:fees")
@@ -266,6 +261,17 @@ class MailingEntrypoints(MailBase):
         for event in events:
             use_cases.hand_over(session, resolve_merge(session, event.data))
 
+    def _is_stored(self, message_id: UUID) -> bool:
+        with self.database.read_only() as session:
+            return session.get(Message, message_id) is not None
+
+    def _replay(
+        self, tree: Tree, body: schemas.MailingRequest | schemas.InvitationRequest
+    ) -> Created[schemas.MessageResponse]:
+        """Return the stored message if the request is a retry, or refuse another body."""
+        # For an id that is taken, `_create` stores nothing, so the message needs no content.
+        return self._create(tree, Message(id=body.id, digest=digest(body)))
+
     def _create(self, tree: Tree, message: Message) -> Created[schemas.MessageResponse]:
         """Store the message in the caller's name. A system that calls is no `creator`."""
         message.creator = self.caller.person.member_id if self.caller.person else None
@@ -282,5 +288,5 @@ class MailingEntrypoints(MailBase):
         name = PHRASES[DEFAULT_LANGUAGE].format_unit(party, tree.check_known(unit))
         return fee_reminders.preview_reminder(self.database, self.lookups(), unit, name)
 
-    def _is_local(self) -> bool:
+    def _uses_local_mailbox(self) -> bool:
         return mailbox_path(self.settings) is not None

@@ -30,7 +30,7 @@ from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import TO_DEBTORS_CONDITION, Message, new_message
 from services.mail.texts.kinds import FEE_REMINDER
 from services.mail.texts.templates import render, template_for, with_payment_link
-from services.mail.this_week.rules import Thing
+from services.mail.this_week.things import Thing
 
 
 @dataclass(frozen=True, kw_only=True)

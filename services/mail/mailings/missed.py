@@ -30,7 +30,8 @@ from services.mail.choices.preferences import unsubscribed
 from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Reason
-from services.mail.messages.deliveries import ADDRESS_FAULTS, Counts, Delivery, settle_waiting
+from services.mail.messages.deliveries import ADDRESS_FAULTS, Delivery, settle_waiting
+from services.mail.messages.delivery_counts import Counts
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.screening import EXPIRED, outcome_for_all
@@ -89,7 +90,7 @@ def list_missed(
 def resend(database: Database, lookups: Lookups, message: Message) -> int:
     """Queue the message for the missed members who are now reachable. Returns their number."""
     kind = KINDS[message.kind]
-    if isinstance(kind, PersonKind) and kind.is_obsolete(lookups, message):
+    if isinstance(kind, PersonKind) and kind.is_message_outdated(lookups, message):
         raise Conflict(
             "occasion_over",
             "What the message invites to is over or cancelled. Write a new message.",

@@ -31,12 +31,8 @@ from services.mail.mailings.schemas import (
     MessageResponse,
     MessagesQuery,
 )
-from services.mail.messages.deliveries import (
-    STATES,
-    Counts,
-    Delivery,
-    count_deliveries,
-)
+from services.mail.messages.deliveries import STATES, Delivery
+from services.mail.messages.delivery_counts import Counts, count_deliveries
 from services.mail.messages.models import Message, is_automatic_id, new_message
 from services.mail.sending.composing import Composer, encode_files
 from services.mail.sending.refusals import Refusal

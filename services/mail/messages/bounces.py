@@ -11,7 +11,8 @@ from sqlalchemy.orm import Session
 from infra.events import outbox
 from infra.localisation import clock
 from services.mail.events import MailEvent
-from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publish_offer, settle
+from services.mail.messages.course_offers import CourseOfferBounced, publish_offer
+from services.mail.messages.deliveries import Delivery, settle
 from services.mail.messages.households import share_bounce
 
 BOUNCES_TO_FLAG_ADDRESS = 3

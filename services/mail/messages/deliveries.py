@@ -1,25 +1,28 @@
 """Deliveries: one for each message and recipient, with its state.
 
-A delivery starts as `waiting`. A sender leases it with `claim`, makes it `sending` with `begin`,
-and records the mail server's acceptance with `mark_sent`. `settle` records any other result, such
-as `failed`, or `waiting` again with the reason `deferred` if the delivery is to be retried.
+    function      state afterwards    `due_at` afterwards
+    (queueing)    waiting             when the message is due
+    `claim`       waiting             when the sender's lease ends, and another may take it
+    `release`     waiting             when the message is due
+    `begin`       sending             when to stop waiting for the mail server's reply
+    `mark_sent`   sent                no longer used
+
+`settle` records any other result, such as `failed`, or `waiting` again with the reason `deferred`
+if the delivery is to be retried. The state `unknown` means that the mail may have been sent.
 """
 
-from collections import defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any, TypedDict
-from uuid import UUID, uuid5
+from uuid import UUID
 
-from prometheus_client import Counter, Gauge
+from prometheus_client import Counter
 from sqlalchemy import (
     ColumnElement,
     ForeignKey,
     LargeBinary,
     String,
     bindparam,
-    func,
     or_,
     select,
     update,
@@ -28,9 +31,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime
 from infra.database.job_records import take_batch
-from infra.events import outbox
 from infra.localisation import clock
-from services.mail.events import MailEvent
 from services.mail.messages.models import Message
 from services.mail.messages.priorities import CODE, OTHER_SECRET
 
@@ -124,26 +125,9 @@ class Delivery(Base):
         return self.reason is not None
 
 
-@dataclass(frozen=True, kw_only=True)
-class CourseOffered(MailEvent, subject="member/{member_id}"):
-    """The mail server accepted a message that invites a member to a course."""
-
-    offer_id: UUID
-    member_id: UUID
-    session_id: UUID
-    offered_on: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class CourseOfferBounced(CourseOffered, subject="member/{member_id}"):
-    """A mailed invitation to a course bounced, so the earlier `course_offered` does not count."""
-
-
-# These metrics leave out sign-in codes (the priority CODE). Only members are sent a code, so a
+# The metrics leave out sign-in codes (the priority CODE). Only members are sent a code, so a
 # change in the numbers would reveal whether a typed e-mail address is a member's.
 SETTLED = Counter("samtal_mail_deliveries_total", "Deliveries that reached a state", ["state"])
-WAITING = Gauge("samtal_mail_waiting", "Deliveries that wait for their first attempt")
-WAIT = Gauge("samtal_mail_wait_seconds", "Age of the oldest message that waits")
 
 # Create each series at 0, because alerts would miss the first increase of a new series.
 for state in STATES:
@@ -271,58 +255,7 @@ def expired_ids(session: Session) -> list[UUID]:
     return take_batch(session, query.limit(EXPIRY_BATCH_SIZE), id_column=Delivery.id)
 
 
-def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None:
-    """Record that the sent mail invited its recipient to a course, and publish `CourseOffered`."""
-    delivery.offered_id = session_id
-    publish_offer(session, CourseOffered, delivery)
-
-
 def interrupted_ids(session: Session) -> list[UUID]:
     """Return the ids of the deliveries that have been in the state `sending` for too long."""
     query = select(Delivery.id).where(Delivery.state == SENDING, Delivery.due_at <= clock.now())
     return list(session.scalars(query))
-
-
-def publish_offer(session: Session, event_class: type[CourseOffered], delivery: Delivery) -> None:
-    if delivery.offered_id and delivery.addressee_id and delivery.sent_at:
-        offer = event_class(
-            # The delivery's own id stays secret, since it can be used to forge a bounce.
-            offer_id=uuid5(delivery.id, "offer"),
-            member_id=delivery.addressee_id,
-            session_id=delivery.offered_id,
-            offered_on=clock.day_of(delivery.sent_at),
-        )
-        outbox.append(session, offer)
-
-
-Counts = dict[tuple[str, str | None], int]
-"""The number of deliveries for each state and reason."""
-
-
-def count_deliveries(session: Session, message_ids: Collection[UUID]) -> dict[UUID, Counts]:
-    columns = (Delivery.message_id, Delivery.state, Delivery.reason)
-    query = select(*columns, func.count()).where(Delivery.message_id.in_(message_ids))
-    counts: dict[UUID, Counts] = defaultdict(lambda: defaultdict(int))
-    for message_id, state, reason, count in session.execute(query.group_by(*columns)):
-        shown_state = "waiting" if state == SENDING else state
-        counts[message_id][shown_state, reason] += count
-    return counts
-
-
-def measure_queue(session: Session) -> tuple[int, float]:
-    """Return how many deliveries await a first attempt, and the oldest message's age in seconds.
-
-    Deferred deliveries are left out, since a single full mailbox can defer one for days.
-    """
-    now = clock.now()
-    query = select(Delivery.message_id, func.count()).group_by(Delivery.message_id)
-    untried = query.where(
-        Delivery.state.in_(("waiting", SENDING)),
-        Delivery.reason.is_(None),
-        Delivery.priority != CODE,
-    ).subquery()
-    count = session.scalar(select(func.sum(untried.c[1]))) or 0
-    waiting_condition = or_(~Message.is_prepared, Message.id.in_(select(untried.c.message_id)))
-    oldest = session.scalar(select(func.min(Message.due_at)).where(waiting_condition))
-    age = now - oldest if oldest else timedelta(0)
-    return int(count), max(0.0, age.total_seconds())

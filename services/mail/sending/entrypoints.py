@@ -17,8 +17,9 @@ from infra.security.loopback import HostHeader, is_local_demo
 from infra.service import Shared, http, internal_rpc, timer
 from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
-from services.mail.messages import deliveries
-from services.mail.messages.deliveries import SENDING, Delivery, measure_queue
+from services.mail.messages import deliveries, delivery_counts
+from services.mail.messages.deliveries import SENDING, Delivery
+from services.mail.messages.delivery_counts import measure_queue
 from services.mail.messages.priorities import (
     BULK,
     CODE,
@@ -187,8 +188,8 @@ class SendingEntrypoints(MailBase):
         super().read_gauges()
         with self.database.read_only() as session:
             waiting, seconds = measure_queue(session)
-        deliveries.WAITING.set(waiting)
-        deliveries.WAIT.set(seconds)
+        delivery_counts.WAITING.set(waiting)
+        delivery_counts.WAIT.set(seconds)
 
     def _lookups_with_backoff(self) -> Lookups:
         """Return the client for calling other services. All jobs share its backoff state."""

@@ -15,7 +15,7 @@ import structlog
 
 from infra.config import Config
 from infra.database import Database
-from services.mail.messages import deliveries
+from services.mail.messages import course_offers, deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import CODE
 from services.mail.sending import quota, relay
@@ -61,7 +61,7 @@ def _record_sent(settings: Config, database: Database, attempt: Attempt, outcome
         if is_marked and course_session_id and has_reached_recipient(outcome, settings):
             # The e-mail invited to a course session, so it counts as an offer of training.
             delivery = session.get_one(Delivery, attempt.delivery.id)
-            deliveries.record_offer(session, delivery, course_session_id)
+            course_offers.record_offer(session, delivery, course_session_id)
 
 
 def _record_relay_accepts(database: Database, batch: Batch, attempt: Attempt) -> None:

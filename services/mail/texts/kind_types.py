@@ -3,6 +3,14 @@
 A kind's class says whom the mail goes to, and what it is about. Every class but that of the
 sign-in code needs `is_outdated` and `read`. Both are called just before the mail is sent, because
 mail can wait for days. Any of these calls can raise Unavailable, and the mail then waits.
+
+A declaration supplies those two functions, whose arguments differ between the classes. For example,
+an `OccasionKind` tests an activity, and a `QuestionKind` a consultation. The sender calls the same
+methods on every `PersonKind`, and each class fetches the arguments for its own functions:
+
+    the sender calls    which calls      in order to
+    `find_concerned`    `is_outdated`    drop mail that nobody needs any more
+    `read_contents`     `read`           get the template's variables for each recipient
 """
 
 from abc import ABC, abstractmethod
@@ -31,7 +39,9 @@ class Retention(Enum):
     """How long a message and its deliveries are stored."""
 
     AS_MAIL = auto()
+    """The ordinary retention period for mail."""
     AS_FORMS = auto()
+    """As briefly as a public form, such as an application."""
     AS_FORMS_ONCE_SENT = auto()
     """As briefly as a public form, but at least until no delivery is waiting."""
 
@@ -49,11 +59,13 @@ class SentByOfficers:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Topic:
-    """What an officer's invitation is for: its owner, and the route that lists such records."""
+class InvitationTarget:
+    """The type of record to which an officer invites, such as an activity."""
 
     source: str
+    """The service that owns such records."""
     list_path: str
+    """The route that lists them."""
     admits_prospects: bool = False
     admits_unconfirmed: bool = False
 
@@ -70,7 +82,7 @@ class Kind:
     requested_by: str | None = None
     """The only service that may ask for it with `mail_requested`, if any."""
     sent_by_officers: SentByOfficers | None = None
-    topic: Topic | None = None
+    topic: InvitationTarget | None = None
     own_template_variables: tuple[str, ...] = ()
     """The variables that the party's own template may use. Without any, it cannot have one."""
     is_security: bool = False
@@ -113,7 +125,7 @@ class PersonKind(Kind, ABC):
         return not self.is_security
 
     @abstractmethod
-    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+    def is_message_outdated(self, lookups: Lookups, message: Message) -> bool:
         """Whether nobody needs the message any more. Fetches what `is_outdated` tests."""
 
     def find_concerned(
@@ -123,7 +135,7 @@ class PersonKind(Kind, ABC):
 
         Call this before fetching e-mail addresses, because each fetch is written to an access log.
         """
-        return [] if self.is_obsolete(reader.lookups, message) else [*person_ids]
+        return [] if self.is_message_outdated(reader.lookups, message) else [*person_ids]
 
     @abstractmethod
     def read_contents(
@@ -139,7 +151,7 @@ class PlainKind(PersonKind):
     is_outdated: Callable[[Message], bool]
     read: Callable[[ContentReader, Message, Recipient], Content | None]
 
-    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+    def is_message_outdated(self, lookups: Lookups, message: Message) -> bool:
         return self.is_outdated(message)
 
     def read_contents(
@@ -158,18 +170,18 @@ class BatchKind(PersonKind):
 
     is_outdated: Callable[[Message], bool]
     read: Callable[[ContentReader, Message, Recipients], Contents]
-    find_readers: Callable[[ContentReader, Message], Collection[UUID]] | None = None
+    find_people_with_content: Callable[[ContentReader, Message], Collection[UUID]] | None = None
     """Returns the only people to whom the message has anything to say, if that is not everybody."""
 
-    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
+    def is_message_outdated(self, lookups: Lookups, message: Message) -> bool:
         return self.is_outdated(message)
 
     def find_concerned(
         self, reader: ContentReader, message: Message, person_ids: Collection[UUID]
     ) -> list[UUID]:
         concerned = super().find_concerned(reader, message, person_ids)
-        if concerned and self.find_readers:
-            ids_with_content = self.find_readers(reader, message)
+        if concerned and self.find_people_with_content:
+            ids_with_content = self.find_people_with_content(reader, message)
             return [person_id for person_id in concerned if person_id in ids_with_content]
         return concerned
 
@@ -188,16 +200,16 @@ class OccasionKind(PersonKind):
     skips_cancelled_date: bool = False
     """Whether the next date of a series takes the place of a cancelled first date."""
 
-    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
-        return not self._find_current(lookups, message)
+    def is_message_outdated(self, lookups: Lookups, message: Message) -> bool:
+        return not self._fetch_unless_outdated(lookups, message)
 
     def read_contents(
         self, reader: ContentReader, message: Message, recipients: Recipients
     ) -> Contents:
-        occasions = self._find_current(reader.lookups, message)
+        occasions = self._fetch_unless_outdated(reader.lookups, message)
         return self.read(reader, message, occasions, recipients) if occasions else {}
 
-    def _find_current(self, lookups: Lookups, message: Message) -> list[OccasionDetails]:
+    def _fetch_unless_outdated(self, lookups: Lookups, message: Message) -> list[OccasionDetails]:
         if message.source is None or message.about_id is None:
             raise ValueError(f"A {self.name} mail needs an occasion. Queue it with `about_id`.")
         try:
@@ -227,16 +239,16 @@ class QuestionKind(PersonKind):
     def takes_replies(self) -> bool:
         return False
 
-    def is_obsolete(self, lookups: Lookups, message: Message) -> bool:
-        return self._find_current(lookups, message) is None
+    def is_message_outdated(self, lookups: Lookups, message: Message) -> bool:
+        return self._fetch_unless_outdated(lookups, message) is None
 
     def read_contents(
         self, reader: ContentReader, message: Message, recipients: Recipients
     ) -> Contents:
-        question = self._find_current(reader.lookups, message)
+        question = self._fetch_unless_outdated(reader.lookups, message)
         return self.read(reader, message, question, recipients) if question else {}
 
-    def _find_current(self, lookups: Lookups, message: Message) -> Question | None:
+    def _fetch_unless_outdated(self, lookups: Lookups, message: Message) -> Question | None:
         try:
             question = lookups.question(not_none(message.source), not_none(message.about_id))
         except NotFound:

@@ -2,6 +2,16 @@
 
 `kind_types.py` explains the fields, and docs/contributing/add-a-message.md has an example. The page
 on which the party rewords its mail lists the kinds in the order of this module.
+
+Just before sending, `is_outdated` says whether to drop the mail, and `read` returns the variables
+for its template. Creating a kind adds it to KINDS. The class says whom and what the mail concerns:
+
+    PlainKind       a member or prospect
+    BatchKind       the same, but `read` serves many recipients at once
+    OccasionKind    the same, about an activity or a course session
+    QuestionKind    the same, about a consultation or a survey
+    SpecialKind     the e-mail address in a record, such as an application, which `fetch` gets
+    CodeKind        the e-mail address for which a sign-in code was requested
 """
 
 from collections.abc import Callable, Mapping
@@ -17,11 +27,12 @@ from services.mail.messages.priorities import (
     TIMELY,
     URGENT,
 )
-from services.mail.texts import monday_mail, occasions, plain_mail, special_mail
+from services.mail.texts import monday_mail, occasions, plain_mail, signup_mail, special_mail
 from services.mail.texts.kind_types import (
     DECLARED,
     BatchKind,
     CodeKind,
+    InvitationTarget,
     Kind,
     OccasionKind,
     PlainKind,
@@ -29,7 +40,6 @@ from services.mail.texts.kind_types import (
     Retention,
     SentByOfficers,
     SpecialKind,
-    Topic,
     never,
 )
 
@@ -47,9 +57,9 @@ def choice_of(message: Message) -> str | None:
     return None if message.is_summons else KINDS[message.kind].choice
 
 
-_COMMON = ("first_name", "unit", "contact_address")
-_OCCASION = (*_COMMON, "title", "when", "details")
-_SEAT = (*_OCCASION, "withdraw_link")
+_COMMON_VARIABLES = ("first_name", "unit", "contact_address")
+_OCCASION_VARIABLES = (*_COMMON_VARIABLES, "title", "when", "details")
+_SEAT_VARIABLES = (*_OCCASION_VARIABLES, "withdraw_link")
 
 # Automatic mail to members and participants
 
@@ -58,7 +68,7 @@ WELCOME = BatchKind(
     priority=TIMELY,
     is_outdated=never,
     read=occasions.read_welcomes,
-    own_template_variables=(*_OCCASION, "introduction_link", "fee_text", "payment_link"),
+    own_template_variables=(*_OCCASION_VARIABLES, "introduction_link", "fee_text", "payment_link"),
     is_screened_together=True,
     has_payment_link=True,
     # It may be the only mail about the membership, so no template can leave these out.
@@ -69,44 +79,44 @@ CONFIRMATION = OccasionKind(
     name="confirmation",
     priority=URGENT,
     is_outdated=occasions.is_over_or_cancelled,
-    read=occasions.read_confirmation,
-    own_template_variables=_SEAT,
+    read=signup_mail.read_confirmation,
+    own_template_variables=_SEAT_VARIABLES,
 )
 WAITING_LIST = OccasionKind(
     name="waiting_list",
     priority=URGENT,
     is_outdated=occasions.is_over_or_cancelled,
-    read=occasions.read_waiting_list,
-    own_template_variables=(*_SEAT, "dates"),
+    read=signup_mail.read_waiting_list,
+    own_template_variables=(*_SEAT_VARIABLES, "dates"),
 )
 SEAT = OccasionKind(
     name="seat",
     priority=URGENT,
     is_outdated=occasions.is_over_or_cancelled,
-    read=occasions.read_seat,
-    own_template_variables=_SEAT,
+    read=signup_mail.read_seat,
+    own_template_variables=_SEAT_VARIABLES,
 )
 MOVED = OccasionKind(
     name="moved",
     priority=URGENT,
     is_outdated=occasions.is_over_or_cancelled,
-    read=occasions.read_move,
-    own_template_variables=_SEAT,
+    read=signup_mail.read_move,
+    own_template_variables=_SEAT_VARIABLES,
 )
 CANCELLED = OccasionKind(
     name="cancelled",
     priority=URGENT,
     is_outdated=lambda occasion: occasion.is_over or not occasion.is_cancelled,
-    read=occasions.read_cancellation,
-    own_template_variables=(*_OCCASION, "dates"),
+    read=signup_mail.read_cancellation,
+    own_template_variables=(*_OCCASION_VARIABLES, "dates"),
     reaches_former_members=True,
 )
 RELEASED = OccasionKind(
     name="released",
     priority=URGENT,
     is_outdated=lambda occasion: occasion.is_over,
-    read=occasions.read_release,
-    own_template_variables=(*_OCCASION, "dates"),
+    read=signup_mail.read_release,
+    own_template_variables=(*_OCCASION_VARIABLES, "dates"),
     reaches_former_members=True,
 )
 LEADER_REQUEST = OccasionKind(
@@ -114,7 +124,7 @@ LEADER_REQUEST = OccasionKind(
     priority=URGENT,
     is_outdated=occasions.is_over_or_cancelled,
     read=occasions.read_occasion,
-    own_template_variables=(*_OCCASION, "overview_link"),
+    own_template_variables=(*_OCCASION_VARIABLES, "overview_link"),
 )
 NEW_MENTEE = PlainKind(
     name="new_mentee",
@@ -122,7 +132,7 @@ NEW_MENTEE = PlainKind(
     requested_by="membership",
     is_outdated=never,
     read=plain_mail.read_new_mentee,
-    own_template_variables=(*_COMMON, "overview_link"),
+    own_template_variables=(*_COMMON_VARIABLES, "overview_link"),
 )
 HOST_ACCEPTED = OccasionKind(
     name="host_accepted",
@@ -130,7 +140,7 @@ HOST_ACCEPTED = OccasionKind(
     requested_by="campaign",
     is_outdated=occasions.is_over_or_cancelled,
     read=occasions.read_hosted_activity,
-    own_template_variables=(*_OCCASION, "overview_link"),
+    own_template_variables=(*_OCCASION_VARIABLES, "overview_link"),
 )
 HOST_DECLINED = PlainKind(
     name="host_declined",
@@ -138,15 +148,15 @@ HOST_DECLINED = PlainKind(
     requested_by="campaign",
     is_outdated=never,
     read=plain_mail.read_declined_host,
-    own_template_variables=(*_COMMON, "when"),
+    own_template_variables=(*_COMMON_VARIABLES, "when"),
 )
 REMINDER = OccasionKind(
     name="reminder",
     priority=TIMELY,
     choice="reminders",
     is_outdated=occasions.is_reminder_outdated,
-    read=occasions.read_reminder,
-    own_template_variables=_SEAT,
+    read=signup_mail.read_reminder,
+    own_template_variables=_SEAT_VARIABLES,
     skips_waiting_list=True,
 )
 WEEK = BatchKind(
@@ -154,9 +164,9 @@ WEEK = BatchKind(
     priority=BULK,
     choice="week",
     is_outdated=monday_mail.is_too_late,
-    find_readers=monday_mail.read_for_officers,
+    find_people_with_content=monday_mail.read_for_officers,
     read=monday_mail.read_monday_mail,
-    own_template_variables=(*_COMMON, "things", "overview_link"),
+    own_template_variables=(*_COMMON_VARIABLES, "things", "overview_link"),
 )
 BOARD_ANSWER = QuestionKind(
     name="board_answer",
@@ -169,6 +179,8 @@ BOARD_ANSWER = QuestionKind(
 # Mail that officers send
 
 _MAY_INVITE_CHOSEN = ("activities", "welcome", "training")
+"""The responsibilities that allow inviting members who are chosen one by one, but no whole list."""
+
 _INVITATION = SentByOfficers(
     responsibilities=("mailings",), responsibilities_for_chosen=_MAY_INVITE_CHOSEN, has_letters=True
 )
@@ -183,11 +195,13 @@ ACTIVITY = OccasionKind(
     priority=BULK,
     choice="invitations",
     sent_by_officers=_INVITATION,
-    topic=Topic(source="campaign", list_path="/campaign/activities", admits_prospects=True),
+    topic=InvitationTarget(
+        source="campaign", list_path="/campaign/activities", admits_prospects=True
+    ),
     is_outdated=occasions.is_over_or_cancelled,
     skips_cancelled_date=True,
     read=occasions.read_activity_invitation,
-    own_template_variables=(*_OCCASION, "text", "signup_link", "is_formal"),
+    own_template_variables=(*_OCCASION_VARIABLES, "text", "signup_link", "is_formal"),
     is_in_history=True,
 )
 COURSE = OccasionKind(
@@ -195,10 +209,12 @@ COURSE = OccasionKind(
     priority=BULK,
     choice="invitations",
     sent_by_officers=_INVITATION,
-    topic=Topic(source="training", list_path="/training/sessions", admits_unconfirmed=True),
+    topic=InvitationTarget(
+        source="training", list_path="/training/sessions", admits_unconfirmed=True
+    ),
     is_outdated=occasions.is_over_or_cancelled,
     read=occasions.read_course_invitation,
-    own_template_variables=(*_OCCASION, "text", "signup_link"),
+    own_template_variables=(*_OCCASION_VARIABLES, "text", "signup_link"),
     is_in_history=True,
 )
 CONSULTATION = QuestionKind(
@@ -206,7 +222,7 @@ CONSULTATION = QuestionKind(
     priority=BULK,
     choice="questions",
     sent_by_officers=_QUESTION,
-    topic=Topic(source="campaign", list_path="/campaign/consultations"),
+    topic=InvitationTarget(source="campaign", list_path="/campaign/consultations"),
     is_outdated=lambda question: question.is_over,
     read=plain_mail.read_question,
     asks_question=True,
@@ -227,7 +243,7 @@ MAILING = PlainKind(
     sent_by_officers=SentByOfficers(responsibilities=("mailings",), has_letters=True),
     is_outdated=never,
     read=plain_mail.read_mailing,
-    own_template_variables=(*_COMMON, "subject", "text"),
+    own_template_variables=(*_COMMON_VARIABLES, "subject", "text"),
     is_once_per_household=True,
     is_in_history=True,
     is_news=True,
@@ -241,7 +257,7 @@ FEE_REMINDER = BatchKind(
     ),
     is_outdated=never,
     read=plain_mail.read_fee_reminders,
-    own_template_variables=(*_COMMON, "fee_text", "payment_link"),
+    own_template_variables=(*_COMMON_VARIABLES, "fee_text", "payment_link"),
     has_reminder_limit=True,
     has_payment_link=True,
 )

@@ -35,8 +35,8 @@ from services.mail.messages.models import Message
 from services.mail.texts.contents import Content, ContentReader, Contents
 from services.mail.texts.phrases import Phrases
 from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
-from services.mail.this_week.rules import Thing
 from services.mail.this_week.skipped_steps import list_skipped
+from services.mail.this_week.things import Thing
 
 Texts = Mapping[str, Mapping[str, str]]
 """One language's TOML tables."""

@@ -1,8 +1,8 @@
-"""The variables of mail about occasions, which are activities and course sessions.
+"""The variables of mail that presents an activity or a course session, such as an invitation.
 
-Each kind of mail in `kinds.py` names one `read_` function here. It is called just before sending,
-and returns the template's variables for each recipient. A recipient who is left out gets no mail,
-for example somebody who has withdrawn since their confirmation was queued.
+Each such kind of mail in `kinds.py` names one `read_` function here. It is called just before
+sending, and returns the template's variables for each recipient. `signup_mail.py` has the functions
+for mail about a person's own sign-ups.
 
 The function gets the message's occasions that are not outdated, earliest first. There are several
 only if the message is about several dates of a series. The main variables are `unit`, `title`,
@@ -12,10 +12,9 @@ An occasion's `link` leads to its online meeting, and is only for people who hav
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import timedelta
 from functools import cache
-from uuid import UUID
 
 from infra.contracts.occasions import OccasionDetails, public_path_of
 from infra.contracts.recipients import Recipient
@@ -69,14 +68,14 @@ def read_occasion(
 ) -> Contents:
     """Describe the occasion without its online link. `overview_link` is the member's own page."""
     values = _invitation_values(reader, not_none(message.source), occasions[0])
-    values = _with_dates(reader.phrases, values, occasions[0], occasions)
+    values = with_date_list(reader.phrases, values, occasions[0], occasions)
     return _for_all(recipients, Content(values | {"overview_link": f"{reader.site}/me"}))
 
 
 def read_hosted_activity(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
-    values = _occasion_values(reader, "campaign", occasions[0])
+    values = occasion_values(reader, "campaign", occasions[0])
     return _for_all(recipients, Content(values | {"overview_link": f"{reader.site}/me"}))
 
 
@@ -88,11 +87,11 @@ def read_activity_invitation(
     if message.is_to_prospects:
         # A prospect cannot sign in, and signs up on the public page. Link to that page only once.
         without_link = replace(occasion, link=None)
-        values = _occasion_values(reader, "campaign", without_link, leader, links_to_page=False)
+        values = occasion_values(reader, "campaign", without_link, leader, links_to_page=False)
         values["signup_link"] = _public_page(reader, occasion)
     else:
         values = _invitation_values(reader, "campaign", occasion, leader)
-    values = _with_dates(reader.phrases, values, occasion, with_later_dates(occasion))
+    values = with_date_list(reader.phrases, values, occasion, with_later_dates(occasion))
     values |= officer_values(reader, message)
     invitation = Content(values, flags={"is_formal": occasion.is_formal})
     return {recipient.person_id: _with_token(invitation, recipient) for recipient in recipients}
@@ -114,7 +113,7 @@ def read_course_invitation(
     is_self_paced_online = course.starts_on is None and course.link is not None
     if is_self_paced_online:
         # Such a course needs no seat, so the invitation has its link instead of one to sign up.
-        values = _occasion_values(reader, source, course) | {"signup_link": ""}
+        values = occasion_values(reader, source, course) | {"signup_link": ""}
     else:
         values = _invitation_values(reader, source, course)
     values |= officer_values(reader, message)
@@ -137,173 +136,17 @@ def read_welcomes(reader: ContentReader, message: Message, members: Recipients) 
         offered_id = None
         introduction = find("training", member.unit).occasion
         if introduction and introduction.link is not None:
-            values["introduction_link"] = _with_site(reader, introduction).link or ""
+            values["introduction_link"] = _with_absolute_link(reader, introduction).link or ""
             offered_id = introduction.id
         contents[member.person_id] = Content(values, offered_id=offered_id)
     return contents
-
-
-@dataclass(frozen=True)
-class Signups:
-    """One person's sign-ups for a message's `occasions`, and the link that withdraws them.
-
-    The person has a seat at the occasions in `seats`, and is on the waiting list of `waits`.
-    """
-
-    occasions: Occasions
-    seats: list[OccasionDetails]
-    waits: list[OccasionDetails]
-    withdraw_link: str
-
-    @property
-    def dates(self) -> list[OccasionDetails]:
-        ids = {occasion.id for occasion in (*self.seats, *self.waits)}
-        return [occasion for occasion in self.occasions if occasion.id in ids]
-
-    def only_seats(self) -> "Signups":
-        return replace(self, waits=[])
-
-    def only_waits(self) -> "Signups":
-        return replace(self, seats=[])
-
-
-def read_confirmation(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    return {
-        person_id: _describe_signups(reader, message, signups)
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
-        if signups.seats
-    }
-
-
-def read_waiting_list(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    return {
-        person_id: _describe_signups(reader, message, signups.only_waits())
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
-        if signups.waits
-    }
-
-
-def read_seat(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    return {
-        person_id: _describe_signups(reader, message, signups.only_seats())
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
-        if signups.seats
-    }
-
-
-def read_reminder(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    """Describe the person's seats, without attaching the calendar entries again."""
-    seats = read_seat(reader, message, occasions, recipients)
-    return {person_id: replace(content, calendars=()) for person_id, content in seats.items()}
-
-
-def read_move(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    return {
-        person_id: _describe_signups(reader, message, signups)
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
-        if signups.dates
-    }
-
-
-def read_cancellation(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    return {
-        person_id: _describe_signups(reader, message, _as_cancelled(signups))
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
-        if signups.dates
-    }
-
-
-def read_release(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> Contents:
-    """Describe the seats that each person has lost, and remove those dates from their calendar.
-
-    A date is left out if the person has got a seat there again since the message was queued.
-    """
-    contents = {}
-    for person_id, signups in _find_signups(reader, message, occasions, recipients).items():
-        lost = [occasion for occasion in occasions if occasion not in signups.seats]
-        if lost:
-            former_signups = replace(signups, seats=lost, waits=[])
-            contents[person_id] = _describe_signups(reader, message, _as_cancelled(former_signups))
-    return contents
-
-
-def _as_cancelled(signups: Signups) -> Signups:
-    """Mark the seats' occasions as cancelled, so that their calendar entries cancel the old ones.
-
-    The online link and the agenda are removed, since the person may have lost the right to them.
-    """
-    seats = [
-        replace(occasion, is_cancelled=True, link=None, description=None)
-        for occasion in signups.seats
-    ]
-    return replace(signups, seats=seats)
-
-
-def _find_signups(
-    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
-) -> dict[UUID, Signups]:
-    source = not_none(message.source)
-    lists = [(occasion, reader.lookups.participants(source, occasion.id)) for occasion in occasions]
-    # A guest has a path for withdrawing from each date. Keep that of their earliest date.
-    guest_paths: dict[str, str] = {}
-    for _, people in reversed(lists):  # Earlier dates overwrite later ones.
-        guest_paths |= people.guest_paths
-    signups = {}
-    for recipient in recipients:
-        person_id = recipient.person_id
-        # A member signs in to withdraw. A guest cannot, and gets a personal link instead.
-        is_member = recipient.is_addressed_as_member
-        path = "/me/calendar" if is_member else guest_paths.get(str(person_id))
-        signups[person_id] = Signups(
-            occasions=occasions,
-            seats=[occasion for occasion, people in lists if person_id in people.seated],
-            waits=[occasion for occasion, people in lists if person_id in people.waiting],
-            withdraw_link=reader.site + path if path else "",
-        )
-    return signups
-
-
-def _describe_signups(reader: ContentReader, message: Message, signups: Signups) -> Content:
-    """Describe a person's dates, with a calendar entry for each at which they have a seat."""
-    source = not_none(message.source)
-    phrases = reader.phrases
-    if signups.seats:
-        first = signups.seats[0]
-        values = _occasion_values(reader, source, first)
-        values = _with_dates(phrases, values, first, signups.dates, signups.waits)
-    else:
-        # The link to an online meeting is only for participants with a seat.
-        first = signups.waits[0]
-        values = _occasion_values(reader, source, replace(first, link=None))
-        values["details"] += f"\n\n{phrases.is_waiting}"
-        values = _with_dates(phrases, values, first, signups.dates)
-    entries = [
-        calendar_entry(occasion, _occasion_values(reader, source, occasion)["details"], phrases)
-        for occasion in signups.seats
-    ]
-    values["withdraw_link"] = signups.withdraw_link
-    return Content(values, [entry for entry in entries if entry])
 
 
 def _for_all(recipients: Recipients, content: Content) -> Contents:
     return {recipient.person_id: content for recipient in recipients}
 
 
-def _with_dates(
+def with_date_list(
     phrases: Phrases,
     values: dict[str, str],
     described: OccasionDetails,
@@ -338,11 +181,11 @@ def _invitation_values(
     reader: ContentReader, source: str, occasion: OccasionDetails, leader: str | None = None
 ) -> dict[str, str]:
     """Describe an activity or course for an invitation. Omit the online meeting link."""
-    values = _occasion_values(reader, source, replace(occasion, link=None), leader)
+    values = occasion_values(reader, source, replace(occasion, link=None), leader)
     return values | {"signup_link": f"{reader.site}/me/calendar"}
 
 
-def _occasion_values(
+def occasion_values(
     reader: ContentReader,
     source: str,
     occasion: OccasionDetails,
@@ -357,7 +200,9 @@ def _occasion_values(
         "unit": reader.unit_name(occasion.unit),
         "title": occasion.title,
         "when": reader.phrases.format_when(occasion),
-        "details": reader.phrases.format_details(_with_site(reader, occasion), page, leader),
+        "details": reader.phrases.format_details(
+            _with_absolute_link(reader, occasion), page, leader
+        ),
     }
 
 
@@ -365,7 +210,7 @@ def _public_page(reader: ContentReader, activity: OccasionDetails) -> str:
     return reader.site + public_path_of(reader.tree, activity.unit, activity.id)
 
 
-def _with_site(reader: ContentReader, occasion: OccasionDetails) -> OccasionDetails:
+def _with_absolute_link(reader: ContentReader, occasion: OccasionDetails) -> OccasionDetails:
     """Make an activity's or course's link absolute, if it is a path to a page in Samtal."""
     link = occasion.link or ""
     return replace(occasion, link=reader.site + link) if link.startswith("/") else occasion

@@ -9,8 +9,8 @@ from infra.validation.query_strings import UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.mailings.fee_reminders import suggest_reminder
 from services.mail.this_week.queries import list_for_reader, read_undone, read_week
-from services.mail.this_week.rules import UndoneResponse, WeekResponse, may_do
 from services.mail.this_week.skipped_steps import StepChoice, list_skipped, save_step_choice
+from services.mail.this_week.things import UndoneResponse, WeekResponse, may_do
 
 
 class WeekEntrypoints(MailBase):

@@ -28,10 +28,10 @@ from infra.programme.tree import Tree
 from infra.validation.schema import not_none
 from services.mail.choices.reminder_limit import count_unwarned
 from services.mail.lookups import Lookups, WeekCall, debtor_pages, gather_week
-from services.mail.this_week.rules import (
+from services.mail.this_week.rules import Facts, suggest_chore, things_to_do
+from services.mail.this_week.things import (
     MAILED_ABOVE_BRANCHES,
     MAILED_IN_BRANCHES,
-    Facts,
     Source,
     Thing,
     UndoneOfUnit,
@@ -40,8 +40,6 @@ from services.mail.this_week.rules import (
     by_urgency,
     combine_phone_calls,
     may_do,
-    suggest_chore,
-    things_to_do,
 )
 from services.mail.this_week.year_turn import apply_skips, list_steps
 

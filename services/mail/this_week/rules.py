@@ -8,141 +8,31 @@ welcome call since 2 March, and nothing is planned. On 12 March, the branch's li
     Thing(kind="plan_activity", day=<the day of the last activity>)
 
 - A *chore* is a thing for which people are waiting, such as a call or a decision.
-- *Undone* means overdue. The unit above can list its units' undone things.
+- `is_undone` means overdue. The unit above can list its units' overdue things.
 - A *remedy* is what to do about a goal that is behind: `knock` on doors, `talk` to voters
   elsewhere, `plan` an activity or `teach` a course.
+
+Each rule is a function that returns one line, or None if it has nothing to suggest.
 """
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from math import ceil
-from typing import Literal, get_args
-from uuid import UUID
+from typing import get_args
 
 from infra.contracts.weeks import (
-    SCOPES_OF_ACTIONS,
     WEEKLY_COUNTERS,
     Calendar,
     GoalPace,
     Group,
     PeopleFacts,
     Remedy,
-    Seats,
     TrainingWeek,
     UnreportedSessions,
 )
 from infra.programme.current import PROGRAMME
-from infra.validation.fields import UnitCode
-
-Kind = Literal[
-    "check_expelled",
-    "confirm_board",
-    "call_newcomers",
-    "decide_applications",
-    "answer_hosts",
-    "reinstate_members",
-    "report_activities",
-    "record_completions",
-    "record_fees",
-    "remind_of_fee",
-    "end_lapses",
-    "print_report",
-    "set_targets",
-    "hold_meeting",
-    "enter_board",
-    "answer_consultation",
-    "invite_to_course",
-    "plan_course",
-    "offer_course",
-    "call_prospects",
-    "handle_proposals",
-    "plan_activity",
-    "call_members",
-    "fill_role",
-    "merge_duplicates",
-    "read_nominations",
-    "confirm_boards_below",
-    "support_branches",
-    "catch_up",
-]
-"""The kinds of things to do, the most urgent first."""
-
-State = Literal["open", "later", "done", "skipped"]
-Source = Literal["membership", "campaign", "training", "metrics"]
-
-
-@dataclass(frozen=True, kw_only=True)
-class Thing:
-    """An action that a unit is advised to take this week, with the figures behind it.
-
-    `count` is usually a number of people. For `support_branches` it is a number of branches, and
-    for `catch_up` it is how many are needed each week to reach `goal`. `day` is the action's key
-    date, such as a deadline, and `year` is the year of the report or the targets.
-
-    `others` counts the rest of the call list, which has only one line. A chore that a district or
-    the party gets because some branches have no officer for it names these in `branches`.
-
-    `is_undone` means overdue: the action has waited for more than a week, or is past its deadline.
-    Only a step of the turn of the year has a `state`, which is `later` if it cannot be done yet.
-    """
-
-    kind: Kind
-    count: int = 0
-    others: int = 0  # Set by `combine_phone_calls`, which has an example.
-    day: date | None = None
-    year: int | None = None
-    role: str | None = None  # The vacant role of `fill_role`.
-    activity_id: UUID | None = None  # The annual meeting of `hold_meeting`.
-    branches: list[UnitCode] = field(default_factory=list)
-    seats: Seats | None = None  # The nearby course session of `invite_to_course`.
-    sessions: UnreportedSessions | None = None  # Only for `record_completions`.
-    goal: GoalPace | None = None  # Only for `catch_up`.
-    remedy: Remedy | None = None  # Only for `catch_up`.
-    is_undone: bool = False
-    state: State | None = None
-
-    @property
-    def is_yearly_step(self) -> bool:
-        """Whether this is on the checklist for January to April, "the turn of the year"."""
-        return self.state is not None
-
-    @property
-    def action(self) -> str:
-        """What the officer is asked to do: the kind, or for `catch_up` the remedy."""
-        return self.remedy or self.kind
-
-
-@dataclass(frozen=True, kw_only=True)
-class WeekResponse:
-    """A unit's suggested actions, the most urgent first. The services in `missing` did not answer.
-
-    `not_started` is true for a unit without members. `year_turn` has all steps of the turn of the
-    year, while every service answers. `skipped` also names the skipped steps of the first day.
-    """
-
-    # "The turn of the year" is a checklist for January to April, which `year_turn.py` makes.
-    # "The first day" is the checklist for getting started with Samtal, which the browser makes.
-    things: list[Thing]
-    year_turn: list[Thing]
-    skipped: list[str] = field(default_factory=list)
-    not_started: bool
-    missing: list[Source]
-
-
-@dataclass(frozen=True, kw_only=True)
-class UndoneOfUnit:
-    unit: UnitCode
-    things: list[Thing]
-
-
-@dataclass(frozen=True, kw_only=True)
-class UndoneResponse:
-    """A unit's and its children's overdue suggestions. `missing` lists unreachable services."""
-
-    items: list[UndoneOfUnit]
-    missing: list[Source]
-
+from services.mail.this_week.things import CALLS, Kind, Thing, by_urgency
 
 WEEK = timedelta(days=7)
 COURSE_NOTICE = timedelta(days=60)
@@ -154,8 +44,6 @@ BEHIND_SHARE = 0.9
 
 MIN_WEEKS_TO_CATCH_UP = 4
 """Catching up on a goal is suggested only if at least this many weeks of the year remain."""
-
-CALLS: Collection[Kind] = ("call_newcomers", "call_prospects", "call_members")
 PLAIN_CHORES: Collection[Kind] = (
     *CALLS,
     "decide_applications",
@@ -169,23 +57,6 @@ The chores `end_lapses` and `offer_course` have further conditions, and a functi
 
 REMEDY_OF_KIND: Mapping[Kind, Remedy] = {"plan_activity": "plan", "plan_course": "teach"}
 """The kinds that ask for the same work as a remedy."""
-
-MAILED_ABOVE_BRANCHES: Collection[Kind] = (
-    "record_completions",
-    "print_report",
-    "set_targets",
-    "answer_consultation",
-    "handle_proposals",
-    "confirm_board",
-    "confirm_boards_below",
-)
-"""The only actions that Monday's mail tells the leaders of the party and the districts about."""
-
-MAILED_IN_BRANCHES: Collection[Kind] = (
-    *MAILED_ABOVE_BRANCHES,
-    "check_expelled", "call_newcomers", "call_prospects", "invite_to_course", "plan_course",
-    "answer_hosts", "fill_role", "end_lapses", "plan_activity", "catch_up",
-)  # fmt: skip
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -373,7 +244,7 @@ def catch_up(facts: Facts) -> Thing | None:
     return Thing(kind="catch_up", count=per_week, goal=goal, remedy=_remedy_for(goal))
 
 
-RULES = (
+RULES_FOR_UNITS_WITH_MEMBERS = (
     check_expelled,
     confirm_board,
     report_activities,
@@ -393,10 +264,10 @@ RULES = (
 def things_to_do(facts: Facts) -> list[Thing]:
     """Return a unit's things to do, the most urgent first.
 
-    RULES do not apply to a unit without members, but it can still have chores, such as deciding
-    on its first application.
+    Even a unit without members can have chores, such as deciding on its first application.
     """
-    results = [] if facts.has_no_members else [rule(facts) for rule in RULES]
+    rules = () if facts.has_no_members else RULES_FOR_UNITS_WITH_MEMBERS
+    results = [rule(facts) for rule in rules]
     results += [suggest_chore(facts, kind) for kind in PLAIN_CHORES]
     results.append(end_lapses(facts))
     things = [thing for thing in results if thing]
@@ -409,31 +280,6 @@ def _drop_repeated_remedy(things: Sequence[Thing]) -> list[Thing]:
     """Leave out "catch up by planning an activity" if "plan an activity" is listed, and so on."""
     listed = {REMEDY_OF_KIND[thing.kind] for thing in things if thing.kind in REMEDY_OF_KIND}
     return [thing for thing in things if thing.remedy not in listed]
-
-
-def combine_phone_calls(things: Sequence[Thing]) -> list[Thing]:
-    """Combine all kinds of call into one line, because they all link to the same call list.
-
-    `things` is sorted by urgency. For example, calls to 4 new members, 2 prospects and 1 other
-    member become `Thing(kind="call_newcomers", count=4, others=3)`.
-    """
-    calls = [thing for thing in things if thing.kind in CALLS]
-    if not calls:
-        return list(things)
-    most_urgent, *other_calls = calls
-    others = sum(call.count for call in other_calls)
-    branches = sorted({code for call in calls for code in call.branches})
-    line = replace(most_urgent, others=others, branches=branches)
-    return [line, *(thing for thing in things if thing not in calls)]
-
-
-def by_urgency(things: Iterable[Thing]) -> list[Thing]:
-    return sorted(things, key=lambda thing: get_args(Kind).index(thing.kind))
-
-
-def may_do(thing: Thing, scopes: Collection[str]) -> bool:
-    needed_scopes = SCOPES_OF_ACTIONS[thing.action].split()
-    return all(scope in scopes for scope in needed_scopes)
 
 
 def _remedy_for(goal: GoalPace) -> Remedy:

@@ -8,13 +8,11 @@ from infra.contracts.weeks import Calendars, GoalPaces, PeopleOfUnits, year_turn
 from infra.programme.current import PROGRAMME
 from services.mail.this_week.rules import (
     Facts,
-    Kind,
-    State,
-    Thing,
     record_completions,
     report_activities,
     suggest_chore,
 )
+from services.mail.this_week.things import Kind, State, Thing
 
 RUNNING_TERM = timedelta(days=183)
 """A term that ends sooner than this after the annual meeting was up for election there."""

@@ -32,7 +32,8 @@ from services.membership.register.published_history import (
     republish_if_outdated,
     republishing_history,
 )
-from services.membership.roles.held_roles import end_roles, lock_open_roles
+from services.membership.roles.endings import end_roles
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import OFFICER_CONDITION, check_may_change
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, end_mentorships

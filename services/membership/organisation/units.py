@@ -36,7 +36,7 @@ from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.contact_addresses import delete_contact_address
-from services.membership.roles.held_roles import end_roles_of_unit
+from services.membership.roles.endings import end_roles_of_unit
 
 MAX_POPULATION = 1_000_000_000
 

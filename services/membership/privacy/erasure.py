@@ -55,7 +55,7 @@ from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.member_changes import erase_roles
-from services.membership.roles.nominees import erase_nominations, erase_unmatched_nominations
+from services.membership.roles.nominee_privacy import erase_nominations, erase_unmatched_nominations
 from services.membership.roles.willingness import erase_consents
 from services.membership.welcome.calls import erase_calls
 from services.membership.welcome.contacts import erase_visibility

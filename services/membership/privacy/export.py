@@ -56,7 +56,7 @@ from services.membership.register.lapses.endings import export_ended_lapse
 from services.membership.register.merges import export_details
 from services.membership.register.union_contacts import export_union_consent
 from services.membership.roles.member_changes import export_roles
-from services.membership.roles.nominees import export_nominations
+from services.membership.roles.nominee_privacy import export_nominations
 from services.membership.roles.willingness import export_consents
 from services.membership.welcome.calls import export_calls
 from services.membership.welcome.contacts import export_visibility

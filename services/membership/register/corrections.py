@@ -51,7 +51,8 @@ from services.membership.register.memberships import (
     end_roles_and_mentorships,
 )
 from services.membership.register.published_history import republishing_history
-from services.membership.roles.held_roles import correcting_role, lock_open_roles
+from services.membership.roles.corrections import correcting_role
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.member_changes import Refusals, resume_roles
 from services.membership.roles.models import HeldRole

@@ -51,7 +51,8 @@ from services.membership.register.published_history import (
     republishing_history,
 )
 from services.membership.register.union_contacts import erase_union_consent
-from services.membership.roles.held_roles import end_roles, lock_open_roles
+from services.membership.roles.endings import end_roles
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import Period
 from services.membership.roles.willingness import erase_consents

@@ -59,7 +59,7 @@ from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
 )
-from services.membership.roles.held_roles import correcting_role, flag_first_role
+from services.membership.roles.corrections import correcting_role, flag_first_role
 from services.membership.roles.holders import check_chair_remains, check_may_change
 from services.membership.roles.member_changes import resume_roles
 from services.membership.roles.models import HeldRole

@@ -27,8 +27,9 @@ from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.text_fields import Label
 from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
+from services.membership.roles.endings import end_roles
 from services.membership.roles.events import SPHERES
-from services.membership.roles.held_roles import end_roles, start_role
+from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.positions import single_role_of
 from services.membership.roles.schemas import RoleRequest, RoleResponse

@@ -40,6 +40,8 @@ from services.membership.member_details.views import ContactResponse, MemberView
 from services.membership.register.segments import elected_members
 from services.membership.roles import (
     boards,
+    corrections,
+    endings,
     held_roles,
     nominations,
     nominees,
@@ -97,7 +99,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def end_role(self, session: Session, held_role: HeldRole, body: schemas.EndRequest) -> HeldRole:
         """End a member's role or task."""
         self._require_scope_and_passkey(held_role.role)
-        held_roles.end_role(session, held_role, body.ended_on)
+        endings.end_role(session, held_role, body.ended_on)
         return held_role
 
     @http(
@@ -131,7 +133,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def void_role(self, session: Session, held_role: HeldRole, body: EmptyRequest) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
         self._require_scope_and_passkey(held_role.role)
-        held_roles.void_role(session, held_role)
+        corrections.void_role(session, held_role)
         return held_role
 
     @http("POST", "/boards", APPOINT_SCOPE, change_log_retention="short")

@@ -17,7 +17,8 @@ from infra.programme.tree import Tree, check_open_unit
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import correcting_role, flag_first_role, lock_open_roles
+from services.membership.roles.corrections import correcting_role, flag_first_role
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import check_chair_remains
 from services.membership.roles.models import HeldRole
 from services.membership.roles.positions import check_role_is_free, is_same_office

@@ -17,7 +17,7 @@ from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
-from services.training.completions import queries, schemas, use_cases
+from services.training.completions import queries, schemas, use_cases, voiding
 from services.training.completions.introduction import (
     IntroductionRequest,
     IntroductionResponse,
@@ -124,7 +124,7 @@ class CompletionEntrypoints(Service):
     ) -> Completion:
         """Void a mistaken course completion. The party may then have to offer the course again."""
         can_access = partial(self.caller.can_access, tree)
-        return use_cases.void_completion(session, can_access, completion_id)
+        return voiding.void_completion(session, can_access, completion_id)
 
     @http("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:

@@ -19,12 +19,13 @@ from infra.programme.texts import Texts, check_languages
 from infra.programme.tree import ROOT
 from infra.validation.fields import Text
 from services.training.completions.schemas import CompletionRequest
-from services.training.completions.use_cases import complete_course, void_completion
+from services.training.completions.use_cases import complete_course
+from services.training.completions.voiding import void_completion
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import sync_self_paced_session
-from services.training.known_members import former_members, lock_known_members, unit_of
+from services.training.known_members import former_members, lock_and_follow_merges, unit_of
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.models import member_state
+from services.training.obligations.member_state import member_state
 from services.training.obligations.records import Completion
 
 
@@ -141,7 +142,7 @@ def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
 def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnIntroduction:
     """Record that the member completed the introductory course, or void their completions of it."""
     create_introduction(session)
-    member_id = lock_known_members(session, [member_id])[member_id]
+    member_id = lock_and_follow_merges(session, [member_id])[member_id]
     own = read_own(session, member_id)
     if not is_completed:
         query = select(Completion.id).filter_by(member_id=member_id, course_id=INTRODUCTION_ID)

@@ -25,12 +25,11 @@ from infra.security.caller import Caller
 from infra.service import Service, event_handler, http
 from infra.transport.http import RawResponse
 from infra.validation.schema import from_attributes
-from services.training.courses import catalogue, sessions
+from services.training.courses import catalogue, session_schemas, sessions
+from services.training.courses.calendar_entries import calendar_entry
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.programme_changes import find_faults
-from services.training.courses.sessions import calendar_entry
-from services.training.enrolments import unit_merges, unreported
-from services.training.enrolments import use_cases as enrolments
+from services.training.enrolments import session_changes, unit_merges, unreported
 from services.training.enrolments.queries import count_participants
 from services.training.obligations.use_cases import update_leader_deadlines
 
@@ -130,8 +129,8 @@ class CourseEntrypoints(Service):
         change_log_retention="short",
     )
     def plan_session(
-        self, session: Session, tree: Tree, body: sessions.SessionRequest
-    ) -> Created[sessions.SessionResponse]:
+        self, session: Session, tree: Tree, body: session_schemas.SessionRequest
+    ) -> Created[session_schemas.SessionResponse]:
         """Plan a session of a course."""
         created = sessions.plan_session(session, tree, body)
         (response,) = _session_responses(session, [created.value])
@@ -150,18 +149,18 @@ class CourseEntrypoints(Service):
         session: Session,
         tree: Tree,
         course_session: CourseSession,
-        body: sessions.SessionChange,
-    ) -> sessions.SessionResponse:
+        body: session_schemas.SessionChange,
+    ) -> session_schemas.SessionResponse:
         """Change a course session. Any added seats go to members on the waiting list."""
         has_changed = sessions.change_session(session, tree, course_session, body)
         if has_changed:
-            enrolments.update_participants(session, course_session)
+            session_changes.update_participants(session, course_session)
         return _session_responses(session, [course_session])[0]
 
     @http("GET", "/sessions", "training:read", in_stable_api=True)
     def list_sessions(
-        self, session: Session, tree: Tree, query: sessions.SessionsQuery
-    ) -> Page[sessions.SessionResponse]:
+        self, session: Session, tree: Tree, query: session_schemas.SessionsQuery
+    ) -> Page[session_schemas.SessionResponse]:
         """List the course sessions of a unit and its sub-units, earliest first."""
         conditions = [unreported.unreported_condition()] if query.stage == "unreported" else []
         page = sessions.list_sessions(session, tree, query, *conditions)
@@ -170,7 +169,7 @@ class CourseEntrypoints(Service):
     @http("GET", "/sessions/<uuid:session_id>", "training:read", in_stable_api=True)
     def get_session(
         self, session: Session, course_session: VisibleSession
-    ) -> sessions.SessionResponse:
+    ) -> session_schemas.SessionResponse:
         """Read a course session.
 
         If the session is marked `open`, callers from any unit can read it.
@@ -190,7 +189,7 @@ class CourseEntrypoints(Service):
         session: Session,
         course_session: CourseSession,
         body: unreported.NobodyCompletedRequest,
-    ) -> sessions.SessionResponse:
+    ) -> session_schemas.SessionResponse:
         """Report that a session has no more completions to record, or undo that."""
         unreported.set_nobody_completed(course_session, body.nobody_completed)
         return _session_responses(session, [course_session])[0]
@@ -214,10 +213,13 @@ class CourseEntrypoints(Service):
         change_log_retention="short",
     )
     def cancel_session(
-        self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest
-    ) -> sessions.SessionResponse:
+        self,
+        session: Session,
+        course_session: CourseSession,
+        body: session_schemas.SessionCancelRequest,
+    ) -> session_schemas.SessionResponse:
         """Cancel a course session, and withdraw its enrolments and the offers of it."""
-        enrolments.cancel_session(session, course_session, body.reason)
+        session_changes.cancel_session(session, course_session, body.reason)
         return _session_responses(session, [course_session])[0]
 
 
@@ -238,14 +240,14 @@ def _course_responses(
 
 def _session_responses(
     session: Session, course_sessions: Sequence[CourseSession]
-) -> list[sessions.SessionResponse]:
+) -> list[session_schemas.SessionResponse]:
     counts = count_participants(session, [course_session.id for course_session in course_sessions])
     courses = rows_by_id(
         session, Course, {course_session.course_id for course_session in course_sessions}
     )
     return [
         from_attributes(
-            sessions.SessionResponse,
+            session_schemas.SessionResponse,
             course_session,
             title=courses[course_session.course_id].title,
             kind=courses[course_session.course_id].kind,

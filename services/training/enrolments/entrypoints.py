@@ -30,9 +30,9 @@ from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import check_member_within, list_member_courses
 from services.training.enrolments.unreported import summarise_unreported
 from services.training.enrolments.upcoming import UpcomingSession, list_upcoming, nearest_seats
-from services.training.known_members import lock_known_members
-from services.training.obligations.models import member_states
-from services.training.obligations.offers import withdraw_offer
+from services.training.known_members import lock_and_follow_merges
+from services.training.obligations.member_state import member_states
+from services.training.obligations.offer_withdrawals import withdraw_offer
 
 
 class EnrolmentEntrypoints(Service):
@@ -56,7 +56,7 @@ class EnrolmentEntrypoints(Service):
         their own units, even in another unit's open session. To start a self-paced (always-open)
         course, send the course's id as `session_id`.
         """
-        current_ids = lock_known_members(session, body.member_ids)
+        current_ids = lock_and_follow_merges(session, body.member_ids)
         course_session = get_row(session, CourseSession, session_id, lock=True)
         members = [current_ids[member_id] for member_id in body.member_ids]
         self._check_enroller(tree, course_session)
@@ -115,7 +115,7 @@ class EnrolmentEntrypoints(Service):
 
         Unless the session is over, the seat goes to the first waiting member who can use it.
         """
-        lock_known_members(session, [member_id])
+        lock_and_follow_merges(session, [member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
         self._check_enroller(tree, course_session)
         check_member_within(session, tree, member_id, self.caller.unit)

@@ -14,8 +14,8 @@ from infra.contracts.occasions import OccasionDetails, Participants
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
+from services.training.courses.calendar_entries import venue_of
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
-from services.training.courses.sessions import venue_of
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.deadlines import INTRODUCTION
 

@@ -37,9 +37,9 @@ from services.training.enrolments.use_cases import (
     prerequisites_of,
     withdraw_enrolment,
 )
-from services.training.known_members import former_members, lock_known_members, unit_of
+from services.training.known_members import former_members, lock_and_follow_merges, unit_of
 from services.training.obligations.deadlines import EDUCATION, INTRODUCTION
-from services.training.obligations.models import member_state
+from services.training.obligations.member_state import member_state
 from services.training.obligations.records import Completion
 
 
@@ -243,7 +243,7 @@ def _lock_member_and_session(
     session: Session, member_id: UUID, session_id: UUID
 ) -> tuple[UUID, CourseSession]:
     """Return the member's id after any merges, and the locked course session."""
-    current_id = lock_known_members(session, [member_id])[member_id]
+    current_id = lock_and_follow_merges(session, [member_id])[member_id]
     return current_id, get_row(session, CourseSession, session_id, lock=True)
 
 

@@ -23,8 +23,8 @@ from infra.programme.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
+from services.training.courses.calendar_entries import venue_of
 from services.training.courses.models import Course, CourseKind, CourseSession
-from services.training.courses.sessions import venue_of
 from services.training.enrolments.distances import municipalities_near
 from services.training.enrolments.queries import count_participants
 from services.training.obligations.deadlines import EDUCATION

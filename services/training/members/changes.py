@@ -26,9 +26,9 @@ from services.training.known_members import (
     MembershipEnd,
     MergedMember,
     Transfer,
+    create_and_lock_members,
     erased_members,
     former_members,
-    lock_members,
     mark_erased,
     resolve_merged_ids,
     store_revisions,
@@ -79,7 +79,7 @@ def apply_membership_changes(
 def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) -> None:
     """Free the course seats of members who left, and cancel the duty to offer them training."""
     causes = {departure.data.member_id: departure for departure in departures}
-    lock_members(session, causes)
+    create_and_lock_members(session, causes)
     store_revisions(session, departures)
     _store_membership_ends(session, departures)
     apply_membership_changes(session, departures)
@@ -111,7 +111,7 @@ def _store_membership_ends(session: Session, departures: Sequence[Event[LeftData
 def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]]) -> None:
     """When members change unit, move the duty to offer them training to the new unit."""
     causes = {transfer.data.member_id: transfer for transfer in transfers}
-    lock_members(session, causes)
+    create_and_lock_members(session, causes)
     store_revisions(session, transfers)
     rows = [
         Transfer(
@@ -134,7 +134,7 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     duplicate's training obligations are cancelled, even those already met.
     """
     causes = {merge.data.member_id: merge for merge in merges}
-    lock_members(session, {*causes, *(merge.data.into_id for merge in merges)})
+    create_and_lock_members(session, {*causes, *(merge.data.into_id for merge in merges)})
     store_merges(session, MergedMember, merges)
     _move_to_survivors(session, causes)
 
@@ -146,7 +146,7 @@ def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]
     """
     current_ids = resolve_merged_ids(session, causes)
     survivor_ids = set(current_ids.values())
-    lock_members(session, survivor_ids)
+    create_and_lock_members(session, survivor_ids)
     remember_offer_owners(session, current_ids)
     reassign_enrolments_and_completions(session, current_ids)
     # A survivor who has left must not keep the seats that they have just received.
@@ -175,7 +175,7 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     for void in voids:
         causes[void.data.member_id] = void
         causes[void.data.into_id] = void
-    lock_members(session, causes)
+    create_and_lock_members(session, causes)
     store_revisions(session, voids)
     for void in voids:
         holder_id = _undo_merge(session, void)
@@ -191,7 +191,7 @@ def _undo_merge(session: Session, void: Event[MergeData]) -> UUID:
     """
     duplicate_id = void.data.member_id
     holder_id = _survivor_of(session, void.data.into_id)
-    lock_members(session, [holder_id])
+    create_and_lock_members(session, [holder_id])
     # This marks Bo as unmerged, unless a newer merge of him is already stored.
     store_merges(session, MergedMember, [void])
     is_merged_into_holder_again = _survivor_of(session, duplicate_id) == holder_id

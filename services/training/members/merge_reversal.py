@@ -17,10 +17,11 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.merges import with_duplicates
 from infra.validation.schema import not_none
-from services.training.completions.use_cases import restore_completions
+from services.training.completions.voiding import restore_completions
 from services.training.courses.models import CourseSession
+from services.training.enrolments.events import publish_release
 from services.training.enrolments.models import STATES, Enrolment
-from services.training.enrolments.use_cases import fill_free_seats, publish_release
+from services.training.enrolments.use_cases import fill_free_seats
 from services.training.known_members import MergedMember, former_members
 from services.training.members.restorations import ReleasedSeat, restore_seats
 from services.training.obligations.elected_offices import ElectedOffice

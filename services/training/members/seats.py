@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import update
 from sqlalchemy.orm import Session
 
-from services.training.completions.use_cases import reassign_completions
+from services.training.completions.voiding import reassign_completions
 from services.training.courses.models import CourseSession
-from services.training.enrolments import queries, use_cases
+from services.training.enrolments import events, queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.known_members import erased_members
 from services.training.obligations.records import has_completions
@@ -91,7 +91,7 @@ def _withdraw(
         if enrolment.state != "withdrawn" and not has_completed:
             if enrolment.state == "enrolled" and enrolment.member_id and not is_erased:
                 course_session = open_sessions[enrolment.session_id]
-                use_cases.publish_release(session, course_session, enrolment, enrolment.member_id)
+                events.publish_release(session, course_session, enrolment, enrolment.member_id)
             enrolment.state = "withdrawn"
             freed.add(enrolment.session_id)
     for session_id in sorted(freed):

@@ -15,7 +15,7 @@ from infra.domain.organisation.held_roles import ElectedPeriod, RoleData, may_ow
 from infra.domain.organisation.time_in_office import offer_deadlines
 from infra.events.event import Event
 from infra.validation.schema import not_none
-from services.training.known_members import lock_members, resolve_merged_ids
+from services.training.known_members import create_and_lock_members, resolve_merged_ids
 
 
 class ElectedOffice(ElectedPeriod, Base):
@@ -86,10 +86,10 @@ def store_offices(
 def _lock_with_survivors(session: Session, members: set[UUID]) -> Mapping[UUID, UUID]:
     """Lock the members and any whom they were merged into. Return each member's id after merges."""
     # Lock before reading the merges, so that no merge of these members can commit in between.
-    lock_members(session, members)
+    create_and_lock_members(session, members)
     current_ids = resolve_merged_ids(session, members)
     survivors = set(current_ids.values()) - members
-    lock_members(session, survivors)
+    create_and_lock_members(session, survivors)
     return current_ids
 
 

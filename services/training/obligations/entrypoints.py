@@ -17,7 +17,14 @@ from infra.transport.http import RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.schema import EmptyRequest
-from services.training.obligations import offers, overdue, queries, schemas, use_cases
+from services.training.obligations import (
+    offer_withdrawals,
+    offers,
+    overdue,
+    queries,
+    schemas,
+    use_cases,
+)
 from services.training.obligations.mailed_offers import MailedOfferData, store_mailed_offers
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
@@ -36,7 +43,7 @@ SQLITE_OVERDUE_BATCH_SIZE = 500
 class OffersBatch(Batch):
     """Up to 1,000 records that a member was offered a course. Each is validated separately."""
 
-    items: Annotated[list[Any], BatchItems(offers.OfferRequest)]
+    items: Annotated[list[Any], BatchItems(schemas.OfferRequest)]
 
 
 class ObligationEntrypoints(Service):
@@ -97,12 +104,12 @@ class ObligationEntrypoints(Service):
         "POST",
         "/offers",
         "training:offer",
-        response=offers.OfferResponse,
+        response=schemas.OfferResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def record_offer(
-        self, session: Session, tree: Tree, body: offers.OfferRequest
+        self, session: Session, tree: Tree, body: schemas.OfferRequest
     ) -> Created[Offer]:
         """Record a conversation in which a member was offered a course session.
 
@@ -121,14 +128,14 @@ class ObligationEntrypoints(Service):
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(
-            offers.OfferRequest, body.items, self._store_offers, self.event_wait
+            schemas.OfferRequest, body.items, self._store_offers, self.event_wait
         )
 
     @http(
         "POST",
         "/offers/<uuid:offer_id>/withdraw",
         "training:offer",
-        response=offers.OfferResponse,
+        response=schemas.OfferResponse,
         handler_authorises=("offer_id",),
         needs_recent_passkey=False,
         change_log_retention="short",
@@ -141,23 +148,23 @@ class ObligationEntrypoints(Service):
         The member is then owed an offer again, unless they had another or completed a course.
         """
         can_access = partial(self.caller.can_access, tree)
-        return offers.withdraw_offer(session, can_access, offer_id).value
+        return offer_withdrawals.withdraw_offer(session, can_access, offer_id).value
 
     @http(
         "POST",
         "/members/<uuid:member_id>/offers/withdraw",
         "training:offer",
-        response=offers.KindWithdrawalResponse,
+        response=schemas.KindWithdrawalResponse,
         handler_authorises=("member_id",),
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def withdraw_member_offers(
-        self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest
+        self, session: Session, tree: Tree, member_id: UUID, body: schemas.KindWithdrawalRequest
     ) -> Obligation:
         """Withdraw the course offers that met the latest duty to offer a member that training."""
         can_access = partial(self.caller.can_access, tree)
-        return offers.withdraw_offers_of_kind(session, can_access, member_id, body.kind)
+        return offer_withdrawals.withdraw_offers_of_kind(session, can_access, member_id, body.kind)
 
     @event_handler("mail", "course_offered")
     def record_mailed_offers(self, session: Session, events: list[Event[MailedOfferData]]) -> None:
@@ -175,7 +182,7 @@ class ObligationEntrypoints(Service):
         with self.database.transaction() as session:
             return overdue.mark_overdue(session, clock.today(), size) == size
 
-    def _store_offers(self, part: LoadedItems[offers.OfferRequest]) -> list[CreateResult[Offer]]:
+    def _store_offers(self, part: LoadedItems[schemas.OfferRequest]) -> list[CreateResult[Offer]]:
         with self.database.transaction() as session:
             can_access = partial(self.caller.can_access, self.units.tree(session))
             return offers.record_offers(session, can_access, part.valid_items)

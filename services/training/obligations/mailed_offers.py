@@ -12,7 +12,11 @@ from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.localisation import clock
 from services.training.courses.models import OBLIGATION_KINDS
-from services.training.known_members import erased_members, lock_members, resolve_merged_ids
+from services.training.known_members import (
+    create_and_lock_members,
+    erased_members,
+    resolve_merged_ids,
+)
 from services.training.obligations.offers import (
     OfferedSessions,
     erase_offer_details,
@@ -39,9 +43,9 @@ def store_mailed_offers(
     yet known to be owed one, because the `member_joined` event may arrive later.
     """
     members = {event.data.member_id for event in events}
-    lock_members(session, members)
+    create_and_lock_members(session, members)
     current_ids = resolve_merged_ids(session, members)
-    lock_members(session, set(current_ids.values()) - members)
+    create_and_lock_members(session, set(current_ids.values()) - members)
     offered = lock_offered_sessions(session, {event.data.session_id for event in events})
     offers = [_offer(event.data, offered) for event in events if event.data.session_id in offered]
     insert_ignore(session, Offer, [offer for offer in offers if offer.kind in OBLIGATION_KINDS])

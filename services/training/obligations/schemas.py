@@ -1,11 +1,12 @@
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, field
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from infra.core.ids import new_id
 from infra.domain.organisation.departures import JoinedData
 from infra.programme.tree import ROOT
-from infra.validation.fields import ChoiceField, Id, StrictInt, Text, UnitCode
+from infra.validation.fields import ChoiceField, Id, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging, UnitQuery
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.obligations.deadlines import INTRODUCTION
@@ -125,3 +126,45 @@ class JoinedSourceData(JoinedData):
         # `imported` says that the membership came from a file, but is left out when a correction
         # publishes the event again. `imported_on` marks any membership that began elsewhere.
         return bool(self.source == "import" or self.imported or self.imported_on)
+
+
+CHANNELS = ("in_person", "phone", "text_message", "mail", "letter", "enrolment", "other")
+"""How an offer can be made. The list is fixed, because free text could hold unencrypted names."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfferRequest:
+    """A conversation in which a member was offered a course session. `via` is its channel.
+
+    For a self-paced course, `session_id` is the id of the course.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID
+    session_id: UUID
+    offered_on: date
+    via: Annotated[str | None, ChoiceField(*CHANNELS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfferResponse(OfferRequest):
+    """An offer of a course to a member. `obligation_id` is null if the offer was made by e-mail."""
+
+    kind: Annotated[str, ChoiceField(*OBLIGATION_KINDS)]
+    obligation_id: UUID | None
+    withdrawn_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class KindWithdrawalRequest:
+    kind: Annotated[str, ChoiceField(*OBLIGATION_KINDS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class KindWithdrawalResponse(KindWithdrawalRequest):
+    """The party's duty to offer a member a course, as it stands after withdrawing the offers made.
+
+    `offered_on` is null, unless the member has completed such a course, which counts as an offer.
+    """
+
+    offered_on: date | None

@@ -42,7 +42,7 @@ from services.training.known_members import (
     MembershipStart,
     MergedMember,
     Transfer,
-    lock_members,
+    create_and_lock_members,
     store_revisions,
     void_condition,
 )
@@ -54,13 +54,8 @@ from services.training.obligations.deadlines import (
 )
 from services.training.obligations.elected_offices import elected_offices
 from services.training.obligations.events import ObligationEvent, ObligationOpened
-from services.training.obligations.models import (
-    LOCK_ORDER,
-    RECOMPUTED_COLUMNS,
-    MemberStates,
-    Obligation,
-    member_states,
-)
+from services.training.obligations.member_state import MemberStates, member_states
+from services.training.obligations.models import LOCK_ORDER, RECOMPUTED_COLUMNS, Obligation
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
 
 
@@ -137,7 +132,7 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
     The result does not depend on the order in which a member's events arrive. An event about a
     pseudonymised member (`has_code_name`) stores no membership and creates no obligations.
     """
-    lock_members(session, {start.data.member_id for start in starts})
+    create_and_lock_members(session, {start.data.member_id for start in starts})
     store_revisions(session, starts)
     rows = [
         MembershipStart(
@@ -248,7 +243,7 @@ def open_introductions(
     check_not_future("joined_before", request.joined_before)
     query = _memberships_without_introduction(tree, request)
     starts = session.scalars(query.order_by(MembershipStart.member_id).limit(limit)).all()
-    lock_members(session, {start.member_id for start in starts})
+    create_and_lock_members(session, {start.member_id for start in starts})
     introductions = [
         _new_obligation(
             start.member_id,

@@ -7,7 +7,7 @@ import pytest
 
 from infra.contracts.occasions import Participants
 from infra.localisation import clock
-from services.mail.messages.deliveries import count_deliveries
+from services.mail.messages.delivery_counts import count_deliveries
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.contents import Content, ContentReader

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.localisation import clock
 from samtal.backup.finish_restore import mark_restored
-from services.mail.automatic import use_cases
+from services.mail.automatic import participants, scheduled, use_cases
 from services.mail.automatic.schemas import (
     ActivitySeatData,
     JoinedData,
@@ -58,7 +58,7 @@ def test_redelivered_event_creates_one_delivery(session: Session) -> None:
     seat = SessionMemberData(session_id=uuid4(), member_id=uuid4())
     for _ in range(2):
         use_cases.queue_welcomes(session, [event, event._replace(id=uuid4())])
-        use_cases.notify_participant(session, event._replace(data=seat), SEAT, seat.member_id)
+        participants.notify_participant(session, event._replace(data=seat), SEAT, seat.member_id)
     assert len(welcomed(session)) == 2
 
 
@@ -71,7 +71,7 @@ def test_only_a_guests_confirmation_uses_the_public_forms_share(
     person_id = uuid4()
     seat = ActivitySeatData(activity_id=uuid4(), **{id_field: person_id})
     event = membership_event("signup_recorded", seat)
-    use_cases.notify_participant(session, event, CONFIRMATION, person_id)
+    participants.notify_participant(session, event, CONFIRMATION, person_id)
     assert session.scalar(select(Delivery.priority)) == priority
 
 
@@ -79,7 +79,7 @@ def test_release_published_again_creates_one_delivery(session: Session) -> None:
     ids = {"session_id": uuid4(), "member_id": uuid4()}
     for changes in (2, 2, 4):
         event = membership_event("seat_released", SessionReleaseData(**ids, seat_changes=changes))
-        use_cases.notify_participant(session, event, RELEASED, ids["member_id"])
+        participants.notify_participant(session, event, RELEASED, ids["member_id"])
     assert len(welcomed(session)) == 2
 
 
@@ -95,15 +95,15 @@ def test_occasion_gets_one_reminder_for_each_planned_day(session: Session) -> No
     ids = [uuid4()]
     today = clock.today()
     for day in (today, today, today + timedelta(days=7)):
-        use_cases.queue_reminders(session, "campaign", ids, day)
+        scheduled.queue_reminders(session, "campaign", ids, day)
     assert len(session.scalars(select(Message)).all()) == 2
 
 
 def test_reminders_skip_nights_and_day_of_restore(session: Session, travel) -> None:
-    assert use_cases.reminder_day(session) == clock.today() + timedelta(days=1)
+    assert scheduled.reminder_day(session) == clock.today() + timedelta(days=1)
     mark_restored(session)
-    assert use_cases.reminder_day(session) is None
+    assert scheduled.reminder_day(session) is None
     travel(hours=16)
-    assert use_cases.reminder_day(session) is None
+    assert scheduled.reminder_day(session) is None
     travel(hours=8)
-    assert use_cases.reminder_day(session) == clock.today() + timedelta(days=1)
+    assert scheduled.reminder_day(session) == clock.today() + timedelta(days=1)

@@ -17,13 +17,14 @@ from infra.core.errors import Unavailable
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from samtal.backup.finish_restore import mark_restored
-from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
+from services.mail.automatic.scheduled import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
 from services.mail.messages.models import Message, morning_of
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES
-from services.mail.this_week.rules import Facts, Thing, things_to_do
+from services.mail.this_week.rules import Facts, things_to_do
+from services.mail.this_week.things import Thing
 from tests.mail.harness import FakeLookups, MailHarness
 from tests.servers.smtp import SmtpServer
 

@@ -14,14 +14,8 @@ from infra.contracts.weeks import (
     TrainingWeek,
 )
 from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
-from services.mail.this_week.rules import (
-    Facts,
-    Kind,
-    Thing,
-    combine_phone_calls,
-    may_do,
-    things_to_do,
-)
+from services.mail.this_week.rules import Facts, things_to_do
+from services.mail.this_week.things import Kind, Thing, combine_phone_calls, may_do
 
 TODAY = date(2026, 9, 28)
 SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)

@@ -16,8 +16,9 @@ from infra.database import Database
 from infra.transport.rpc.client import Rpc
 from services.mail.lookups import Lookups
 from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
-from services.mail.this_week.rules import Facts, Thing, WeekResponse, things_to_do
+from services.mail.this_week.rules import Facts, things_to_do
 from services.mail.this_week.skipped_steps import StepChoice, list_skipped, save_step_choice
+from services.mail.this_week.things import Thing, WeekResponse
 from services.mail.this_week.year_turn import list_steps
 from tests.mail.harness import TREE
 

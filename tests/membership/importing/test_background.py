@@ -32,9 +32,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.updates import update_member
-from services.membership.roles.held_roles import (
-    end_role,
-)
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (

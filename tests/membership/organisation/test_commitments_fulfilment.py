@@ -25,7 +25,7 @@ from services.membership.organisation.support import (
     SupportAgreementRequest,
     create_support_agreement,
 )
-from services.membership.roles.held_roles import end_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 from services.membership.welcome.onboarding_events import CompletedData

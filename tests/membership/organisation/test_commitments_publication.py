@@ -11,7 +11,8 @@ from services.membership.commitment_queue import ONE_TIME_YEAR, FactChange, queu
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitment_publication import publish_commitments
-from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, role_request

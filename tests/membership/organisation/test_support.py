@@ -34,7 +34,7 @@ from services.membership.organisation.support import (
 from services.membership.organisation.support_needs import INACTIVE_AFTER, list_support_needs
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.privacy.pseudonymise import pseudonymise
-from services.membership.roles.held_roles import void_role
+from services.membership.roles.corrections import void_role
 from services.membership.roles.models import HeldRole
 from tests.membership.client import Client
 from tests.membership.concurrency import locked

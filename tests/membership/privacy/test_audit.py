@@ -29,7 +29,8 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members
-from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.member_changes import resume_roles
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked

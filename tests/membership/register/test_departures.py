@@ -5,7 +5,8 @@ from datetime import date, timedelta
 from infra.database import Database
 from infra.localisation import clock
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import end_role, lock_open_roles
+from services.membership.roles.endings import end_role
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.mentorships import lock_open_mentorships

@@ -15,7 +15,8 @@ from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
-from services.membership.roles.held_roles import end_role, first_role_day, list_roles
+from services.membership.roles.endings import end_role
+from services.membership.roles.held_roles import first_role_day, list_roles
 from services.membership.roles.member_changes import erase_roles, export_roles, reassign_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest, RolesQuery

@@ -5,7 +5,8 @@ from uuid import UUID
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import first_role_day, list_roles, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.held_roles import first_role_day, list_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RolesQuery
 from tests.membership.concurrency import locked

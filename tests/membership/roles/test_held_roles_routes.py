@@ -15,7 +15,7 @@ from infra.transport.api.declaration import PATH_VARIABLE
 from infra.transport.http.openapi import list_routes
 from services.access.roles.scopes import scopes_of
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import end_roles_of_unit
+from services.membership.roles.endings import end_roles_of_unit
 from services.membership.service import MembershipService
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row

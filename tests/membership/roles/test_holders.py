@@ -11,7 +11,8 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.member_changes import export_roles
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked

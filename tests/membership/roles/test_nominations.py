@@ -18,7 +18,7 @@ from services.membership.register.segments.counting import Tally, holders_of_off
 from services.membership.register.segments.elected_members import office_holders
 from services.membership.register.segments.runs import begin_run, finish_run
 from services.membership.register.updates import update_member
-from services.membership.roles.held_roles import end_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominations import (
     NominationsQuery,

@@ -15,7 +15,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.roles.held_roles import end_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.tasks import (
     LocalTask,

@@ -16,7 +16,7 @@ from infra.security.caller import Person
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.weeks import count_people, list_officers
 from services.membership.roles.boards import BoardRequest, BoardSeat, record_board
-from services.membership.roles.held_roles import end_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.holders import has_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominations import select_elected

@@ -8,7 +8,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
-from services.membership.roles.held_roles import end_role
+from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.vacancies import vacancies_of_units
 from tests.membership.concurrency import locked

@@ -20,12 +20,10 @@ from services.training.completions.queries import get_completion, list_completio
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.use_cases import (
-    cancel_session,
-    update_participants,
-    withdraw_enrolment,
-)
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
+from services.training.enrolments.session_changes import cancel_session, update_participants
+from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import DUE_ORDER, describe_obligations
 from tests.metrics.factories import recorded_statements

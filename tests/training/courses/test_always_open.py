@@ -16,7 +16,8 @@ from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import SessionChange, change_session
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
 from services.training.enrolments.upcoming import list_upcoming
 from tests.support.typed_requests import request_of
 from tests.training.factories import (

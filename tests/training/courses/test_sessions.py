@@ -13,17 +13,11 @@ from infra.database.queries import get_row
 from infra.formats.ical import render
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from services.training.courses.calendar_entries import calendar_entry
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import (
-    SessionChange,
-    SessionRequest,
-    SessionsQuery,
-    calendar_entry,
-    change_session,
-    list_sessions,
-    plan_session,
-)
-from services.training.enrolments.use_cases import cancel_session
+from services.training.courses.session_schemas import SessionChange, SessionRequest, SessionsQuery
+from services.training.courses.sessions import change_session, list_sessions, plan_session
+from services.training.enrolments.session_changes import cancel_session
 from tests.support.typed_requests import request_of
 from tests.training.factories import NOW, STARTS, course, plan, session_fields
 

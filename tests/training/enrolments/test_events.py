@@ -12,12 +12,10 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation import units
 from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.use_cases import (
-    cancel_session,
-    update_participants,
-    withdraw_enrolment,
-)
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
+from services.training.enrolments.session_changes import cancel_session, update_participants
+from services.training.enrolments.use_cases import withdraw_enrolment
 from tests.training import factories as make
 from tests.training.factories import LONG_AGO, NOW, STARTS, deliver, enrol, plan
 

@@ -6,12 +6,13 @@ from sqlalchemy.orm import Session
 from infra.contracts.occasions import Participants
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
+from services.training.courses.calendar_entries import calendar_entry
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import calendar_entry
 from services.training.enrolments import invitations
+from services.training.enrolments.session_changes import cancel_session
 from services.training.enrolments.upcoming import list_upcoming
-from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
+from services.training.enrolments.use_cases import withdraw_enrolment
 from tests.training.factories import INTRODUCTION, NOW, course, enrol, join, people, plan, plan_day
 
 pytestmark = pytest.mark.usefixtures("fixed_now")

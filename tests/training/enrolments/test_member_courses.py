@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
-from services.training.completions.use_cases import void_completion
+from services.training.completions.voiding import void_completion
 from services.training.enrolments.queries import list_member_courses
 from services.training.enrolments.use_cases import withdraw_enrolment
 from tests.training.factories import (

@@ -11,7 +11,7 @@ from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import withdraw_enrolment
-from services.training.obligations.offers import withdraw_offer
+from services.training.obligations.offer_withdrawals import withdraw_offer
 from tests.support.switches import count_switches
 from tests.training.factories import (
     EDUCATION,

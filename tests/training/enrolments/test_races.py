@@ -18,9 +18,11 @@ from services.training.completions.use_cases import complete_courses
 from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.own_courses import enrol_self
-from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
-from services.training.known_members import KnownMember, lock_known_members
-from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.enrolments.session_changes import cancel_session
+from services.training.enrolments.use_cases import withdraw_enrolment
+from services.training.known_members import KnownMember, lock_and_follow_merges
+from services.training.obligations.offers import record_offer
+from services.training.obligations.schemas import OfferRequest
 from tests.support.concurrency import run_overlapping
 from tests.training.factories import (
     NOW,
@@ -70,7 +72,7 @@ def enrolling(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
     """
 
     def work(session: Session) -> str:
-        current_ids = lock_known_members(session, [member_id])
+        current_ids = lock_and_follow_merges(session, [member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
         return create_enrolments(session, course_session, list(current_ids.values()))[0].state
 
@@ -175,7 +177,7 @@ def test_leader_education_is_fulfilled_if_completion_races_with_election(
         enrol(session, get_row(session, CourseSession, session_id), ANNA)
 
     def complete(session: Session) -> None:
-        lock_known_members(session, [ANNA])
+        lock_and_follow_merges(session, [ANNA])
         record_completion(
             session, get_row(session, CourseSession, session_id, lock=True), ANNA, NOW.date()
         )
@@ -260,7 +262,7 @@ def test_survivor_of_a_merge_during_the_wait_is_locked(race_database: Database) 
 
     def lock_and_list_free(session: Session) -> set[UUID]:
         event.listen(session, "do_orm_execute", note_free)
-        assert lock_known_members(session, [ANNA]) == {ANNA: BO}
+        assert lock_and_follow_merges(session, [ANNA]) == {ANNA: BO}
         return list_free()
 
     merge = merged(ANNA, BO)

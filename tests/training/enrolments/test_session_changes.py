@@ -12,17 +12,17 @@ from infra.domain.organisation import units
 from infra.events.event import Event
 from infra.programme.tree import Tree
 from services.training.completions.schemas import SessionCompletionRequest
-from services.training.completions.use_cases import complete_courses, void_completion
+from services.training.completions.use_cases import complete_courses
+from services.training.completions.voiding import void_completion
 from services.training.courses.catalogue import CourseChange, change_course, require_courses
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.use_cases import (
-    cancel_session,
-    update_participants,
-    withdraw_enrolment,
-)
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
+from services.training.enrolments.session_changes import cancel_session, update_participants
+from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.obligations.mailed_offers import MailedOfferData
-from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.obligations.offers import record_offer
+from services.training.obligations.schemas import OfferRequest
 from tests.training import factories as make
 from tests.training.factories import EDUCATION, NOW, deliver, enrol, enrolment_states, plan_day
 

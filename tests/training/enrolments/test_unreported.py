@@ -8,10 +8,11 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from services.training.completions.use_cases import void_completion
-from services.training.courses.sessions import SessionChange, change_session
+from services.training.completions.voiding import void_completion
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
+from services.training.enrolments.session_changes import cancel_session
 from services.training.enrolments.unreported import set_nobody_completed, summarise_unreported
-from services.training.enrolments.use_cases import cancel_session
 from tests.training.factories import MEMBER, course, enrol, join, plan, plan_day, record_completion
 
 pytestmark = pytest.mark.usefixtures("fixed_now")

@@ -10,14 +10,12 @@ from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
 from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import SessionChange, change_session
+from services.training.courses.session_schemas import SessionChange
+from services.training.courses.sessions import change_session
 from services.training.enrolments.queries import list_enrolments
 from services.training.enrolments.schemas import EnrolmentsQuery
-from services.training.enrolments.use_cases import (
-    cancel_session,
-    update_participants,
-    withdraw_enrolment,
-)
+from services.training.enrolments.session_changes import cancel_session, update_participants
+from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.service import TrainingService
 from tests.support.typed_requests import request_of
 from tests.training.factories import (

@@ -9,9 +9,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.obligations.offers import record_offer
 from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.records import Offer
+from services.training.obligations.schemas import OfferRequest
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,

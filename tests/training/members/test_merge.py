@@ -20,8 +20,10 @@ from services.training.known_members import (
     resolve_merged_ids,
 )
 from services.training.obligations.models import Obligation
-from services.training.obligations.offers import OfferRequest, record_offer, withdraw_offer
+from services.training.obligations.offer_withdrawals import withdraw_offer
+from services.training.obligations.offers import record_offer
 from services.training.obligations.overdue import mark_overdue
+from services.training.obligations.schemas import OfferRequest
 from services.training.obligations.use_cases import lock_obligations
 from tests.support.example_counts import max_examples
 from tests.support.typed_requests import request_of

@@ -13,7 +13,7 @@ from infra.events.event import Event
 from infra.programme.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.obligations.mailed_offers import MailedOfferData
-from services.training.obligations.offers import withdraw_offer, withdraw_offers_of_kind
+from services.training.obligations.offer_withdrawals import withdraw_offer, withdraw_offers_of_kind
 from services.training.obligations.records import Offer
 from tests.training import factories as make
 from tests.training.factories import EDUCATION, INTRODUCTION, MEMBER, OTHER, deliver, joined

@@ -10,8 +10,9 @@ from infra.database import Database
 from infra.events.event import Event
 from infra.formats import json
 from services.training.obligations.events import ObligationOverdue
-from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.obligations.offers import record_offer
 from services.training.obligations.overdue import mark_overdue
+from services.training.obligations.schemas import OfferRequest
 from tests.servers import PostgresServer
 from tests.support.process import eventually
 from tests.support.typed_requests import request_of

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import NotFound
 from infra.programme.tree import Tree
 from services.training.obligations.deadlines import LEADERS
-from services.training.obligations.offers import withdraw_offer, withdraw_offers_of_kind
+from services.training.obligations.offer_withdrawals import withdraw_offer, withdraw_offers_of_kind
 from services.training.obligations.overdue import mark_overdue
 from tests.training import factories
 from tests.training.factories import (

@@ -13,9 +13,10 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.programme.tree import Tree
 from services.training.courses.models import Course
 from services.training.obligations.models import Obligation
-from services.training.obligations.offers import OfferRequest, record_offer, record_offers
+from services.training.obligations.offers import record_offer, record_offers
 from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.records import Offer
+from services.training.obligations.schemas import OfferRequest
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
-from services.training.completions.use_cases import void_completion
+from services.training.completions.voiding import void_completion
 from services.training.courses.models import Course
 from services.training.obligations.queries import list_obligations, summarise
 from services.training.obligations.schemas import ObligationsQuery, SummaryResponse

@@ -15,7 +15,9 @@ from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import end_role, start_role, void_role
+from services.membership.roles.corrections import void_role
+from services.membership.roles.endings import end_role
+from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest
 from services.membership.roles.tasks import Description, LocalTask, select_open_tasks

@@ -1,0 +1,118 @@
+"""Voids and corrects members' roles, and brings other services' copies of them up to date.
+
+Other services keep copies of the roles, from `role_started` and `role_ended`. To correct those
+copies, `correcting_role` raises the role's `revision`, publishes `role_voided`, and then publishes
+the start again with the new values. A subscriber ignores any event with an older revision.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database import Updated
+from infra.events import outbox
+from infra.events.changed_records import announce_changes
+from infra.events.versions import may_be_outdated, next_version
+from infra.validation.schema import from_attributes, not_none
+from services.membership.commitment_queue import ONE_TIME_YEAR, queue_commitment_checks
+from services.membership.member_details.audit_log import record_roles
+from services.membership.roles.events import RoleChanged, RoleEnded, RoleStarted, RoleVoided
+from services.membership.roles.holders import check_chair_remains
+from services.membership.roles.models import HeldRole
+from services.membership.roles.schemas import (
+    RoleResponse,
+)
+
+# From now on, every write that changes what the API shows of a role publishes `role_changed`.
+announce_changes(HeldRole, lambda key: RoleChanged(role_id=key), RoleResponse)
+
+
+def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:
+    """Mark a member's role as entered by mistake.
+
+    If it was flagged as the member's first role, the earliest remaining role gets the flag. The
+    caller must have locked the role.
+    """
+    if held_role.voided:
+        return Updated(held_role, has_changed=False)
+    check_chair_remains(session, [held_role])
+    with correcting_role(session, held_role):
+        # Clear `single_role` and give the role zero length, so that lists and conflict checks
+        # ignore it.
+        held_role.voided = True
+        held_role.first = False
+        held_role.single_role = None
+        held_role.ended_on = held_role.started_on
+    record_roles(session, "role_voided", held_role)
+    flag_first_role(session, held_role.member_id)
+    return Updated(held_role, has_changed=True)
+
+
+@contextmanager
+def correcting_role(session: Session, held_role: HeldRole) -> Iterator[None]:
+    """Publish the events for a correction made to a role in the `with` block.
+
+    RoleVoided is published before the block. The start and end events are published again
+    after the block, unless the role is now voided. The caller must hold the row lock on the role.
+    """
+    _publish_void(session, held_role)
+    yield
+    _publish_again(session, held_role)
+
+
+def republish_if_outdated(session: Session, held_role: HeldRole) -> None:
+    """Give an open role a new revision, if the database may have lost a correction of it.
+
+    Suppose that a role is corrected to revision 1, and that the database is then restored from an
+    older backup. The role's end would have revision 0, and subscribers would ignore it.
+    """
+    if held_role.ended_on is None and may_be_outdated(session, held_role.revision):
+        _publish_void(session, held_role)
+        _publish_again(session, held_role)
+
+
+def _publish_void(session: Session, held_role: HeldRole) -> None:
+    held_role.revision = next_version(session, held_role.revision)
+    outbox.append(session, from_attributes(RoleVoided, held_role, role_id=held_role.id))
+
+
+def _publish_again(session: Session, held_role: HeldRole) -> None:
+    session.flush()
+    if not held_role.voided:
+        started = from_attributes(RoleStarted, held_role, role_id=held_role.id, uninvited=None)
+        outbox.append(session, started)
+        if held_role.ended_on is not None:
+            outbox.append(session, end_event_of(held_role))
+    queue_role_commitments(session, [held_role])
+
+
+def end_event_of(held_role: HeldRole) -> RoleEnded:
+    ended_on = not_none(held_role.ended_on)
+    return from_attributes(RoleEnded, held_role, role_id=held_role.id, ended_on=ended_on)
+
+
+def queue_role_commitments(session: Session, held_roles: Sequence[HeldRole]) -> None:
+    """Make a job check the units' commitments again, since some require that a role is filled."""
+    # The queue is by unit and year. These commitments are not yearly, so they use a placeholder.
+    queue_commitment_checks(session, {(held_role.unit, ONE_TIME_YEAR) for held_role in held_roles})
+
+
+def flag_first_role(session: Session, member_id: UUID) -> None:
+    """Make sure that exactly one of the member's roles is marked as their `first` role ever.
+
+    After a merge, two roles can have the flag, and the earlier one keeps it. After a void, the flag
+    can be missing, and the member's earliest role gets it.
+    """
+    query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
+    ordered = query.order_by(HeldRole.started_on, HeldRole.id)
+    held_roles = session.scalars(ordered.with_for_update()).all()
+    flagged = [held_role for held_role in held_roles if held_role.first]
+    for later_role in flagged[1:]:
+        with correcting_role(session, later_role):
+            later_role.first = False
+    if held_roles and not flagged:
+        with correcting_role(session, held_roles[0]):
+            held_roles[0].first = True

@@ -1,0 +1,126 @@
+"""Voids course completions: those recorded by mistake, and duplicates after a merge.
+
+A member can complete each course once a year. For example, Anna's two records completed member
+education in March and in May. Merging the records voids May's completion, and marks it with
+`is_duplicate`. Undoing the merge restores a completion with that mark.
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database.queries import get_row
+from infra.events import outbox
+from infra.localisation import clock
+from infra.validation.schema import from_attributes
+from services.training.completions.batch import may_record_in, no_access_to_session
+from services.training.completions.events import (
+    CompletionEvent,
+    CourseCompleted,
+    CourseCompletionVoided,
+)
+from services.training.completions.queries import is_within_reach
+from services.training.courses.models import Course, CourseSession
+from services.training.enrolments.queries import lock_sessions_of
+from services.training.enrolments.use_cases import refresh_seats
+from services.training.known_members import lock_and_follow_merges
+from services.training.obligations.queries import UnitAccessCheck
+from services.training.obligations.records import Completion, valid_completions
+from services.training.obligations.use_cases import (
+    recompute_members,
+)
+
+
+def void_completion(
+    session: Session, can_access: UnitAccessCheck, completion_id: UUID
+) -> Completion:
+    """Void a mistaken course completion. The member may then need an offer or a seat again.
+
+    The call is idempotent.
+    """
+    completion = get_row(session, Completion, completion_id)
+    lock_and_follow_merges(session, [completion.member_id])
+    # Another request may have changed the completion while this one waited for the lock.
+    session.refresh(completion)
+    course_session = get_row(session, CourseSession, completion.session_id)
+    member_id = completion.member_id
+    is_own_member = is_within_reach(session, can_access, member_id)
+    if not may_record_in(can_access, course_session, is_own_member):
+        raise no_access_to_session()
+    # `is_duplicate` marks a completion that a merge voided, and that undoing the merge restores.
+    # Clear it, because a completion that an officer has voided must stay void.
+    completion.is_duplicate = False
+    if completion.voided_at is None:
+        completion.voided_at = clock.now()
+        session.flush()
+        _publish(session, CourseCompletionVoided, completion)
+        # Course sessions are locked before obligations, which `recompute_members` locks.
+        booked = lock_sessions_of(session, [member_id])
+        recompute_members(session, causes={member_id: None})  # No event caused this change.
+        # A waiting list passes over those who have completed the course, so a seat may be due now.
+        for booked_session in booked:
+            refresh_seats(session, booked_session)
+    return completion
+
+
+def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
+    """Move the course completions of merged duplicates to the surviving members.
+
+    If both completed a course in the same year, the earlier completion counts, and the other one is
+    voided.
+    """
+    merged_ids = [member_id for member_id in current_ids if current_ids[member_id] != member_id]
+    for completion in session.scalars(
+        select(Completion).where(Completion.member_id.in_(merged_ids))
+    ).all():
+        # Remember the first owner, so that undoing the merge can give the completion back.
+        completion.merged_from = completion.merged_from or completion.member_id
+        completion.member_id = current_ids[completion.member_id]
+    session.flush()
+    _void_or_restore_duplicates(session, valid_completions(session, set(current_ids.values())))
+
+
+def restore_completions(session: Session, member_ids: Collection[UUID]) -> None:
+    """After a merge is undone, restore the members' completions that are no longer duplicates."""
+    query = select(Completion).where(
+        Completion.member_id.in_(member_ids),
+        Completion.voided_at.is_(None) | Completion.is_duplicate,
+    )
+    _void_or_restore_duplicates(
+        session, session.scalars(query.order_by(Completion.completed_on, Completion.id)).all()
+    )
+
+
+def _void_or_restore_duplicates(session: Session, completions: Sequence[Completion]) -> None:
+    """Let the first completion of each member, course and year count, and void the others.
+
+    `completions` must be sorted with the earliest first.
+    """
+    counted = set()
+    for completion in completions:
+        key = (completion.member_id, completion.course_id, completion.completed_on.year)
+        is_first = key not in counted
+        counted.add(key)
+        if is_first and completion.is_duplicate:
+            completion.is_duplicate = False
+            completion.voided_at = None
+            _publish(session, CourseCompleted, completion)
+        elif not is_first and not completion.is_duplicate:
+            completion.is_duplicate = True
+            completion.voided_at = clock.now()
+            _publish(session, CourseCompletionVoided, completion)
+    session.flush()
+
+
+def _publish(session: Session, event_class: type[CompletionEvent], completion: Completion) -> None:
+    event = from_attributes(
+        event_class,
+        completion,
+        completion_id=completion.id,
+        kind=get_row(session, Course, completion.course_id).kind,
+        # Even after a merge, name the same member as the completion's first event did.
+        member_id=completion.merged_from or completion.member_id,
+    )
+    outbox.append(session, event)

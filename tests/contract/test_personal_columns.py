@@ -40,7 +40,7 @@ from samtal.feeds.subscriptions import of_class
 from samtal.installation.run import service_class
 from services.access.members import changes as access_changes
 from services.campaign.members.changes import erase_members
-from services.mail.members.changes import erase_people
+from services.mail.members.erasure import erase_people
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import BlindIndex, Vault

@@ -22,7 +22,8 @@ from infra.events.event import Event
 from infra.programme.tree import Tree
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
-from services.training.courses.catalogue import CourseRequest, create_course
+from services.training.courses.catalogue import create_course
+from services.training.courses.course_schemas import CourseRequest
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.session_schemas import SessionRequest
 from services.training.courses.sessions import plan_session

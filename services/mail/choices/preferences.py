@@ -149,7 +149,7 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
         row = session.get(Choice, (person_id, name)) or _default_choice(person_id, name)
         if wanted and not row.wanted:
             count_own_action(session, "opt_in", person_id)
-        _change(session, row, wanted)
+        _store_and_publish(session, row, wanted)
         row.is_from_merge = False
     session.flush()
 
@@ -167,7 +167,7 @@ def remove_inherited_opt_outs(session: Session, person_id: UUID) -> None:
     inherited = select(Choice).filter_by(person_id=person_id, is_from_merge=True)
     for row in session.scalars(inherited).all():
         if not unsubscribed(session, row.name, duplicate_ids):
-            _change(session, row, wanted=True)
+            _store_and_publish(session, row, wanted=True)
     session.flush()
 
 
@@ -197,12 +197,13 @@ def _choices_of_channel(channel: str) -> Sequence[str]:
 
 
 def _apply_opt_out(session: Session, row: Choice, opt_out: OptOutData) -> None:
+    """Turn off a choice, which is either that of the member who declined or their survivor's."""
     is_own_choice = row.version != NEVER_SAVED and not row.is_from_merge
     if is_own_choice and row.changed_at > opt_out.recorded_at:
         return
     if row.person_id == opt_out.member_id:
         row.is_from_merge = False
-        _change(session, row, wanted=False)
+        _store_and_publish(session, row, wanted=False)
     else:
         _turn_off_as_inherited(session, row)
 
@@ -211,14 +212,14 @@ def _turn_off_as_inherited(session: Session, row: Choice) -> None:
     """Turn a choice off for a duplicate's sake. If it is off already, it keeps its origin."""
     if row.wanted:
         row.is_from_merge = True
-        _change(session, row, wanted=False)
+        _store_and_publish(session, row, wanted=False)
 
 
 def _default_choice(person_id: UUID, name: str) -> Choice:
     return Choice(person_id=person_id, name=name, wanted=True, version=NEVER_SAVED)
 
 
-def _change(session: Session, row: Choice, wanted: bool) -> None:
+def _store_and_publish(session: Session, row: Choice, wanted: bool) -> None:
     """Store and publish the new value, if it differs from the row's."""
     if row.wanted == wanted:
         return

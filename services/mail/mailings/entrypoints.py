@@ -35,7 +35,17 @@ from infra.service import event_handler, http, internal_rpc, timer
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest
 from services.mail.dependencies import MailBase
-from services.mail.mailings import audiences, fee_reminders, missed, news, schemas, use_cases
+from services.mail.mailings import (
+    audiences,
+    fee_reminders,
+    letters,
+    missed,
+    news,
+    queries,
+    schemas,
+    trial_mail,
+    use_cases,
+)
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending import stopping
@@ -44,7 +54,7 @@ from services.mail.texts.kinds import MAILING
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
 
-OfficersMessage = Annotated[Message, use_cases.check_visible]
+OfficersMessage = Annotated[Message, queries.check_visible]
 """The message that a route's URL names. It is loaded, and refused unless the caller may see it."""
 
 
@@ -94,12 +104,12 @@ class MailingEntrypoints(MailBase):
         )
         reachable = self.lookups().recipients(request).recipients
         if not reachable:
-            raise Conflict("email_address_unreachable", use_cases.UNREACHABLE)
+            raise Conflict("email_address_unreachable", trial_mail.UNREACHABLE)
         author = reachable[0]
         language = author.language
         party = self.lookups().party_name(self.settings.mail.party)
         unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
-        use_cases.send_test_mail(self.settings, templates[language], body, unit_name, author)
+        trial_mail.send_test_mail(self.settings, templates[language], body, unit_name, author)
         return schemas.SentTestResponse(local_mailbox=self._uses_local_mailbox())
 
     @http("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, needs_recent_passkey=False)
@@ -178,12 +188,12 @@ class MailingEntrypoints(MailBase):
         self, session: Session, tree: Tree, query: schemas.MessagesQuery
     ) -> Page[schemas.MessageResponse]:
         """List the mailings and invitations of a unit and the units below, newest first."""
-        return use_cases.list_messages(session, tree, self.caller, query)
+        return queries.list_messages(session, tree, self.caller, query)
 
     @http("GET", "/messages/<uuid:message_id>", "mail:invite")
     def get_message(self, session: Session, message: OfficersMessage) -> schemas.MessageResponse:
         """Get a mailing or an invitation, with its deliveries counted by state."""
-        return use_cases.with_results(session, [message])[0]
+        return queries.describe_messages(session, [message])[0]
 
     @http("POST", "/messages/<uuid:message_id>/stop", "mail:send", needs_recent_passkey=False)
     def stop_message(
@@ -191,7 +201,7 @@ class MailingEntrypoints(MailBase):
     ) -> schemas.MessageResponse:
         """Stop a mailing or an invitation. Sent messages cannot be recalled."""
         stopping.stop_message(session, message)
-        return use_cases.with_results(session, [message])[0]
+        return queries.describe_messages(session, [message])[0]
 
     @http("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
     def confirm_message(
@@ -202,7 +212,7 @@ class MailingEntrypoints(MailBase):
         Any other message is returned unchanged, so a stopped one still has `stopped_at`.
         """
         stopping.confirm_message(session, message)
-        return use_cases.with_results(session, [message])[0]
+        return queries.describe_messages(session, [message])[0]
 
     @http("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)
     def take_down_message(
@@ -210,7 +220,7 @@ class MailingEntrypoints(MailBase):
     ) -> schemas.MessageResponse:
         """Stop a message, and remove its texts and files for good, also from the members' pages."""
         use_cases.take_down_message(session, message)
-        return use_cases.with_results(session, [message])[0]
+        return queries.describe_messages(session, [message])[0]
 
     @timer(interval=60)
     def pause_messages(self) -> bool:
@@ -245,7 +255,7 @@ class MailingEntrypoints(MailBase):
         """
         with self.database.read_only() as session:
             message = get_row(session, Message, message_id)
-        use_cases.check_visible(self.caller, tree, message)
+        queries.check_visible(self.caller, tree, message)
         return missed.ResendResponse(
             recipients=missed.resend(self.database, self.lookups(), message)
         )
@@ -253,7 +263,7 @@ class MailingEntrypoints(MailBase):
     @internal_rpc(GET_PAPER_COPY, "person:export")
     def internal_get_paper_copy(self, body: PaperRequest) -> PaperResponse:
         """List the members who can get a message only as a letter."""
-        copy = missed.read_paper_copy(self.database, self.lookups(), body.message_id)
+        copy = letters.read_paper_copy(self.database, self.lookups(), body.message_id)
         return PaperResponse(copy=copy)
 
     @event_handler("membership", "unit_merged")
@@ -280,7 +290,7 @@ class MailingEntrypoints(MailBase):
         message.board_only = is_to_board and message.unit in boards_of_caller(self.caller)
         with self.database.transaction() as session:
             created = use_cases.create_message(session, tree, message)
-            response = use_cases.with_results(session, [created.value])[0]
+            response = queries.describe_messages(session, [created.value])[0]
             return Created(response, is_new=created.is_new)
 
     def _preview_reminder(self, tree: Tree, unit: str) -> fee_reminders.FeeReminderPreview:

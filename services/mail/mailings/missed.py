@@ -1,22 +1,19 @@
-"""Lists the members who did not get a message, and reaches them by resending it or by letter.
+"""Lists the members who did not get a message, and sends it to them again.
 
 For example, a mailing to Anna bounces. An officer finds her with `list_missed`, corrects her e-mail
-address, and calls `resend`. If she has no working address, membership prints a letter for her with
-what `read_paper_copy` returns. All three leave out people who have since left the message's
-audience, for example by moving to another branch.
+address, and calls `resend`. Both leave out people who have since left the message's audience, for
+example by moving to another branch. `letters.py` is for those who have no working address.
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.languages import DEFAULT_LANGUAGE
-from infra.contracts.occasions import OccasionDetails
-from infra.contracts.recipients import MAX_IDS, PaperCopy
+from infra.contracts.recipients import MAX_IDS
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict
 from infra.database import Database
@@ -30,15 +27,12 @@ from services.mail.choices.preferences import unsubscribed
 from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Reason
-from services.mail.messages.deliveries import ADDRESS_FAULTS, Delivery, settle_waiting
-from services.mail.messages.delivery_counts import Counts
+from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.screening import EXPIRED, outcome_for_all
 from services.mail.texts.kind_types import PersonKind
 from services.mail.texts.kinds import KINDS, choice_of
-from services.mail.texts.occasions import skip_cancelled_date, with_later_dates
-from services.mail.texts.phrases import PHRASES
 
 MISSED = ("bounced", "suppressed", "failed")
 """The states of a delivery that has certainly not arrived."""
@@ -96,9 +90,9 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             "What the message invites to is over or cancelled. Write a new message.",
         )
     with database.read_only() as session:
-        missed_ids = _person_ids(session, _missed_condition(message))
+        missed_ids = addressee_ids_where(session, _missed_condition(message))
         bounced_condition = _missed_condition(message) & (Delivery.state == "bounced")
-        bounced_ids = set(_person_ids(session, bounced_condition))
+        bounced_ids = set(addressee_ids_where(session, bounced_condition))
     still_in_audience = lookups.still_in_audience(message.audience, missed_ids)
     reachable_ids = [
         member_id for member_id, has_working_email in still_in_audience.items() if has_working_email
@@ -109,7 +103,7 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         check_not_removed(message.subject)
         resent_ids: set[UUID] = set()
         for chunk in in_chunks(reachable_ids, MAX_IDS):
-            allowed_ids = _find_allowed(session, message, chunk)
+            allowed_ids = _lock_and_find_allowed(session, message, chunk)
             resent_ids |= _delete_missed_deliveries(session, message, allowed_ids)
         if resent_ids:
             _reopen(session, message)
@@ -124,7 +118,7 @@ def _missed_condition(message: Message) -> ColumnElement[bool]:
     return (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
 
 
-def _find_allowed(session: Session, message: Message, ids: Collection[UUID]) -> set[UUID]:
+def _lock_and_find_allowed(session: Session, message: Message, ids: Collection[UUID]) -> set[UUID]:
     """Leave out those who have opted out, and for a fee reminder those who had one recently."""
     allowed_ids = set(ids) - unsubscribed(session, choice_of(message), ids)
     if KINDS[message.kind].has_reminder_limit:
@@ -161,60 +155,7 @@ def _reopen(session: Session, message: Message) -> None:
     message.paused_at = None
 
 
-def _has_letters(message: Message) -> bool:
-    rules = KINDS[message.kind].sent_by_officers
-    return rules is not None and rules.has_letters and not message.is_to_prospects
-
-
-def count_letters(message: Message, counts: Counts) -> int:
-    """Count the recipients who can be sent a letter, because they have no working address."""
-    if not _has_letters(message):
-        return 0
-    return sum(count for (_, reason), count in counts.items() if reason in ADDRESS_FAULTS)
-
-
-def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
-    """Return who needs a message as a letter, and the details of any occasion that it invites to.
-
-    Returns None if the message cannot be sent by post, or if its occasion is over or cancelled.
-    """
-    with database.read_only() as session:
-        message = session.get(Message, message_id)
-        if not message or not message.unit or not _has_letters(message):
-            return None
-        fault_condition = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
-        unreached_ids = _person_ids(session, fault_condition)
-    details = ""
-    is_formal = False
-    if message.source and message.about_id:
-        occasion = lookups.occasion(message.source, message.about_id)
-        occasion = skip_cancelled_date(occasion)
-        if occasion.is_over or occasion.is_cancelled:
-            return None
-        is_formal = occasion.is_formal
-        details = _format_for_letter(lookups, occasion)
-    still_in_audience = lookups.still_in_audience(message.audience, unreached_ids)
-    return PaperCopy(
-        unit=message.unit,
-        board_only=message.board_only,
-        is_formal=is_formal,
-        details=details,
-        member_ids=list(still_in_audience),
-    )
-
-
-def _format_for_letter(lookups: Lookups, occasion: OccasionDetails) -> str:
-    """Format the time, place, agenda and any later dates, but not the online meeting's link."""
-    phrases = PHRASES[DEFAULT_LANGUAGE]
-    leader = lookups.byline(occasion.leader_id) if occasion.leader_id else None
-    details = phrases.format_details(replace(occasion, link=None), page=None, leader=leader)
-    if occasion.later_dates:
-        dates = phrases.format_dates(with_later_dates(occasion), described=occasion, waits=())
-        details += f"\n\n{dates}"
-    return details
-
-
-def _person_ids(session: Session, where: ColumnElement[bool]) -> list[UUID]:
+def addressee_ids_where(session: Session, where: ColumnElement[bool]) -> list[UUID]:
     return [
         person_id
         for person_id in session.scalars(select(Delivery.addressee_id).where(where))

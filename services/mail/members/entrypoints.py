@@ -19,9 +19,11 @@ from services.mail.members.changes import (
     LinkedData,
     ProspectData,
     apply_merges,
+    merge_joined_prospects,
+)
+from services.mail.members.erasure import (
     erase_again_if_erased,
     erase_people,
-    merge_joined_prospects,
     revoke_unsubscribe_tokens,
 )
 from services.mail.members.privacy import SECTIONS, history_of

@@ -47,7 +47,7 @@ _probe = SmtpRelayProbe()
 _backoff_until: dict[str, float] = {}
 
 
-CODE_PRIORITIES = {
+PRIORITY_OF_PURPOSE = {
     "sign_in": CODE,
     "address": OTHER_SECRET,
     "joining": JOINING,
@@ -98,7 +98,7 @@ class SendingEntrypoints(MailBase):
     @internal_rpc(GET_CODE_STATUS, "mail:secrets")
     def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
         """Say whether codes for a purpose are now delayed by an outage, a pause or the quota."""
-        priority = CODE_PRIORITIES[body.purpose]
+        priority = PRIORITY_OF_PURPOSE[body.purpose]
         mail = self.settings.mail
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)

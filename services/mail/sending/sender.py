@@ -15,8 +15,9 @@ from services.mail.sending.claiming import claim_batch
 from services.mail.sending.grouping import group_attempts, message_of, split_by_message
 from services.mail.sending.rate_limit import RateLimiter
 from services.mail.sending.recording import close_batch, record_dropped, record_reply
+from services.mail.sending.screen_stage import postpone, screen_group
 from services.mail.sending.smtp import ConnectionExhausted, ServerDown, Transport, open_transport
-from services.mail.sending.stages import compose, deliver, load_composers, postpone, screen_group
+from services.mail.sending.stages import compose, deliver, load_composers
 from services.mail.texts.contents import ContentReader
 
 

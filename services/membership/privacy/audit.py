@@ -5,7 +5,7 @@ The list merges two logs: this service's audit log (`AuditEntry`), and every ser
 
 - An audit entry always has the member's id. The name needs the scope `membership:contacts`.
 - A change has the id only if the caller can access the member's current unit. It gets the name in a
-  later step, `name_changed_members`, because that needs a purpose and is logged.
+  later step, `name_and_log_changed_members`, because that needs a purpose.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -107,7 +107,9 @@ def list_audit(
             ids_to_name += [entry.actor_id, entry.member_id]
     # `Names` returns None for any id that it was not given.
     names = Names(session, vault, ids_to_name)
-    own = Page([_describe(entry, names, tree, caller) for entry in entries.items], entries.next)
+    own = Page(
+        [_describe_audit_entry(entry, names, tree, caller) for entry in entries.items], entries.next
+    )
     can_access = partial(caller.can_access, tree)
     pages = [
         describe_changes(session, vault, tree, service_changes, can_access, may_see_names)
@@ -165,24 +167,29 @@ def _find_identifiable(
     return identifiable
 
 
-def name_changed_members(view: MemberView, entries: Sequence[AuditResponse]) -> list[AuditResponse]:
+def name_and_log_changed_members(
+    view: MemberView, entries: Sequence[AuditResponse]
+) -> list[AuditResponse]:
     """Add the members' names to the changes, and log that, if the caller gave a purpose."""
-    if view.vault is None:
+    if view.vault is None:  # The caller gave no purpose.
         return list(entries)
     member_of_change = {
         entry.id: entry.member_id for entry in entries if entry.kind == "change" and entry.member_id
     }
     view.log(set(member_of_change.values()), "list")
     names = Names(view.session, view.vault, member_of_change.values())
-    return [
-        replace(entry, member_name=names.of(entry.member_id))
-        if entry.id in member_of_change
-        else entry
-        for entry in entries
-    ]
+    described = []
+    for entry in entries:
+        if entry.id in member_of_change:
+            described.append(replace(entry, member_name=names.of(entry.member_id)))
+        else:
+            described.append(entry)
+    return described
 
 
-def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> AuditResponse:
+def _describe_audit_entry(
+    entry: AuditEntry, names: Names, tree: Tree, caller: Caller
+) -> AuditResponse:
     """Build the response for an audit entry, omitting a name that the caller may not see."""
     name = names.of(entry.member_id)
     unit = tree.get(entry.unit)

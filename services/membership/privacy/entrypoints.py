@@ -88,20 +88,15 @@ from services.membership.privacy.audit import (
     AuditResponse,
     GatheredAuditPage,
     describe_changes,
-    name_changed_members,
+    name_and_log_changed_members,
 )
 from services.membership.privacy.erasure import (
     ErasedProspectResponse,
     EraseRequest,
     ErasureResponse,
 )
-from services.membership.privacy.export import (
-    ExportResponse,
-    ProspectExportResponse,
-    all_ids_of,
-    check_exportable,
-    unit_names,
-)
+from services.membership.privacy.export import all_ids_of, check_exportable, unit_names
+from services.membership.privacy.export_contents import ExportResponse, ProspectExportResponse
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
@@ -369,7 +364,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             changes = [own, *replies.values()]
             page = audit.list_audit(session, vault, tree, query, self.caller, changes)
             view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
-            items = name_changed_members(view, page.items)
+            items = name_and_log_changed_members(view, page.items)
         missing = sorted(name for name in calls if name not in replies)
         return GatheredAuditPage(items=items, next=page.next, missing=missing)
 

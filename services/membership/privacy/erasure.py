@@ -152,7 +152,11 @@ def _must_wait(session: Session, member: Member) -> bool:
 
 
 def _store_request(session: Session, member: Member, can_access: UnitAccessCheck) -> None:
-    """Store the caller's request to erase, unless one from the same or a higher unit is waiting."""
+    """Store the caller's request to erase, unless one from the same or a higher unit is waiting.
+
+    A request is stored as the caller's unit, in `erasure_unit`. For example, Malmö's registrar asks
+    first, and then Skåne's. Skåne's request replaces Malmö's, but not the other way round.
+    """
     earlier_unit = member.erasure_unit
     unit = context.current().unit
     # A caller who can access another unit is above it, and so reaches more of the member's data.
@@ -185,7 +189,7 @@ def erase_records(
     not_erased = [member_record for member_record in members if member_record.has_data_to_erase]
     keep_erased_indexes(session, member, not_erased)
     for member_record in not_erased:
-        # Call these first, because they search by the blind indexes that `_erase` removes.
+        # These come first, because they search by blind indexes that `_erase_own_data` removes.
         if not is_automatic:
             delete_same_person(session, member_record.id, can_access)
             erase_applications(session, vault, member_record)
@@ -194,7 +198,7 @@ def erase_records(
             erase_files(session, member_record)
         erase_contact_addresses(session, member_record, can_access)
         erase_import_rows(session, member_record)
-        _erase(session, member_record)
+        _erase_own_data(session, member_record)
     outbox.append(
         session, *(MemberErased(member_id=member_record.id) for member_record in not_erased)
     )
@@ -218,7 +222,7 @@ def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
         record(session, "prospect_erased", prospect.unit, [None])
 
 
-def _erase(session: Session, member: Member) -> None:
+def _erase_own_data(session: Session, member: Member) -> None:
     erase_from_changes(session, [member.id, *prospect_ids_of(session, [member.id])])
     for erase in ERASE_FUNCTIONS:
         erase(session, member.id)

@@ -4,145 +4,44 @@ An export is a JSON object of named sections, most of which are lists of rows:
 
     {"member": {"id": ..., "personal": {"name": ...}}, "transfers": [...], "calls": [...], ...}
 
-Each feature supplies its own section, through EXPORTS. The route then adds an object for each other
-service, and `unit_names`. The two response classes only describe this shape in the API's
-documentation. They are generated from the lists of sections, so that a new section appears there.
+Each feature supplies its own section, through EXPORTS. The section `mentions` has the places where
+other people's records name the member, for example as their recruiter. The route then adds an
+object for each other service, and `unit_names`.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping
-from dataclasses import make_dataclass
+from collections.abc import Collection, Iterator, Mapping
 from uuid import UUID
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.export_sections import Section, by_day, read_sections
-from infra.contracts.privacy import EXPORT_PERSON, PersonRequest, Rows
+from infra.contracts.export_sections import by_day, read_sections
+from infra.contracts.privacy import PersonRequest, Rows
 from infra.core.errors import Conflict
-from infra.database import Base
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
-from services.membership.importing.queries import export_import_rows
-from services.membership.joining.applications.queries import export_applications
-from services.membership.joining.petitions.signers import export_signatures
-from services.membership.joining.prospects.asks import RecruitmentContact
-from services.membership.joining.prospects.models import InterestToken, Prospect
+from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
     decrypt_prospect,
     prospect_ids_of,
     without_members,
 )
-from services.membership.joining.prospects.retention import export_prospects
-from services.membership.member_details.audit_log import export_audit
-from services.membership.member_details.contact_flags import export_flags
 from services.membership.member_details.member import (
     COLUMNS,
     NOTHING_PAID,
     Member,
-    PastMembership,
-    Transfer,
     personal_values,
 )
-from services.membership.member_details.officer_names import export_officer_name
 from services.membership.member_details.vault import Vault
-from services.membership.panel.use_cases import export_panel
-from services.membership.privacy.readers import export_accesses, is_by_officer
-from services.membership.privacy.references import SECTIONS
-from services.membership.register.addresses import export_address_changes, export_address_requests
-from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.fee_system.changes import export_changes
-from services.membership.register.lapses.endings import export_ended_lapse
-from services.membership.register.merges import export_details
-from services.membership.register.union_contacts import export_union_consent
-from services.membership.roles.member_changes import export_roles
-from services.membership.roles.nominee_privacy import export_nominations
-from services.membership.roles.willingness import export_consents
-from services.membership.welcome.calls import export_calls
-from services.membership.welcome.contacts import export_visibility
-from services.membership.welcome.mentorships import export_mentorships
-from services.membership.welcome.onboarding import export_journey
-
-ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
-
-PROSPECT_SECTIONS = {
-    "asks": Section(
-        select(RecruitmentContact.asked_on, RecruitmentContact.answer, RecruitmentContact.voided),
-        RecruitmentContact.prospect_id,
-    ),
-    "form_requests": Section(
-        select(
-            InterestToken.sent_at,
-            InterestToken.wish,
-            InterestToken.activity_id,
-            InterestToken.notice_version,
-            InterestToken.wants_mail,
-            InterestToken.confirmed_at,
-            InterestToken.confirmed_notice_version,
-        ),
-        InterestToken.prospect_id,
-    ),
-}
-
-FORMS = {"applications": export_applications, "signatures": export_signatures}
-"""The functions that export the joining forms and petition signatures that a person has sent."""
-
-
-# The fields that the route adds: one for each other service, and the names of the units.
-_COMMON_FIELDS = [
-    *((name, Mapping[str, Rows]) for name in EXPORT_PERSON),
-    ("unit_names", Mapping[str, str]),
-]
-
-ProspectExportResponse = make_dataclass(
-    "ProspectExportResponse",
-    [
-        ("prospect", Mapping[str, object]),
-        *((name, Rows) for name in (*PROSPECT_SECTIONS, *FORMS, "contact_flags", "access_log")),
-        ("changes", Rows),  # `read_sections` always adds the change log.
-        *_COMMON_FIELDS,
-    ],
+from services.membership.privacy.export_contents import (
+    EXPORTS,
+    FORMS,
+    PROSPECT_SECTIONS,
+    columns_of,
 )
-
-
-def export_past_memberships(
-    session: Session, _: Vault, member_id: UUID
-) -> list[Mapping[str, object]]:
-    query = select(PastMembership).where(PastMembership.member_id == member_id)
-    rows = session.scalars(query.order_by(PastMembership.number))
-    return [{**_columns(row), "joined_on": row.joined} for row in rows]
-
-
-def export_transfers(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    query = select(Transfer).where(Transfer.member_id == member_id)
-    return [_columns(row) for row in session.scalars(query.order_by(Transfer.id))]
-
-
-EXPORTS: Mapping[str, ExportRows] = {
-    "past_memberships": export_past_memberships,
-    "transfers": export_transfers,
-    "address_changes": export_address_changes,
-    "address_requests": export_address_requests,
-    "unsent_changes": export_changes,
-    "ended_lapse": export_ended_lapse,
-    "officer_name": export_officer_name,
-    "import_rows": export_import_rows,
-    "prospects": export_prospects,
-    "held_roles": export_roles,
-    "mentorships": export_mentorships,
-    "willingness": export_consents,
-    "nominations": export_nominations,
-    "union_contact": export_union_consent,
-    "visibility": export_visibility,
-    "calls": export_calls,
-    "journey": export_journey,
-    "panel": export_panel,
-    "contact_flags": export_flags,
-    "merges": export_details,
-    "access_log": export_accesses,
-    "audit": export_audit,
-}
-"""Maps each section of a member's data export to the function that returns its rows."""
+from services.membership.privacy.readers import is_by_officer
+from services.membership.privacy.references import SECTIONS
+from services.membership.register.duplicates import merged_ids_of
 
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
@@ -213,7 +112,7 @@ def _hide_from_officers(rows: Mapping[str, Rows]) -> dict[str, Rows]:
 
 def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mapping[str, object]:
     """Return what this service stores about a prospect, for their personal data export."""
-    columns = _columns(prospect).items()
+    columns = columns_of(prospect).items()
     # Export every column that has a value, except the binary ones: hashes and encrypted data.
     fields = {name: value for name, value in columns if not isinstance(value, bytes | None)}
     # The owner of the personal link is secret, because it would reveal that they are a member.
@@ -259,19 +158,3 @@ def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
         "own_paid_until": None if has_no_own_payment else member.own_paid_until,
         "personal": personal_values(vault.decrypt(member.personal)),
     }
-
-
-def _columns(row: Base) -> Mapping[str, object]:
-    return {column.key: getattr(row, column.key) for column in row.__table__.columns}
-
-
-ExportResponse = make_dataclass(
-    "ExportResponse",
-    [
-        ("member", Mapping[str, object]),
-        *((name, Rows) for name in ("merged", *EXPORTS, *FORMS)),
-        ("mentions", Mapping[str, Rows]),
-        *_COMMON_FIELDS,
-    ],
-)
-"""Everything stored about a member: a list for each feature, and an object for each service."""

@@ -32,8 +32,8 @@ from services.training.completions.events import CourseCompleted
 from services.training.completions.schemas import (
     SessionCompletionRequest,
 )
-from services.training.courses.catalogue import required_courses
 from services.training.courses.models import Course, CourseSession
+from services.training.courses.prerequisites import required_courses
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolments_of_members
 from services.training.enrolments.use_cases import find_obstacle

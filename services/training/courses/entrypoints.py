@@ -25,7 +25,13 @@ from infra.security.caller import Caller
 from infra.service import Service, event_handler, http
 from infra.transport.http import RawResponse
 from infra.validation.schema import from_attributes
-from services.training.courses import catalogue, session_schemas, sessions
+from services.training.courses import (
+    catalogue,
+    course_schemas,
+    prerequisites,
+    session_schemas,
+    sessions,
+)
 from services.training.courses.calendar_entries import calendar_entry
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.programme_changes import find_faults
@@ -66,8 +72,8 @@ class CourseEntrypoints(Service):
         change_log_retention="short",
     )
     def create_course(
-        self, session: Session, tree: Tree, body: catalogue.CourseRequest
-    ) -> Created[catalogue.CourseResponse]:
+        self, session: Session, tree: Tree, body: course_schemas.CourseRequest
+    ) -> Created[course_schemas.CourseResponse]:
         """Create a course with its prerequisites."""
         created = catalogue.create_course(session, tree, body)
         (response,) = _course_responses(session, [created.value])
@@ -81,8 +87,8 @@ class CourseEntrypoints(Service):
         change_log_retention="short",
     )
     def change_course(
-        self, session: Session, course: Course, body: catalogue.CourseChange
-    ) -> catalogue.CourseResponse:
+        self, session: Session, course: Course, body: course_schemas.CourseChange
+    ) -> course_schemas.CourseResponse:
         """Change a course's title, description or co-organisers, or make it self-paced."""
         catalogue.change_course(session, course, body)
         return _course_responses(session, [course])[0]
@@ -95,16 +101,16 @@ class CourseEntrypoints(Service):
         change_log_retention="short",
     )
     def set_required_courses(
-        self, session: Session, course: Course, body: catalogue.RequiredRequest
-    ) -> catalogue.CourseResponse:
+        self, session: Session, course: Course, body: course_schemas.RequiredRequest
+    ) -> course_schemas.CourseResponse:
         """Replace the courses that must be completed before this one."""
-        catalogue.require_courses(session, course, body.required)
+        prerequisites.require_courses(session, course, body.required)
         return _course_responses(session, [course])[0]
 
     @http("GET", "/courses", "training:read", in_stable_api=True)
     def list_courses(
-        self, session: Session, tree: Tree, query: catalogue.CoursesQuery
-    ) -> Page[catalogue.CourseResponse]:
+        self, session: Session, tree: Tree, query: course_schemas.CoursesQuery
+    ) -> Page[course_schemas.CourseResponse]:
         """List the courses of a unit, its ancestors and its descendants."""
         page = catalogue.list_courses(session, tree, query)
         return Page(_course_responses(session, page.items), page.next)
@@ -116,7 +122,7 @@ class CourseEntrypoints(Service):
         handler_authorises=("course_id",),
         in_stable_api=True,
     )
-    def get_course(self, session: Session, course_id: UUID) -> catalogue.CourseResponse:
+    def get_course(self, session: Session, course_id: UUID) -> course_schemas.CourseResponse:
         """Read a course. Any unit can do so, because any unit can hold a session of it."""
         return _course_responses(session, [get_row(session, Course, course_id)])[0]
 
@@ -225,11 +231,11 @@ class CourseEntrypoints(Service):
 
 def _course_responses(
     session: Session, courses: Sequence[Course]
-) -> list[catalogue.CourseResponse]:
-    required = catalogue.required_courses(session, [course.id for course in courses])
+) -> list[course_schemas.CourseResponse]:
+    required = prerequisites.required_courses(session, [course.id for course in courses])
     return [
         from_attributes(
-            catalogue.CourseResponse,
+            course_schemas.CourseResponse,
             course,
             partner_names=course.partner_names or [],
             required=required[course.id],

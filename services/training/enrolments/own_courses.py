@@ -21,8 +21,9 @@ from infra.database.queries import get_row, rows_by_id
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.schema import from_attributes
-from services.training.courses.catalogue import Description, required_courses
+from services.training.courses.course_schemas import Description
 from services.training.courses.models import Course, CourseSession, Link
+from services.training.courses.prerequisites import required_courses
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.enrolments.queries import enrolment_of
 from services.training.enrolments.upcoming import (

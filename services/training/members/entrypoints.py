@@ -16,7 +16,7 @@ from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
 from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
-from services.training.members import changes
+from services.training.members import changes, merges
 from services.training.members.privacy import SECTIONS, find_seats, history_of
 from services.training.obligations import use_cases as obligations
 from services.training.obligations.elected_offices import store_offices
@@ -55,11 +55,11 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
-        changes.apply_merges(session, events)
+        merges.apply_merges(session, events)
 
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
-        changes.void_merges(session, events)
+        merges.void_merges(session, events)
 
     @event_handler("membership", "role_started", data_class=StartedData)
     @event_handler("membership", "role_ended", data_class=EndedData)

@@ -23,6 +23,7 @@ from services.training.obligations import (
     overdue,
     queries,
     schemas,
+    summaries,
     use_cases,
 )
 from services.training.obligations.mailed_offers import MailedOfferData, store_mailed_offers
@@ -66,14 +67,14 @@ class ObligationEntrypoints(Service):
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> schemas.SummaryResponse:
         """Count the obligations to offer members training, in and below a unit, by status."""
-        return queries.summarise(session, tree, query)
+        return summaries.summarise(session, tree, query)
 
     @http("GET", "/obligations/summaries", "training:read")
     def list_obligation_summaries(
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> Page[schemas.SummaryResponse]:
         """Count training obligations by status, for a unit and each of its direct children."""
-        return Page(queries.summarise_parts(session, tree, query), None)
+        return Page(summaries.summarise_children(session, tree, query), None)
 
     @http(
         "POST",

@@ -1,4 +1,4 @@
-"""Lists and counts the obligations to offer training in a unit and the units below it.
+"""Lists the obligations to offer training in a unit and the units below it.
 
 An obligation can be selected by its stored status, or by a *stage* of the officers' work:
 
@@ -10,9 +10,9 @@ An obligation can be selected by its stored status, or by a *stage* of the offic
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any
 
-from sqlalchemy import ColumnElement, and_, exists, func, select
+from sqlalchemy import ColumnElement, and_, exists, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, recheck_after_pending_events
@@ -27,14 +27,11 @@ from services.training.known_members import (
     MemberDeparture,
 )
 from services.training.obligations.deadlines import LEADERS
-from services.training.obligations.events import STATUSES
 from services.training.obligations.models import OPEN_STATUSES, Obligation
 from services.training.obligations.records import Completion
 from services.training.obligations.schemas import (
     ObligationResponse,
     ObligationsQuery,
-    SummaryQuery,
-    SummaryResponse,
 )
 
 DUE_ORDER = (Obligation.due_order, Obligation.id)
@@ -50,6 +47,7 @@ EXPORT_COLUMNS = (
     "status",
 )
 
+# The member's latest departure is later than the one after which they last rejoined.
 _FORMER_MEMBER_CONDITION = MemberDeparture.left_on > MemberDeparture.rejoined_after
 
 # Anna leaves and rejoins on 1 March. Her obligations from January belong to an earlier membership,
@@ -77,18 +75,6 @@ Lists leave these obligations out, because they would reveal the erased member's
 """
 
 
-class StatusCount(NamedTuple):
-    """How many of a unit's obligations have a status, and how many of those are at each stage."""
-
-    unit: str
-    status: str
-    total: int
-    late: int
-    due_this_year: int
-    offered: int
-    took_part: int
-
-
 UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
 
@@ -101,7 +87,7 @@ def require_any_unit(can_access: UnitAccessCheck, obligations: Iterable[Obligati
         )
 
 
-def _conditions_by_stage() -> dict[str, ColumnElement[bool]]:
+def conditions_by_stage() -> dict[str, ColumnElement[bool]]:
     today = clock.today()
     owed_condition = Obligation.status.in_(OPEN_STATUSES)
     this_year_condition = Obligation.due_on.between(today, date(today.year, 12, 31))
@@ -140,7 +126,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
     if query.status is not None:
         obligations = obligations.where(_status_condition(tree, query.unit, query.status))
     if query.stage is not None:
-        obligations = obligations.where(_conditions_by_stage()[query.stage])
+        obligations = obligations.where(conditions_by_stage()[query.stage])
     return page(session, obligations, DUE_ORDER, query, ascending=True)
 
 
@@ -183,63 +169,3 @@ def describe_obligations(
         )
         for obligation in obligations
     ]
-
-
-def summarise(session: Session, tree: Tree, query: SummaryQuery) -> SummaryResponse:
-    return _summary(query.unit, _count_by_status(session, tree, query))
-
-
-def summarise_parts(session: Session, tree: Tree, query: SummaryQuery) -> list[SummaryResponse]:
-    """Return one summary of training obligations for each direct child of `query.unit`.
-
-    Obligations that belong directly to `query.unit` get an extra summary at the end of the list.
-    """
-    children = tree.children(query.unit)
-    parts: dict[str, list[StatusCount]] = {child: [] for child in children}
-    for row in _count_by_status(session, tree, query):
-        containing = [child for child in children if tree.within(row.unit, child)]
-        part = containing[0] if containing else query.unit
-        parts.setdefault(part, []).append(row)
-    return [_summary(part, rows) for part, rows in parts.items()]
-
-
-def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Sequence[StatusCount]:
-    conditions = _conditions_by_stage()
-    # An erased member can no longer be offered anything, but offers already made still count.
-    owed_to_erased_condition = conditions["owed"] & ERASED_CONDITION
-    counts = (
-        select(
-            Obligation.unit,
-            Obligation.status,
-            func.count().label("total"),
-            func.count().filter(conditions["late"]).label("late"),
-            func.count().filter(conditions["due_this_year"]).label("due_this_year"),
-            func.count().filter(conditions["offered"]).label("offered"),
-            func.count(Obligation.completed_on).label("took_part"),
-        )
-        .where(
-            subtree_condition(Obligation.unit, tree, query.unit),
-            *equality_filters(Obligation, query, "kind"),
-        )
-        .where(Obligation.kind.in_(OBLIGATION_KINDS), ~owed_to_erased_condition)
-        .group_by(Obligation.unit, Obligation.status)
-    )
-    return [StatusCount(*row) for row in session.execute(counts)]
-
-
-def _summary(unit: str, rows: Sequence[StatusCount]) -> SummaryResponse:
-    by_status = dict.fromkeys(STATUSES, 0)
-    for row in rows:
-        by_status[row.status] += row.total
-    # An obligation is decided once it is known whether the offer came on time.
-    decided = by_status["met"] + by_status["met_late"] + by_status["overdue"]
-    share = by_status["met"] / decided if decided else None
-    return SummaryResponse(
-        unit=unit,
-        late=sum(row.late for row in rows),
-        due_this_year=sum(row.due_this_year for row in rows),
-        offered=sum(row.offered for row in rows),
-        took_part=sum(row.took_part for row in rows),
-        on_time_share=share,
-        **by_status,
-    )

@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 
 from infra.config import SERVICES
 from infra.domain.organisation.roles import OFFICER_ROLES
-from services.mail.members.changes import erase_people
+from services.mail.members.erasure import erase_people
 from services.mail.messages.deliveries import SETTLED, Delivery, claim
 from services.mail.messages.delivery_counts import measure_queue
 from services.mail.messages.models import Message

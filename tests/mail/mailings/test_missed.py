@@ -12,7 +12,8 @@ from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import save_choices
-from services.mail.mailings.missed import list_missed, read_paper_copy, resend
+from services.mail.mailings.letters import read_paper_copy
+from services.mail.mailings.missed import list_missed, resend
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import Outcome
 from tests.mail.factories import stored_delivery, stored_message

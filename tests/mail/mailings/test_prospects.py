@@ -11,7 +11,7 @@ from infra.contracts.recipients import AudienceRequest
 from infra.core.errors import Invalid
 from infra.security.caller import Caller
 from services.mail.mailings.invitations import new_invitation
-from services.mail.mailings.missed import count_letters, read_paper_copy
+from services.mail.mailings.letters import count_letters, read_paper_copy
 from services.mail.mailings.schemas import InvitationRequest
 from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message

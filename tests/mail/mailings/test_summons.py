@@ -11,7 +11,8 @@ from infra.security.caller import Caller
 from services.mail.choices.preferences import save_choices
 from services.mail.mailings.audiences import count_audience
 from services.mail.mailings.invitations import new_invitation
-from services.mail.mailings.missed import read_paper_copy, resend
+from services.mail.mailings.letters import read_paper_copy
+from services.mail.mailings.missed import resend
 from services.mail.mailings.schemas import InvitationRequest
 from services.mail.messages.models import Message
 from services.mail.sending.preparation import prepare_messages

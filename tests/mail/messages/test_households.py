@@ -13,7 +13,7 @@ from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import PersonRequest
 from infra.contracts.recipients import Recipient
 from services.mail.choices.preferences import save_choices, unsubscribed
-from services.mail.members.changes import erase_people
+from services.mail.members.erasure import erase_people
 from services.mail.members.privacy import SECTIONS
 from services.mail.messages.deliveries import SENDING
 from services.mail.messages.households import SharedCopy, claim_copy

@@ -139,7 +139,7 @@ def test_public_status_is_stopped_only_for_the_codes_that_wait(
         service = Mock(settings=mail_harness.settings, database=mail_harness.database)
         return {
             purpose
-            for purpose in entrypoints.CODE_PRIORITIES
+            for purpose in entrypoints.PRIORITY_OF_PURPOSE
             if get_status(service, MailStatusRequest(purpose=purpose)).is_stopped
         }
 

@@ -15,7 +15,8 @@ from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import PERSONAL_FIELDS, Member, PastMembership
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.privacy.export import EXPORTS, export_member
+from services.membership.privacy.export import export_member
+from services.membership.privacy.export_contents import EXPORTS
 from services.membership.register.memberships import TransferRequest, transfer_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member

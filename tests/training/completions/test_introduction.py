@@ -17,12 +17,8 @@ from services.training.completions.introduction import (
     replace_texts,
     set_completed,
 )
-from services.training.courses.catalogue import (
-    CourseChange,
-    change_course,
-    create_first_courses,
-    first_course_id,
-)
+from services.training.courses.catalogue import change_course, create_first_courses, first_course_id
+from services.training.courses.course_schemas import CourseChange
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.enrolments.invitations import details_of, digital_introduction
 from services.training.enrolments.use_cases import withdraw_enrolment

@@ -14,7 +14,8 @@ from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
-from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.catalogue import change_course
+from services.training.courses.course_schemas import CourseChange
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.session_schemas import SessionChange
 from services.training.courses.sessions import change_session

@@ -8,15 +8,10 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
-from services.training.courses.catalogue import (
-    CourseRequest,
-    CoursesQuery,
-    create_course,
-    list_courses,
-    require_courses,
-    required_courses,
-)
+from services.training.courses.catalogue import create_course, list_courses
+from services.training.courses.course_schemas import CourseRequest, CoursesQuery
 from services.training.courses.models import Course
+from services.training.courses.prerequisites import require_courses, required_courses
 from tests.support.typed_requests import request_of
 from tests.training.factories import course
 

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.units import UnitMergeData
 from infra.programme.tree import Tree
 from services.training.enrolments.unit_merges import hand_over_courses
-from services.training.obligations import queries
+from services.training.obligations import queries, summaries
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery
 from tests.training import factories
 from tests.training.factories import EDUCATION, NOW, deliver, joined, transferred
@@ -48,7 +48,7 @@ def test_removed_obligation_is_neither_listed_nor_counted(
     monkeypatch.setattr(queries, "OBLIGATION_KINDS", (EDUCATION,))
 
     listed = queries.list_obligations(session, tree, ObligationsQuery(unit="SE")).items
-    summary = queries.summarise(session, tree, SummaryQuery(unit="SE"))
+    summary = summaries.summarise(session, tree, SummaryQuery(unit="SE"))
 
     assert [obligation.kind for obligation in listed] == [EDUCATION]
     assert summary.open + summary.overdue == 1

@@ -7,7 +7,8 @@ from infra.contracts.occasions import Participants
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.calendar_entries import calendar_entry
-from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.catalogue import change_course
+from services.training.courses.course_schemas import CourseChange
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments import invitations
 from services.training.enrolments.session_changes import cancel_session

@@ -15,8 +15,8 @@ from infra.domain.organisation import units
 from infra.localisation import clock
 from services.training.completions.schemas import SessionCompletionRequest
 from services.training.completions.use_cases import complete_courses
-from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
+from services.training.courses.prerequisites import require_courses
 from services.training.enrolments.own_courses import enrol_self
 from services.training.enrolments.session_changes import cancel_session
 from services.training.enrolments.use_cases import withdraw_enrolment

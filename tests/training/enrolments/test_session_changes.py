@@ -14,8 +14,10 @@ from infra.programme.tree import Tree
 from services.training.completions.schemas import SessionCompletionRequest
 from services.training.completions.use_cases import complete_courses
 from services.training.completions.voiding import void_completion
-from services.training.courses.catalogue import CourseChange, change_course, require_courses
+from services.training.courses.catalogue import change_course
+from services.training.courses.course_schemas import CourseChange
 from services.training.courses.models import Course, CourseSession
+from services.training.courses.prerequisites import require_courses
 from services.training.courses.session_schemas import SessionChange
 from services.training.courses.sessions import change_session
 from services.training.enrolments.session_changes import cancel_session, update_participants

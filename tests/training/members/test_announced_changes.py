@@ -5,7 +5,8 @@ import pytest
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.catalogue import change_course
+from services.training.courses.course_schemas import CourseChange
 from services.training.courses.models import Course
 from services.training.members.merge_reversal import return_records
 from tests.support.changed_records import assert_announces

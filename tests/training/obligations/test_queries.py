@@ -12,8 +12,9 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.training.obligations.models import Obligation
 from services.training.obligations.overdue import mark_overdue
-from services.training.obligations.queries import list_obligations, summarise, summarise_parts
+from services.training.obligations.queries import list_obligations
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery, SummaryResponse
+from services.training.obligations.summaries import summarise, summarise_children
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
@@ -148,7 +149,7 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     mark_overdue(session, today, 500)
     offer_training(session, today, EDUCATION, OTHER)
 
-    parts = summarise_parts(session, tree, SummaryQuery(unit="SE", kind=None))
+    parts = summarise_children(session, tree, SummaryQuery(unit="SE", kind=None))
     by_unit = {part.unit: part for part in parts}
     assert set(by_unit) == {"skane", "stockholms-lan"}
     skane = by_unit["skane"]
@@ -159,7 +160,7 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     assert north.met == 1
     assert north.overdue == 1
     assert north.on_time_share == 0.5
-    educations = summarise_parts(session, tree, SummaryQuery(unit="skane", kind=EDUCATION))
+    educations = summarise_children(session, tree, SummaryQuery(unit="skane", kind=EDUCATION))
     assert {part.unit: part.open for part in educations} == {"1280": 1, "1281": 0}
 
 
@@ -167,7 +168,7 @@ def test_obligations_at_district_level_get_separate_summary(session: Session, tr
     deliver(session, [elected(date(2026, 1, 1), uuid4(), unit="skane")])
     query = {"unit": "skane", "kind": "leader_education"}
 
-    parts = summarise_parts(session, tree, request_of(SummaryQuery, query))
+    parts = summarise_children(session, tree, request_of(SummaryQuery, query))
     assert {part.unit: part.open for part in parts} == {"1280": 0, "1281": 0, "skane": 1}
 
 

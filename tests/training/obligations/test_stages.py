@@ -9,8 +9,9 @@ from sqlalchemy.orm import Session
 from infra.programme.tree import Tree
 from services.training.completions.voiding import void_completion
 from services.training.courses.models import Course
-from services.training.obligations.queries import list_obligations, summarise
+from services.training.obligations.queries import list_obligations
 from services.training.obligations.schemas import ObligationsQuery, SummaryResponse
+from services.training.obligations.summaries import summarise
 from tests.training.factories import (
     EDUCATION,
     NOW,

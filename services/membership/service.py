@@ -6,8 +6,11 @@ service's README lists all its events.
 """
 
 from services.membership.importing.entrypoints import ImportingEntrypoints
-from services.membership.joining.entrypoints import JoiningEntrypoints
+from services.membership.joining.applications.entrypoints import ApplicationEntrypoints
+from services.membership.joining.entrypoints import InterestEntrypoints
 from services.membership.joining.petitions.entrypoints import PetitionEntrypoints
+from services.membership.joining.petitions.signing.entrypoints import SigningEntrypoints
+from services.membership.joining.prospects.entrypoints import ProspectEntrypoints
 from services.membership.member_details.entrypoints import MemberRecordEntrypoints
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.panel.entrypoints import PanelEntrypoints
@@ -25,8 +28,11 @@ from services.membership.welcome.entrypoints import WelcomeEntrypoints
 class MembershipService(
     MemberRecordEntrypoints,
     RoleEntrypoints,
-    JoiningEntrypoints,
+    ProspectEntrypoints,
+    InterestEntrypoints,
+    ApplicationEntrypoints,
     PetitionEntrypoints,
+    SigningEntrypoints,
     PanelEntrypoints,
     WelcomeEntrypoints,
     OrganisationEntrypoints,

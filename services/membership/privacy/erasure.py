@@ -59,7 +59,7 @@ from services.membership.roles.nominee_privacy import erase_nominations, erase_u
 from services.membership.roles.willingness import erase_consents
 from services.membership.welcome.calls import erase_calls
 from services.membership.welcome.contacts import erase_visibility
-from services.membership.welcome.mentorships import erase_mentorships
+from services.membership.welcome.mentorship_upkeep import erase_mentorships
 from services.membership.welcome.onboarding import erase_journey
 from services.membership.welcome.prospect_to_active import keep_step_counts
 

@@ -22,7 +22,7 @@ from services.membership.importing.queries import export_import_rows
 from services.membership.joining.applications.queries import export_applications
 from services.membership.joining.petitions.signers import export_signatures
 from services.membership.joining.prospects.asks import RecruitmentContact
-from services.membership.joining.prospects.models import InterestToken
+from services.membership.joining.prospects.models import InterestSubmission
 from services.membership.joining.prospects.retention import export_prospects
 from services.membership.member_details.audit_log import export_audit
 from services.membership.member_details.contact_flags import export_flags
@@ -41,8 +41,8 @@ from services.membership.roles.nominee_privacy import export_nominations
 from services.membership.roles.willingness import export_consents
 from services.membership.welcome.calls import export_calls
 from services.membership.welcome.contacts import export_visibility
-from services.membership.welcome.mentorships import export_mentorships
-from services.membership.welcome.onboarding import export_journey
+from services.membership.welcome.journeys import export_journey
+from services.membership.welcome.mentorship_upkeep import export_mentorships
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
 
@@ -53,15 +53,15 @@ PROSPECT_SECTIONS = {
     ),
     "form_requests": Section(
         select(
-            InterestToken.sent_at,
-            InterestToken.wish,
-            InterestToken.activity_id,
-            InterestToken.notice_version,
-            InterestToken.wants_mail,
-            InterestToken.confirmed_at,
-            InterestToken.confirmed_notice_version,
+            InterestSubmission.sent_at,
+            InterestSubmission.wish,
+            InterestSubmission.activity_id,
+            InterestSubmission.notice_version,
+            InterestSubmission.wants_mail,
+            InterestSubmission.confirmed_at,
+            InterestSubmission.confirmed_notice_version,
         ),
-        InterestToken.prospect_id,
+        InterestSubmission.prospect_id,
     ),
 }
 

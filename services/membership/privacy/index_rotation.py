@@ -20,7 +20,7 @@ from services.membership.importing.models import ImportRow, findings_of
 from services.membership.importing.totals import id_of
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
-from services.membership.joining.prospects.models import InterestToken, Prospect
+from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.contact_flags import BouncedAddress
 from services.membership.member_details.erased_people import ErasedIndex
@@ -54,7 +54,7 @@ INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
     Member: ("digest", *IDENTIFYING_INDEXES, *LIKELY_INDEXES),
     ErasedIndex: ("blind_index",),
     Prospect: ("digest", "email_index", "phone_index", "mailbox_index"),
-    InterestToken: ("person_index",),
+    InterestSubmission: ("person_index",),
     Application: (
         "email_index",
         "first_name_index",

@@ -28,12 +28,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.erased_people import check_not_backdated_into_erasure
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import birth_date_of
-from services.membership.member_details.member import (
-    HOME_KINDS,
-    Member,
-    Transfer,
-    check_born_first,
-)
+from services.membership.member_details.member import HOME_KINDS, Member, Transfer, check_born_first
 from services.membership.member_details.schemas import (
     Revised,
     changed_fields,
@@ -47,16 +42,14 @@ from services.membership.member_details.transfers import (
 )
 from services.membership.member_details.vault import PersonalData
 from services.membership.register.late_ends import restore_ends
-from services.membership.register.memberships import (
-    end_roles_and_mentorships,
-)
+from services.membership.register.memberships import end_roles_and_mentorships
 from services.membership.register.published_history import republishing_history
 from services.membership.roles.corrections import correcting_role
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.member_changes import Refusals, resume_roles
 from services.membership.roles.models import HeldRole
-from services.membership.welcome.mentorships import resume_mentorships
+from services.membership.welcome.mentorship_upkeep import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training
 
 ATTRIBUTE_OF_FIELD = {

@@ -58,7 +58,8 @@ from services.membership.roles.models import Period
 from services.membership.roles.willingness import erase_consents
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.contacts import erase_visibility
-from services.membership.welcome.mentorships import end_mentorships, lock_open_mentorships
+from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
+from services.membership.welcome.mentorships import end_mentorships
 
 
 @dataclass(frozen=True, kw_only=True)

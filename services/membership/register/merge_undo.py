@@ -51,10 +51,7 @@ from services.membership.register.merges import (
     lock_members,
 )
 from services.membership.register.notices import without_notice
-from services.membership.register.published_history import (
-    describe_memberships,
-    publish_memberships,
-)
+from services.membership.register.published_history import describe_memberships, publish_memberships
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
@@ -65,7 +62,7 @@ from services.membership.roles.member_changes import resume_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import ConsentSnapshot, restore_consent, snapshot_consent
 from services.membership.welcome.calls import publish_welcomes
-from services.membership.welcome.mentorships import resume_mentorships
+from services.membership.welcome.mentorship_upkeep import resume_mentorships
 from services.membership.welcome.onboarding_events import move_journey_back
 
 

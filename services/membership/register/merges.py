@@ -86,7 +86,8 @@ from services.membership.roles.willingness import (
     snapshot_consent,
 )
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
-from services.membership.welcome.mentorships import Mentorship, reassign_mentorships
+from services.membership.welcome.mentorship_upkeep import reassign_mentorships
+from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding_events import merge_journeys
 
 REFERENCES = {

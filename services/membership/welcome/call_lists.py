@@ -10,8 +10,7 @@ Four lists have the people who are due for a call. Nobody is on more than one of
 `all` is these four in that order. `own` is `all` without the units below that have their own
 callers. For example, a district's `own` list has only the branches in which nobody can make calls.
 
-A call takes the person off these lists for a pause that depends on the answer (DAYS_TO_NEXT_CALL).
-For example, Anna does not reply on 3 May, so she is listed again on 5 May.
+A call takes the person off these lists for a pause, such as two days if they did not reply.
 
 Three more lists are for looking things up:
 
@@ -32,20 +31,18 @@ from uuid import UUID
 from sqlalchemy import (
     BigInteger,
     ColumnElement,
-    Select,
     and_,
     case,
     cast,
     exists,
     extract,
-    false,
     func,
     literal,
     or_,
     select,
     union_all,
 )
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import subtree_condition
@@ -53,26 +50,25 @@ from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import not_none
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import to_contact_condition
-from services.membership.member_details.contact_flags import (
-    calls_refused_condition,
-)
+from services.membership.member_details.contact_flags import calls_refused_condition
 from services.membership.member_details.fee_status import last_paid_day, overdue_condition
 from services.membership.member_details.member import Member
 from services.membership.roles.models import HeldRole
-from services.membership.welcome.calls import (
-    DAYS_TO_NEXT_CALL,
-    WELCOME_WITHIN,
-    MemberCall,
-    latest_call_condition,
-    talked_condition,
+from services.membership.welcome.call_conditions import (
+    WANTS_TO_LEAVE_CONDITION,
+    Statement,
+    awaiting_offer_condition,
+    awaiting_welcome_condition,
+    call_allowed_condition,
+    prospect_paused_condition,
+    select_latest_calls,
 )
+from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.onboarding import (
     NO_DUE_DAY,
     OWED_MONTHS,
-    STEPS,
     Journey,
     OwedTraining,
     new_member_condition,
@@ -85,19 +81,11 @@ ListName = Literal[
 DUE_LISTS: tuple[ListName, ...] = ("newcomers", "prospects", "offers", "fees")
 """The call lists that make up the list `all`, in order. A person is on at most one of them."""
 
-CALLERS = PROGRAMME.roles_with("welcome")
+CALLING_ROLES = PROGRAMME.roles_with("welcome")
 """The roles whose holders make the calls."""
 
 DONE_DAYS = 30
 """For how many days `done` can list a prospect after a call, or a member after a course offer."""
-
-WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
-"""How long after joining a member is listed for the welcome call."""
-
-Statement = Select[*tuple[Any, ...]]
-
-# Every call has a day for the next call, unless its answer was `wants_to_leave`.
-_WANTS_TO_LEAVE_CONDITION = MemberCall.call_again_on.is_(None)
 
 
 class Rank(IntEnum):
@@ -168,51 +156,27 @@ def _select_list(session: Session, tree: Tree, unit: str, name: ListName) -> Sta
     if name != "own":
         return list_statement(tree, unit, name)
     units_with_callers = select(HeldRole.unit).where(
-        HeldRole.role.in_(CALLERS), HeldRole.ended_on.is_(None)
+        HeldRole.role.in_(CALLING_ROLES), HeldRole.ended_on.is_(None)
     )
-    return list_statement(tree, unit, name, without=set(session.scalars(units_with_callers)))
-
-
-def awaiting_welcome_condition() -> ColumnElement[bool]:
-    """SQL condition: the member is new, accepts calls, and has not yet answered a welcome call."""
-    is_call_promised = bool(WELCOME_WITHIN)
-    if not is_call_promised:
-        return false()
-    since = clock.today() - timedelta(days=WELCOME_DAYS)
-    return and_(
-        Member.joined_on >= since,
-        Member.joined_precision == "day",
-        ~Member.has_code_name,
-        Member.status == "member",
-        ~talked_condition(),
-        ~calls_refused_condition(Member.id),
-    )
-
-
-def call_allowed_condition() -> ColumnElement[bool]:
-    """SQL condition: the member accepts calls, is not leaving, and is in no pause after a call."""
-    leaving = _latest_calls(_WANTS_TO_LEAVE_CONDITION)
-    paused = _latest_calls(MemberCall.call_again_on > clock.today())
-    not_to_call = union_all(leaving, paused).subquery()
-    return and_(Member.id.not_in(select(not_to_call.c.id)), ~calls_refused_condition(Member.id))
+    return list_statement(tree, unit, name, excluded_units=set(session.scalars(units_with_callers)))
 
 
 def list_statement(
-    tree: Tree, unit: str, name: ListName, without: Collection[str] = ()
+    tree: Tree, unit: str, name: ListName, excluded_units: Collection[str] = ()
 ) -> Statement:
     """Select the people on a call list. The columns form the sort key, with the id last.
 
-    The list covers `unit` and the units below it, except the lower units that are in `without`.
+    The list covers `unit` and the units below it, except the lower units in `excluded_units`.
     """
     member_condition = and_(
-        subtree_condition(Member.unit, tree, unit, without), Member.status == "member"
+        subtree_condition(Member.unit, tree, unit, excluded_units), Member.status == "member"
     )
     prospect_condition = and_(
-        subtree_condition(Prospect.unit, tree, unit, without), to_contact_condition()
+        subtree_condition(Prospect.unit, tree, unit, excluded_units), to_contact_condition()
     )
     match name:
         case "all" | "own":
-            lists = (list_statement(tree, unit, due_list, without) for due_list in DUE_LISTS)
+            lists = (list_statement(tree, unit, due_list, excluded_units) for due_list in DUE_LISTS)
             return select(union_all(*lists).subquery())
         case "newcomers":
             return _newcomers(member_condition)
@@ -223,7 +187,7 @@ def list_statement(
         case "fees":
             return _fees(member_condition)
         case "leaving":
-            return _latest_calls(_WANTS_TO_LEAVE_CONDITION, member_condition)
+            return select_latest_calls(WANTS_TO_LEAVE_CONDITION, member_condition)
         case "done":
             return _done(member_condition, prospect_condition)
         case "requests":
@@ -244,7 +208,7 @@ def _offers(member_condition: ColumnElement[bool]) -> Statement:
         earliest_deadline_first,
         member_condition,
         new_member_condition(),
-        _awaiting_offer_condition(),
+        awaiting_offer_condition(),
         ~awaiting_welcome_condition(),
     )
 
@@ -252,7 +216,7 @@ def _offers(member_condition: ColumnElement[bool]) -> Statement:
 def _fees(member_condition: ColumnElement[bool]) -> Statement:
     longest_unpaid_first = _seconds(last_paid_day())
     on_earlier_list_condition = or_(
-        awaiting_welcome_condition(), and_(new_member_condition(), _awaiting_offer_condition())
+        awaiting_welcome_condition(), and_(new_member_condition(), awaiting_offer_condition())
     )
     return _due_members(
         Rank.FEE,
@@ -279,6 +243,7 @@ def _prospects(prospect_condition: ColumnElement[bool]) -> Statement:
     2. Other prospects who want to join or to visit, longest wait first.
     3. All other prospects, longest wait first.
     """
+    # `heard_on` is the day of the latest call or form, so it is after the call only if a form is.
     not_called_since_condition = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
@@ -295,36 +260,8 @@ def _prospects(prospect_condition: ColumnElement[bool]) -> Statement:
     return select(rank.label("rank"), key.label("key"), Prospect.id).where(
         prospect_condition,
         Prospect.status.in_(OPEN_STATUSES),
-        ~_prospect_paused_condition(),
+        ~prospect_paused_condition(),
         ~calls_refused_condition(Prospect.id),
-    )
-
-
-def _latest_calls(
-    next_call_condition: ColumnElement[bool], *member_conditions: ColumnElement[bool]
-) -> Statement:
-    """Select (day, member id) of members' latest calls, filtered by the given SQL conditions."""
-    # Use EXISTS, because a join would make SQLite read all members instead of these few calls.
-    listed_member_condition = exists().where(
-        Member.id == MemberCall.member_id, latest_call_condition(), *member_conditions
-    )
-    calls = select(MemberCall.called_on.label("day"), MemberCall.member_id.label("id"))
-    return calls.where(next_call_condition, listed_member_condition.correlate(MemberCall))
-
-
-def _prospect_paused_condition() -> ColumnElement[bool]:
-    """SQL condition: it is too soon to call the prospect again, unless they got in touch since."""
-    today = clock.today()
-    cutoff_after_later = today - timedelta(days=not_none(DAYS_TO_NEXT_CALL["later"]))
-    cutoff_after_no_reply = today - timedelta(days=not_none(DAYS_TO_NEXT_CALL["no_reply"]))
-    cutoff = case((Prospect.answer == "later", cutoff_after_later), else_=cutoff_after_no_reply)
-    # `heard_on` is the day of the latest call or consent, so it is after the latest call only if
-    # the prospect has since sent a new form, or been registered again.
-    silent_since_call_condition = Prospect.last_asked_on >= Prospect.heard_on
-    return and_(
-        Prospect.last_asked_on.is_not(None),
-        silent_since_call_condition,
-        Prospect.last_asked_on > cutoff,
     )
 
 
@@ -333,30 +270,12 @@ def _seconds(when: Any) -> ColumnElement[int]:
     return cast(extract("epoch", when), BigInteger)
 
 
-def _awaiting_offer_condition() -> ColumnElement[bool]:
-    """SQL condition: the party owes the member a course, and has not yet offered it.
-
-    It also holds on the day of joining, until the training service has reported what is owed.
-    """
-    kinds = STEPS.keys() & PROGRAMME.obligations.keys()
-    if not kinds:
-        return false()
-    owed = aliased(OwedTraining)
-    not_offered_condition = exists().where(
-        owed.member_id == Member.id, owed.kind.in_(kinds), owed.offered_on.is_(None)
-    )
-    # Count the rows, because for NOT EXISTS, PostgreSQL would read those of every member.
-    owed_count = select(func.count()).where(owed.member_id == Member.id).scalar_subquery()
-    just_joined_condition = and_(Member.joined_on == clock.today(), owed_count == 0)
-    return or_(just_joined_condition, not_offered_condition)
-
-
 def _done(
     member_condition: ColumnElement[bool], prospect_condition: ColumnElement[bool]
 ) -> Statement:
     """Select (day, id) of the people who need no call now, with their latest call or offer."""
     since = clock.today() - timedelta(days=DONE_DAYS)
-    paused_members = _latest_calls(MemberCall.call_again_on > clock.today(), member_condition)
+    paused_members = select_latest_calls(MemberCall.call_again_on > clock.today(), member_condition)
     offered_members = _offered_members(member_condition, since)
     asked_prospects = _asked_prospects(prospect_condition, since)
     days = union_all(paused_members, offered_members, asked_prospects).subquery()
@@ -369,7 +288,7 @@ def _offered_members(member_condition: ColumnElement[bool], since: date) -> Stat
         Member.id == OwedTraining.member_id,
         member_condition,
         Member.joined_on >= clock.add_months(clock.today(), -OWED_MONTHS),
-        ~or_(awaiting_welcome_condition(), _awaiting_offer_condition()),
+        ~or_(awaiting_welcome_condition(), awaiting_offer_condition()),
     )
     return select(OwedTraining.offered_on, OwedTraining.member_id).where(
         OwedTraining.offered_on >= since, needs_nothing_condition
@@ -378,7 +297,7 @@ def _offered_members(member_condition: ColumnElement[bool], since: date) -> Stat
 
 def _asked_prospects(prospect_condition: ColumnElement[bool], since: date) -> Statement:
     """Select (day, id) of the recently called prospects who declined, or are in a pause."""
-    paused_condition = and_(Prospect.status == "asked", _prospect_paused_condition())
+    paused_condition = and_(Prospect.status == "asked", prospect_paused_condition())
     return select(Prospect.last_asked_on, Prospect.id).where(
         prospect_condition,
         Prospect.last_asked_on >= since,

@@ -36,7 +36,7 @@ from services.membership.register.lists.search import (
 )
 from services.membership.roles.held_roles import list_roles
 from services.membership.roles.schemas import EndRequest, RolesQuery
-from services.membership.welcome import call_lists, mentorships
+from services.membership.welcome import call_lists, mentorship_lists, mentorships
 from services.membership.welcome.calls import (
     MemberCall,
     MemberCallRequest,
@@ -44,8 +44,8 @@ from services.membership.welcome.calls import (
     record_call,
     void_call,
 )
+from services.membership.welcome.journeys import JourneyResponse, describe_journey
 from services.membership.welcome.mentorships import Mentorship
-from services.membership.welcome.onboarding import JourneyResponse, describe_journey
 from services.membership.welcome.onboarding_events import (
     AttendedData,
     CompletedData,
@@ -113,19 +113,19 @@ class WelcomeEntrypoints(EntrypointsBase):
     @http("GET", "/members/<uuid:member_id>/mentors", "membership:read")
     def get_possible_mentors(
         self, session: Session, tree: Tree, member: Member, headers: OptionalPurpose
-    ) -> mentorships.MentorsResponse:
+    ) -> mentorship_lists.MentorsResponse:
         """List who can be a member's mentor: the mentors of their unit and the units above it."""
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
         can_access = partial(self.caller.can_access, tree)
         units = [unit for unit in tree.path(member.unit) if can_access(unit)]
-        rows = mentorships.list_mentors(session, units)
+        rows = mentorship_lists.list_mentors(session, units)
         rows = [row for row in rows if row.member_id != member.id]
         contacts = view.contacts([row.member_id for row in rows], can_access)
         mentors = [
-            from_attributes(mentorships.Mentor, row, contact=contacts[row.member_id])
+            from_attributes(mentorship_lists.Mentor, row, contact=contacts[row.member_id])
             for row in rows
         ]
-        return mentorships.MentorsResponse(mentors=mentors)
+        return mentorship_lists.MentorsResponse(mentors=mentors)
 
     @http(
         "POST",
@@ -202,17 +202,17 @@ class WelcomeEntrypoints(EntrypointsBase):
         self,
         session: Session,
         tree: Tree,
-        query: mentorships.MentorshipsQuery,
+        query: mentorship_lists.MentorshipsQuery,
         headers: OptionalPurpose,
-    ) -> Page[mentorships.ListedMentorship]:
+    ) -> Page[mentorship_lists.ListedMentorship]:
         """List the mentorships of a unit and its descendants, latest start first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
-        page = mentorships.list_mentorships(session, tree, query)
+        page = mentorship_lists.list_mentorships(session, tree, query)
         ids = {member_id for row in page.items for member_id in (row.mentor_id, row.mentee_id)}
         names = view.names(ids, partial(self.caller.can_access, tree))
         items = [
             from_attributes(
-                mentorships.ListedMentorship,
+                mentorship_lists.ListedMentorship,
                 mentorship,
                 mentor_name=names[mentorship.mentor_id],
                 mentee_name=names[mentorship.mentee_id],
@@ -224,17 +224,17 @@ class WelcomeEntrypoints(EntrypointsBase):
     @http("GET", "/mentors", "membership:read")
     def list_mentors(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
-    ) -> Page[mentorships.ListedMentor]:
+    ) -> Page[mentorship_lists.ListedMentor]:
         """List the mentors of a unit and its descendants, with their number of mentees."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         roles_query = RolesQuery(**vars(query), role="mentor", open=True)
         page = list_roles(session, tree, roles_query)
         ids = {mentor.member_id for mentor in page.items}
         names = view.names(ids, partial(self.caller.can_access, tree))
-        mentee_counts = mentorships.count_mentees(session, tree, query.unit, ids)
+        mentee_counts = mentorship_lists.count_mentees(session, tree, query.unit, ids)
         items = [
             from_attributes(
-                mentorships.ListedMentor,
+                mentorship_lists.ListedMentor,
                 mentor,
                 name=names[mentor.member_id],
                 mentees=mentee_counts[mentor.member_id],

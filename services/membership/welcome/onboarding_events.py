@@ -67,7 +67,7 @@ class ObligationData:
 def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
     """Copy the obligations that the training service has opened, met or reopened."""
     obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
-    removed = _removed_members(session, {obligation.member_id for obligation in obligations})
+    removed = _erased_or_merged(session, {obligation.member_id for obligation in obligations})
     store_owed_training(
         session, [obligation for obligation in obligations if obligation.member_id not in removed]
     )
@@ -115,14 +115,14 @@ def apply_completions(
     Pass `change=-1` to undo completions. Events about a merged member count for the survivor.
     """
     completions = [event.data for event in events if event.data.kind in STEPS]
-    current_ids = _lock_and_resolve_merges(
+    ids_after_merges = _lock_and_resolve_merges(
         session, {completion.member_id for completion in completions}
     )
     counts = Counter(
         (completion.member_id, completion.kind, completion.completed_on)
         for completion in completions
     )
-    _count_completions(session, counts, current_ids, change)
+    _count_completions(session, counts, ids_after_merges, change)
 
 
 def apply_attendance(
@@ -133,30 +133,30 @@ def apply_attendance(
     Pass `change=-1` to undo attendance. Unknown member ids are skipped. Events about a merged
     member count for the surviving member.
     """
-    current_ids = _lock_and_resolve_merges(session, {event.data.member_id for event in events})
+    ids_after_merges = _lock_and_resolve_merges(session, {event.data.member_id for event in events})
     counts = Counter(
         (event.data.member_id, ACTIVITY, event.data.held_on)
         for event in events
-        if event.data.member_id in current_ids
+        if event.data.member_id in ids_after_merges
     )
-    _count_completions(session, counts, current_ids, change)
+    _count_completions(session, counts, ids_after_merges, change)
 
 
 def _count_completions(
     session: Session,
     counts: Mapping[tuple[UUID, str, date], int],
-    current_ids: Mapping[UUID, UUID],
+    ids_after_merges: Mapping[UUID, UUID],
     change: int,
 ) -> None:
     """Add `change` times each count, and then recompute the members' first days.
 
-    `counts` is keyed by the member id in the events, the kind and the day. `current_ids` maps that
-    id to the member who remains after any merges.
+    `counts` is keyed by the member id in the events, the kind and the day. `ids_after_merges` maps
+    that id to the member who remains after any merges. An id that it lacks stands for itself.
     """
-    removed = _removed_members(session, set(current_ids.values()))
+    removed = _erased_or_merged(session, set(ids_after_merges.values()))
     rows: list[dict[str, Any]] = []
     for (recorded_for, kind, day), count in counts.items():
-        member_id = current_ids.get(recorded_for, recorded_for)
+        member_id = ids_after_merges.get(recorded_for, recorded_for)
         if member_id not in removed:
             ids = {"member_id": member_id, "recorded_for": recorded_for}
             rows.append({**ids, "kind": kind, "completed_on": day, "count": count * change})
@@ -227,7 +227,7 @@ def _lock_and_resolve_merges(session: Session, members: Collection[UUID]) -> dic
     return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
 
 
-def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:
+def _erased_or_merged(session: Session, members: Collection[UUID]) -> set[UUID]:
     """Return the ids of the erased or merged members, so their events can be skipped."""
     if not members:
         return set()

@@ -9,11 +9,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import (
-    ColumnElement,
-    case,
-    select,
-)
+from sqlalchemy import ColumnElement, case, select
 from sqlalchemy.orm import Session
 
 from infra.database.change_log import ActorMixin
@@ -34,17 +30,10 @@ from services.membership.member_details.fee_status import last_paid_day, overdue
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.roles.models import HeldRole
-from services.membership.welcome.call_lists import awaiting_welcome_condition
-from services.membership.welcome.calls import (
-    ANSWERS,
-    WELCOME_WITHIN,
-    latest_calls,
-)
+from services.membership.welcome.call_conditions import awaiting_welcome_condition
+from services.membership.welcome.calls import ANSWERS, WELCOME_WITHIN, latest_calls
+from services.membership.welcome.journeys import Step, journey_steps
 from services.membership.welcome.mentorships import Mentorship
-from services.membership.welcome.onboarding import (
-    Step,
-    journey_steps,
-)
 
 TASK_ROLE = "local"
 """The role in which a member holds a task, such as making the coffee."""

@@ -13,7 +13,7 @@ from services.membership.roles.nominees import select_nominations
 from services.membership.roles.schemas import RolesQuery
 from services.membership.roles.tasks import select_open_tasks
 from services.membership.roles.willingness import TaskConsent, select_willing
-from services.membership.welcome.mentorships import MentorshipsQuery, select_mentorships
+from services.membership.welcome.mentorship_lists import MentorshipsQuery, select_mentorships
 
 
 @dataclass(frozen=True, kw_only=True)

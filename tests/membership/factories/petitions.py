@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
-from services.membership.joining.petitions import signers, signing, use_cases
+from services.membership.joining.petitions import signers, use_cases
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import (
     PetitionPatch,
@@ -18,6 +18,10 @@ from services.membership.joining.petitions.schemas import (
     SignatureCodeRequest,
     SignatureRequest,
 )
+from services.membership.joining.petitions.signing.codes import try_signature_code
+from services.membership.joining.petitions.signing.confirming import confirm_form
+from services.membership.joining.petitions.signing.forms import sign_petition
+from services.membership.joining.petitions.signing.mails import mails_to
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from tests.membership.joining.applicants import ASA
@@ -43,7 +47,7 @@ class PetitionDrive:
         """Send the form, and return whether a proof confirmed it."""
         values = {"token": uuid4().hex, "revision": 1, "name": ASA["name"], "email": ASA["email"]}
         request = SignatureRequest(petition_id=self.petition.id, **values | changes)
-        return signing.sign_petition(self.session, self.tree, self.vault, request, client)
+        return sign_petition(self.session, self.tree, self.vault, request, client)
 
     def submit(self, client: str = "", **changes: Any) -> tuple[str, str]:
         """Send the form, and return its token and its code."""
@@ -53,8 +57,8 @@ class PetitionDrive:
 
     def confirm(self, token: str, code: str, form_id: UUID | None = None) -> bool:
         request = SignatureCodeRequest(token=token, code=code, form_id=form_id)
-        if accepted := signing.try_signature_code(self.session, self.vault, request):
-            signing.confirm_form(self.session, self.tree, self.vault, accepted.form_id, token)
+        if accepted := try_signature_code(self.session, self.vault, request):
+            confirm_form(self.session, self.tree, self.vault, accepted.form_id, token)
         return accepted is not None
 
     def sign(self, **changes: Any) -> None:
@@ -70,9 +74,7 @@ class PetitionDrive:
     def links(self) -> list[str]:
         """Return the token in each row's mailed link."""
         ids = [signature.id for signature in self.rows()]
-        mails = (
-            signing.mails_to(self.session, self.vault, [signature_id])[0] for signature_id in ids
-        )
+        mails = (mails_to(self.session, self.vault, [signature_id])[0] for signature_id in ids)
         return [mail.path.partition("#s=")[2] for mail in mails]
 
     def names(self) -> list[str]:

@@ -16,7 +16,8 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import mail_to
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
 from services.membership.joining.applications.settings import JoiningRule, set_rule
-from services.membership.joining.interest_form import InterestRequest, register_interest
+from services.membership.joining.interest_form import register_interest
+from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree

@@ -16,12 +16,9 @@ from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.membership.joining.interest_form import (
-    MAX_DAILY_USES_PER_MAILBOX,
-    MAX_PROSPECTS_PER_CONTACT,
-    InterestRequest,
-    register_interest,
-)
+from services.membership.joining.interest_form import MAX_DAILY_USES_PER_MAILBOX, register_interest
+from services.membership.joining.interest_schemas import InterestRequest
+from services.membership.joining.interest_senders import MAX_PROSPECTS_PER_CONTACT
 from services.membership.joining.mailed_links import InvitedSignupRequest, sign_up_invited
 from services.membership.joining.personal_links import get_link
 from services.membership.joining.prospects.linking import claim_prospect, lock_prospects

@@ -12,8 +12,10 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.localisation import clock
-from services.membership.joining.petitions import signers, signing, use_cases
+from services.membership.joining.petitions import signers, use_cases
 from services.membership.joining.petitions.models import SignaturesCounted
+from services.membership.joining.petitions.signing.forms import MAX_DAILY_MAILS
+from services.membership.joining.petitions.signing.mails import mails_to
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details import attempts
 from services.membership.member_details.permissions import allow_all_units
@@ -145,12 +147,12 @@ def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
     drive.sign(name="Bo Öberg")
     codes = [drive.submit(f"robot {n}", name="Bo Öberg")[1] for n in range(5)]
     token, _ = drive.submit()
-    assert requested_mails(session, "signature_code") == signing.MAX_DAILY_MAILS
+    assert requested_mails(session, "signature_code") == MAX_DAILY_MAILS
 
     assert drive.confirm(token, codes[0])
 
-    assert requested_mails(session, "signature_code") == signing.MAX_DAILY_MAILS + 1
-    [mail] = signing.mails_to(session, vault, [drive.rows()[-1].id])
+    assert requested_mails(session, "signature_code") == MAX_DAILY_MAILS + 1
+    [mail] = mails_to(session, vault, [drive.rows()[-1].id])
     signature = signers.find_by_link(session, mail.path.partition("#s=")[2])
     assert signers.describe_own(session, vault, signature).name == ASA["name"]
 
@@ -260,7 +262,7 @@ def test_mailed_link_shows_and_withdraws_the_signature(
     session: Session, vault: Vault, drive: PetitionDrive
 ) -> None:
     form = drive.submit()
-    [mail] = signing.mails_to(session, vault, [drive.rows()[0].id])
+    [mail] = mails_to(session, vault, [drive.rows()[0].id])
     token = mail.path.partition("#s=")[2]
     with pytest.raises(NotFound):
         signers.describe_own(session, vault, signers.find_by_link(session, token))
@@ -369,7 +371,7 @@ def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: PetitionDriv
     use_cases.close_petition(drive.petition)
     use_cases.write_outcome(drive.session, drive.tree, drive.petition, "Betala här.")
     use_cases.take_down_petition(drive.session, drive.petition, "all")
-    [mail] = signing.mails_to(drive.session, drive.vault, [drive.rows()[0].id])
+    [mail] = mails_to(drive.session, drive.vault, [drive.rows()[0].id])
     assert mail.title == "Borttaget"
     assert mail.outcome is None
     assert drive.petition.online == 1

@@ -14,17 +14,20 @@ from infra.localisation import clock
 from services.membership.joining.applications import codes, erasure, forms
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.mailed_links import SubscriptionRequest, confirm_subscription
-from services.membership.joining.petitions import signing
 from services.membership.joining.petitions.schemas import SignatureCodeRequest
+from services.membership.joining.petitions.signing.codes import preview_form, try_signature_code
+from services.membership.joining.petitions.signing.confirming import confirm_form
+from services.membership.joining.petitions.signing.forms import MAX_DAILY_MAILS_PER_CLIENT
+from services.membership.joining.petitions.signing.mails import mails_to
 from services.membership.joining.proofs import (
     ConfirmedPerson,
     MailedLinkRequest,
     create_proof,
     is_valid_proof,
 )
+from services.membership.joining.prospects.corrections import change_prospect
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.schemas import ProspectPatch
-from services.membership.joining.prospects.use_cases import change_prospect
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register import admissions
@@ -84,13 +87,13 @@ def test_signing_code_yields_one_proof_for_the_mailed_spelling(
     _, code = drive.submit(email="straße@example.se")
     token, _ = drive.submit(email="strasse@example.se")
     request = SignatureCodeRequest(token=token, code=code)
-    first = signing.try_signature_code(session, vault, request)
+    first = try_signature_code(session, vault, request)
     assert first
     assert first.person
     assert is_valid_proof(vault, first.person.proof, "straße@example.se")
     assert not is_valid_proof(vault, first.person.proof, "strasse@example.se")
-    signing.confirm_form(session, drive.tree, vault, first.form_id, token)
-    assert signing.try_signature_code(session, vault, request) == (first.form_id, None)
+    confirm_form(session, drive.tree, vault, first.form_id, token)
+    assert try_signature_code(session, vault, request) == (first.form_id, None)
 
 
 def test_joining_code_yields_one_proof_for_the_mailed_spelling(
@@ -116,7 +119,7 @@ def test_proof_signs_at_once_and_mails_a_receipt(
     assert not drive.send(email="bo@example.se", proof=proof)
     assert drive.names() == [ASA["name"]]
     assert requested_mails(session, "signature_code") == 2
-    [mail] = signing.mails_to(session, vault, [drive.rows()[0].id])
+    [mail] = mails_to(session, vault, [drive.rows()[0].id])
     assert mail.code is None
 
 
@@ -124,7 +127,7 @@ def test_proof_is_ignored_when_no_mail_can_be_sent(
     session: Session, vault: Vault, proof: str
 ) -> None:
     drive = PetitionDrive(session, vault)
-    signed = [drive.send(proof=proof) for _ in range(signing.MAX_DAILY_MAILS_PER_CLIENT + 1)]
+    signed = [drive.send(proof=proof) for _ in range(MAX_DAILY_MAILS_PER_CLIENT + 1)]
     assert signed == [True] * 4 + [False]
     assert drive.petition.online == 1
     assert requested_mails(session, "signature_code") == 4
@@ -187,7 +190,7 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
     (token, code) = drive.submit()
     (other_token, other_code) = drive.submit(name="Bo Öberg")
     form_id = drive.rows()[0].id
-    preview = signing.preview_form(session, vault, MailedLinkRequest(form_id=form_id, code=code))
+    preview = preview_form(session, vault, MailedLinkRequest(form_id=form_id, code=code))
     assert preview
     assert preview.name == ASA["name"]
     assert preview.email == EMAIL

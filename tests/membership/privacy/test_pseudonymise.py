@@ -14,7 +14,7 @@ from services.membership.member_details.officer_names import OfficerName, delete
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.named_lists import on_list_condition
-from services.membership.welcome.call_lists import awaiting_welcome_condition
+from services.membership.welcome.call_conditions import awaiting_welcome_condition
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request

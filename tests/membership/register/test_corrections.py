@@ -18,7 +18,7 @@ from services.membership.register.corrections import CorrectionRequest, correct_
 from services.membership.register.departure_undo import void_departure
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.roles.held_roles import lock_open_roles
-from services.membership.welcome.mentorships import lock_open_mentorships
+from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import (

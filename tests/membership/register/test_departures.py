@@ -9,7 +9,7 @@ from services.membership.roles.endings import end_role
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest
-from services.membership.welcome.mentorships import lock_open_mentorships
+from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (

@@ -30,7 +30,7 @@ from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
-from services.membership.welcome.mentorships import lock_open_mentorships
+from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     create_mentorship,

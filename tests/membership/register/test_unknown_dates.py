@@ -21,7 +21,7 @@ from services.membership.privacy.history import membership_history
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
-from services.membership.welcome.call_lists import awaiting_welcome_condition
+from services.membership.welcome.call_conditions import awaiting_welcome_condition
 from services.metrics.counting import goal_rules, schemas
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member, published_events, stored_member

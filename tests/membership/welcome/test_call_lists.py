@@ -13,7 +13,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vault
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import MemberCall
-from services.membership.welcome.mentorships import list_mentors
+from services.membership.welcome.mentorship_lists import list_mentors
 from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.held_roles import (
     create_mentorship,

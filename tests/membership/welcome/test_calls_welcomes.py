@@ -26,7 +26,7 @@ from services.membership.register.memberships import (
 from services.membership.register.merge_undo import void_merge
 from services.membership.register.merges import merge_members
 from services.membership.welcome.calls import publish_welcomes, void_call
-from services.membership.welcome.onboarding import WelcomeCall, describe_journey
+from services.membership.welcome.journeys import WelcomeCall, describe_journey
 from services.membership.welcome.people_to_call import describe_people
 from tests.membership.concurrency import locked
 from tests.membership.factories.calls import call_member

@@ -13,17 +13,14 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.history import task_history
-from services.membership.welcome.mentorships import (
-    Mentorship,
-    MentorshipRequest,
-    MentorshipsQuery,
-    end_mentorship,
+from services.membership.welcome.mentorship_lists import MentorshipsQuery, list_mentorships
+from services.membership.welcome.mentorship_upkeep import (
     erase_mentorships,
     export_mentorships,
-    list_mentorships,
     lock_open_mentorships,
     reassign_mentorships,
 )
+from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, end_mentorship
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,

@@ -12,7 +12,7 @@ from services.membership.roles.willingness import (
     list_willing,
     set_consent,
 )
-from services.membership.welcome.mentorships import count_mentees
+from services.membership.welcome.mentorship_lists import count_mentees
 from services.membership.welcome.task_counts import count_lists
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (

@@ -16,7 +16,8 @@ from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.joining.applications.erasure import same_sender_condition
-from services.membership.joining.applications.matching import find_likely_members, find_member
+from services.membership.joining.applications.likely_members import find_likely_members
+from services.membership.joining.applications.matching import find_member
 from services.membership.joining.applications.models import Application, details_of
 from services.membership.joining.applications.schemas import (
     Applicant,

@@ -10,7 +10,7 @@ from infra.domain.mailed_codes import TypedCode
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NoticeVersion, Text, UnitCode
-from services.membership.joining.interest_form import LinkToken
+from services.membership.joining.interest_schemas import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.proofs import ConfirmedPerson, FormResponse, Proof
 from services.membership.member_details.formats import (

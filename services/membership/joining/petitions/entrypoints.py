@@ -1,6 +1,6 @@
-"""The routes for petitions: first those for officers, and then the public ones for signers.
+"""The routes for starting, showing and closing petitions, and for reviewing their signatures.
 
-A route whose scope is None is public. `signing.py` describes how a signature is confirmed.
+A route whose scope is None is public. The routes for signers are in `signing/entrypoints.py`.
 """
 
 from uuid import UUID
@@ -11,31 +11,25 @@ from sqlalchemy.orm import Session
 from infra.database import Created
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, subtree_condition
-from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.programme.tree import Tree
-from infra.security import context
 from infra.service import http, timer
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.transport.http import RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
-from services.membership.joining.petitions import schemas, signers, signing, use_cases
+from services.membership.joining.petitions import schemas, signers, use_cases
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import PetitionResponse
 from services.membership.joining.petitions.use_cases import describe_petition
-from services.membership.joining.proofs import ConfirmationResponse, FormResponse, MailedLinkRequest
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.permissions import NAMES_SCOPE, RequiredPurpose
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 
 ORGANISE = "membership:organise"
-
-MAX_BODY = 2000
-"""The size limit on a request to a public route, in bytes."""
 
 UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
@@ -197,69 +191,6 @@ class PetitionEntrypoints(EntrypointsBase):
         signers.withdraw_signature(session, signature)
         # The id None gives one entry in the audit log that names nobody.
         record(session, "signature_removed", petition.unit, member_ids=[None])
-        return EmptyRequest()
-
-    @http("POST", "/signatures", None, max_body=MAX_BODY)
-    def submit_signature(
-        self, session: Session, vault: Vault, body: schemas.SignatureRequest
-    ) -> FormResponse:
-        """Sign a petition. The signer confirms with a mailed 12-digit code, valid for 30 minutes.
-
-        One e-mail address gets at most six mails a day, four per client. Further mails are silently
-        dropped. A client may send 200 forms a day, for all petitions together (status 429).
-
-        A valid `proof` replaces the code, and the mail is then a receipt.
-        """
-        client = context.current().client
-        may_confirm_at_once = body.proof is not None
-        tree = self.unit_tree(session, lock=may_confirm_at_once)
-        ip_address = client.address if client else ""
-        is_confirmed = signing.sign_petition(session, tree, vault, body, ip_address)
-        return FormResponse(is_confirmed=is_confirmed)
-
-    @http("POST", "/signatures/preview", None, max_body=MAX_BODY)
-    def preview_signature(self, vault: Vault, body: MailedLinkRequest) -> schemas.SignaturePreview:
-        """Show what the link in a mail with a code for a petition would sign, without signing."""
-        # Raise the error after the commit, so that a wrong guess at the code is counted.
-        with self.database.transaction() as session:
-            preview = signing.preview_form(session, vault, body)
-        if preview is None:
-            raise wrong_code()
-        return preview
-
-    @http("POST", "/signatures/confirm", None, max_body=MAX_BODY)
-    def confirm_signature(
-        self, vault: Vault, body: schemas.SignatureCodeRequest
-    ) -> ConfirmationResponse:
-        """Confirm a signature with any code mailed to the signer for it in the last 30 minutes.
-
-        Up to four differently named people can sign from one mailbox. A fifth gets status 409.
-        """
-        # Check the code in a separate transaction, so that guesses cannot lock the register.
-        with self.database.transaction() as session:
-            accepted = signing.try_signature_code(session, vault, body)
-        if accepted is None:
-            raise wrong_code()
-        if not accepted.is_repeat:
-            with self.database.transaction() as session:
-                tree = self.unit_tree(session, lock=True)
-                signing.confirm_form(session, tree, vault, accepted.form_id, body.token)
-        return ConfirmationResponse(confirmed=accepted.person)
-
-    @http("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
-    def get_own_signature(
-        self, session: Session, vault: Vault, body: schemas.SignatureLinkRequest
-    ) -> schemas.OwnSignature:
-        """Show a signer what is stored about their signature."""
-        return signers.describe_own(session, vault, signers.find_by_link(session, body.token))
-
-    @http("POST", "/signatures/withdraw", None, max_body=MAX_BODY)
-    def withdraw_signature(
-        self, session: Session, body: schemas.SignatureLinkRequest
-    ) -> EmptyRequest:
-        """Delete the signer's own signature, if it exists. It no longer counts."""
-        if signature := signers.find_by_link(session, body.token):
-            signers.withdraw_signature(session, signature)
         return EmptyRequest()
 
     @timer(interval=600, eager=True)

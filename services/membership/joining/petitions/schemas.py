@@ -9,7 +9,7 @@ from infra.domain.mailed_codes import TypedCode
 from infra.domain.pictures import PublicPicture
 from infra.validation.fields import NewId, NoticeVersion, StrictInt, Text, UnitCode
 from infra.validation.schema import UNSET
-from services.membership.joining.interest_form import LinkToken
+from services.membership.joining.interest_schemas import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.petitions.models import MAX_PAPER
 from services.membership.joining.proofs import Proof

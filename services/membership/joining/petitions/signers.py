@@ -27,7 +27,7 @@ from services.membership.joining.petitions.models import (
     SignerData,
 )
 from services.membership.joining.petitions.schemas import ListedSignature, OwnSignature
-from services.membership.joining.petitions.signing import count_signature
+from services.membership.joining.petitions.signing.confirming import count_signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.identities import caller_unit, is_trusted_in

@@ -21,11 +21,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import invalid
 from infra.events import outbox
 from services.membership.joining.prospects.events import ProspectLinked
-from services.membership.joining.prospects.models import (
-    WITHDRAWN,
-    InterestToken,
-    Prospect,
-)
+from services.membership.joining.prospects.models import WITHDRAWN, InterestSubmission, Prospect
 from services.membership.member_details.contact_flags import copy_bounces
 from services.membership.member_details.identities import ProspectNameWord
 from services.membership.member_details.member import Member
@@ -125,7 +121,7 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
 def _hand_over_to_members(session: Session, member_of_prospect: dict[UUID, UUID]) -> None:
     """Copy the prospects' bounce flags to the members, and delete their forms and search words."""
     copy_bounces(session, member_of_prospect)
-    for model in (InterestToken, ProspectNameWord):
+    for model in (InterestSubmission, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_(member_of_prospect)))
 
 

@@ -167,8 +167,7 @@ class Prospect(Base):
         return True
 
 
-# The row is the submission itself. It is named after the token, whose hash is its primary key.
-class InterestToken(Base):
+class InterestSubmission(Base):
     """One submission of the public interest form.
 
     The sender gets a secret token for withdrawing the submission. `digest` is the hash of that

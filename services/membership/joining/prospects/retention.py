@@ -13,7 +13,12 @@ from infra.events import outbox
 from infra.localisation import clock
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.events import ProspectErased
-from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestToken, Prospect
+from services.membership.joining.prospects.models import (
+    DELETED,
+    WITHDRAWN,
+    InterestSubmission,
+    Prospect,
+)
 from services.membership.joining.prospects.queries import (
     shared_contact_details_condition,
     without_members,
@@ -127,7 +132,7 @@ def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None
         outbox.append(
             session, *(ProspectErased(prospect_id=prospect_id) for prospect_id in non_member_ids)
         )
-    session.execute(delete(InterestToken).where(InterestToken.prospect_id.in_(prospects)))
+    session.execute(delete(InterestSubmission).where(InterestSubmission.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)
         .where(Prospect.id.in_(prospects))

@@ -1,6 +1,6 @@
 """Reads and withdraws the interest forms that are stored for a prospect.
 
-Each form that somebody sends from a public page is stored as a submission (an `InterestToken` row).
+Each form that somebody sends from a public page is stored as an `InterestSubmission`.
 A prospect can have several, and the prospect's own row summarises them.
 
 For example, Eva asks to know more on 3 May, and asks to join on 10 May. Her prospect row then has
@@ -28,20 +28,22 @@ from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     WISHES,
     WITHDRAWN,
-    InterestToken,
+    InterestSubmission,
     Prospect,
 )
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import Wish
 
 
-def submissions_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestToken]:
+def submissions_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestSubmission]:
     """Return the submissions of these prospects, oldest first."""
-    query = select(InterestToken).where(InterestToken.prospect_id.in_(prospect_ids))
-    return list(session.scalars(query.order_by(InterestToken.sent_at, InterestToken.digest)))
+    query = select(InterestSubmission).where(InterestSubmission.prospect_id.in_(prospect_ids))
+    return list(
+        session.scalars(query.order_by(InterestSubmission.sent_at, InterestSubmission.digest))
+    )
 
 
-def summarise_submissions(prospect: Prospect, submissions: list[InterestToken]) -> None:
+def summarise_submissions(prospect: Prospect, submissions: list[InterestSubmission]) -> None:
     """Update a prospect from all their submissions, which must be sorted oldest first.
 
     The prospect gets the strongest wish, the first conversation and activity, and the last consent.
@@ -72,7 +74,7 @@ def withdraw_interest(session: Session, token: str) -> None:
 
     The submission is already gone if the person has joined the party.
     """
-    submission = session.get(InterestToken, digest(token))
+    submission = session.get(InterestSubmission, digest(token))
     if submission is None:
         return
     prospect = get_row(session, Prospect, submission.prospect_id, lock=True)
@@ -104,8 +106,8 @@ def _delete_submissions(
     session: Session,
     prospect: Prospect,
     *,
-    deleted: list[InterestToken],
-    remaining: list[InterestToken],
+    deleted: list[InterestSubmission],
+    remaining: list[InterestSubmission],
 ) -> None:
     """Delete submissions, and erase the prospect if nothing else has registered the person."""
     if not remaining and not prospect.confirmed:
@@ -134,10 +136,14 @@ def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UU
     That happens when a form is added to an existing prospect, because too many prospects already
     have the form's e-mail address or phone number.
     """
-    query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
-    several_people_condition = func.count(InterestToken.person_index.distinct()) > 1
+    query = select(InterestSubmission.prospect_id).where(
+        InterestSubmission.prospect_id.in_(prospect_ids)
+    )
+    several_people_condition = func.count(InterestSubmission.person_index.distinct()) > 1
     return set(
-        session.scalars(query.group_by(InterestToken.prospect_id).having(several_people_condition))
+        session.scalars(
+            query.group_by(InterestSubmission.prospect_id).having(several_people_condition)
+        )
     )
 
 

@@ -1,4 +1,4 @@
-"""Registers prospects, and corrects their details.
+"""Registers prospects.
 
 A prospect is registered in one of three ways: by an officer or another system, by signing a
 petition and agreeing to be contacted, or by the public interest form. In the first two, a second
@@ -7,14 +7,11 @@ does that, because anybody can type another person's e-mail address or phone num
 """
 
 from datetime import UTC, date
-from hashlib import sha256
 from typing import cast
 
-import orjson
-from sqlalchemy import or_, select, update
+from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict
 from infra.database import AdvisoryLock, Created, advisory_lock
 from infra.database.idempotent_create import create_one, sent_values
 from infra.domain.date_checks import check_not_future
@@ -22,20 +19,19 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
-from services.membership.events import MailRequested
 from services.membership.joining.prospects.events import ProspectRegistered
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     UNENCRYPTED_FIELDS,
-    InterestToken,
+    BirthYearData,
     Prospect,
     ProspectData,
 )
-from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
+from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import replace_prospect_name
-from services.membership.member_details.schemas import changed_fields, union_data
+from services.membership.member_details.schemas import union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
 
@@ -55,7 +51,8 @@ def register_prospect(
     """Register a prospect, or with `may_reuse` renew the unit's prospect for the same person.
 
     Only the interest form passes `public_form_wish`, which is what the person asked for, such as
-    "join". `language` is that of the page that the person used, and becomes that of their mail.
+    "join". `recruiter` is the member whose personal link the person followed. `notice_version` and
+    `language` are those of the public page that they used, and are None if an officer registers.
     """
     is_from_public_form = public_form_wish is not None
     requested = _new_prospect(request, vault, language)
@@ -89,11 +86,11 @@ def _renew_same_person(
     if session.get(Prospect, request.id) is not None:
         # The id is taken, so `create_one` decides whether this is a replay or a conflict.
         return None
-    same_person = find_same_person(session, vault, requested)
+    same_person = _lock_same_person(session, vault, requested)
     if same_person is None:
         return None
     _check_registration(session, tree, request)
-    renew_registration(vault, same_person, requested)
+    _merge_registration(vault, same_person, requested)
     if request.name is not None:
         replace_prospect_name(session, vault, same_person.id, request.name)
     return same_person
@@ -129,11 +126,11 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
         # A hash of the whole request, by which a replay is recognised.
         digest=vault.digest("prospect", sent_values(request) | filled_in),
     )
-    _set_personal(vault, prospect, personal)
+    set_personal(vault, prospect, personal)
     return prospect
 
 
-def _set_personal(vault: Vault, prospect: Prospect, personal: ProspectData) -> None:
+def set_personal(vault: Vault, prospect: Prospect, personal: ProspectData) -> None:
     email = personal.get("email")
     phone = personal.get("phone")
     prospect.personal = vault.encrypt(personal)
@@ -148,19 +145,20 @@ def blind_index_of_mailbox(vault: Vault, email: str | None) -> bytes | None:
 
 def _personal_part(request: ProspectRequest) -> ProspectData:
     """Return the request fields that are stored encrypted, as a JSON-serialisable dict."""
-    birth_year = request.birth_year
+    birth_year = None
+    if request.birth_year:
+        consent_at = clock.rfc3339(request.birth_year.consent_at)
+        birth_year = BirthYearData(year=request.birth_year.year, consent_at=consent_at)
     return {
         "name": request.name,
         "email": request.email,
         "phone": request.phone,
         "union": union_data(request.union) if request.union else None,
-        "birth_year": {"year": birth_year.year, "consent_at": clock.rfc3339(birth_year.consent_at)}
-        if birth_year
-        else None,
+        "birth_year": birth_year,
     }
 
 
-def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
+def _lock_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
     """Lock and return the unit's undecided prospect with the same e-mail or phone, if any.
 
     Relatives can share contact details, so a prospect with a different first name is not a match.
@@ -187,10 +185,14 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
     return None
 
 
-def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
+def _merge_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
     """Merge a repeat registration into the existing prospect. New details replace old ones."""
-    new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
-    prospect.personal = vault.encrypt(_personal(vault, prospect) | cast("ProspectData", new))
+    new = {
+        name: value
+        for name, value in decrypt_personal(vault, requested).items()
+        if value is not None
+    }
+    prospect.personal = vault.encrypt(decrypt_personal(vault, prospect) | cast("ProspectData", new))
     if prospect.from_public_form:
         # The interest form is no longer the only source, so withdrawing it will keep the prospect.
         prospect.confirmed = True
@@ -209,56 +211,10 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     prospect.heard_on = max(prospect.heard_on, requested.heard_on)
 
 
-def _personal(vault: Vault, prospect: Prospect) -> ProspectData:
+def decrypt_personal(vault: Vault, prospect: Prospect) -> ProspectData:
     return vault.decrypt_as(ProspectData, prospect.personal or b"")
 
 
 def _first_name(vault: Vault, prospect: Prospect) -> str | None:
-    name = _personal(vault, prospect).get("name")
+    name = decrypt_personal(vault, prospect).get("name")
     return fold_name(name).split()[0] if name else None
-
-
-def prospect_revision(prospect: Prospect) -> str:
-    """Return a hash of the prospect's editable fields, used to detect concurrent changes."""
-    return sha256((prospect.personal or b"") + orjson.dumps(prospect.interests)).hexdigest()[:16]
-
-
-def change_prospect(
-    session: Session, vault: Vault, prospect: Prospect, changes: ProspectPatch
-) -> None:
-    """Apply the changes to a prospect, whose row must be locked.
-
-    A correction does not count as new consent, so it does not extend the retention period.
-    """
-    if prospect.status == "joined":
-        raise Conflict("already_joined", "The prospect has joined. Change the member instead.")
-    if changes.revision not in (None, prospect_revision(prospect)):
-        raise Conflict(
-            "stale_revision",
-            "Somebody changed the prospect after you read it, so nothing was saved. "
-            "Read the prospect again, and repeat your change.",
-        )
-    check_words(session, changes, prospect)
-    provided = changed_fields(changes)
-    prospect.interests = provided.pop("interests", prospect.interests)
-    stored = _personal(vault, prospect)
-    personal = stored | cast("ProspectData", provided)
-    if personal == stored:
-        return
-    former_email_index = prospect.email_index
-    _set_personal(vault, prospect, personal)
-    if prospect.email_index != former_email_index:
-        _ask_to_confirm_again(session, prospect)
-    replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
-
-
-def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
-    """Reset the consent to mailings, which only the owner of the old e-mail address gave.
-
-    A prospect whose mailings depend on that consent is mailed a new link for confirming it.
-    """
-    wanting_mail = update(InterestToken).filter_by(prospect_id=prospect.id, wants_mail=True)
-    reset = wanting_mail.values(confirmed_at=None, confirmed_notice_version=None)
-    reset_submissions = session.scalars(reset.returning(InterestToken.digest)).all()
-    if reset_submissions and prospect.has_unverified_email:
-        outbox.append(session, MailRequested(kind="subscription", to_ids=[prospect.id]))

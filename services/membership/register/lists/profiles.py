@@ -21,10 +21,10 @@ from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.personal_links import recruiter_of
+from services.membership.joining.prospects.corrections import prospect_revision
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
-from services.membership.joining.prospects.use_cases import prospect_revision
 from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.events import DEPARTURE_REASONS, Source
 from services.membership.member_details.member import STATUSES, Member

@@ -12,11 +12,12 @@ from infra.core.errors import NotFound
 from infra.localisation import clock
 from services.membership.joining.interest_form import MAX_DAILY_USES_PER_MAILBOX
 from services.membership.joining.mailed_links import SubscriptionRequest, confirm_subscription
+from services.membership.joining.prospects.corrections import change_prospect
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectsQuery
 from services.membership.joining.prospects.submissions import withdraw_interest
-from services.membership.joining.prospects.use_cases import change_prospect, register_prospect
+from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_prospect
@@ -26,13 +27,7 @@ from services.membership.register.correspondence.contact_updates import (
 )
 from services.membership.register.correspondence.recipients import address_id
 from tests.membership.factories.prospects import prospect_request
-from tests.membership.joining.applicants import (
-    ASA,
-    Form,
-    register,
-    requested_mails,
-    show_interest,
-)
+from tests.membership.joining.applicants import ASA, Form, register, requested_mails, show_interest
 from tests.membership.joining.prospects.mail_list import listed, recipients
 
 pytestmark = pytest.mark.slow

@@ -11,9 +11,10 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.formats import json
 from infra.localisation import clock
-from services.membership.joining.interest_form import InterestRequest, register_interest
+from services.membership.joining.interest_form import register_interest
+from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.joining.prospects.linking import reassign_prospect
-from services.membership.joining.prospects.models import InterestToken, Prospect
+from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.joining.prospects.retention import (
     delete_old_prospects,
     delete_same_person,
@@ -209,7 +210,7 @@ def fill_form(database: Database, vault: Vault) -> Prospect:
 
 def count_tokens(database: Database) -> int:
     with database.read_only() as session:
-        return session.scalars(select(func.count()).select_from(InterestToken)).one()
+        return session.scalars(select(func.count()).select_from(InterestSubmission)).one()
 
 
 @pytest.mark.parametrize("then", ["delete", "join"])

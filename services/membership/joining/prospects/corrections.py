@@ -1,0 +1,65 @@
+"""Lets an officer correct a prospect's details, such as a misspelt e-mail address."""
+
+from hashlib import sha256
+from typing import cast
+
+import orjson
+from sqlalchemy import update
+from sqlalchemy.orm import Session
+
+from infra.core.errors import Conflict
+from infra.events import outbox
+from services.membership.events import MailRequested
+from services.membership.joining.prospects.models import InterestSubmission, Prospect, ProspectData
+from services.membership.joining.prospects.schemas import ProspectPatch
+from services.membership.joining.prospects.use_cases import decrypt_personal, set_personal
+from services.membership.member_details.identities import replace_prospect_name
+from services.membership.member_details.schemas import changed_fields
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import check_words
+
+
+def prospect_revision(prospect: Prospect) -> str:
+    """Return a hash of the prospect's editable fields, used to detect concurrent changes."""
+    return sha256((prospect.personal or b"") + orjson.dumps(prospect.interests)).hexdigest()[:16]
+
+
+def change_prospect(
+    session: Session, vault: Vault, prospect: Prospect, changes: ProspectPatch
+) -> None:
+    """Apply the changes to a prospect, whose row must be locked.
+
+    A correction does not count as new consent, so it does not extend the retention period.
+    """
+    if prospect.status == "joined":
+        raise Conflict("already_joined", "The prospect has joined. Change the member instead.")
+    if changes.revision not in (None, prospect_revision(prospect)):
+        raise Conflict(
+            "stale_revision",
+            "Somebody changed the prospect after you read it, so nothing was saved. "
+            "Read the prospect again, and repeat your change.",
+        )
+    check_words(session, changes, prospect)
+    provided = changed_fields(changes)
+    prospect.interests = provided.pop("interests", prospect.interests)
+    stored = decrypt_personal(vault, prospect)
+    personal = stored | cast("ProspectData", provided)
+    if personal == stored:
+        return
+    former_email_index = prospect.email_index
+    set_personal(vault, prospect, personal)
+    if prospect.email_index != former_email_index:
+        _ask_to_confirm_again(session, prospect)
+    replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
+
+
+def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
+    """Reset the consent to mailings, which only the owner of the old e-mail address gave.
+
+    A prospect whose mailings depend on that consent is mailed a new link for confirming it.
+    """
+    wanting_mail = update(InterestSubmission).filter_by(prospect_id=prospect.id, wants_mail=True)
+    reset = wanting_mail.values(confirmed_at=None, confirmed_notice_version=None)
+    reset_submissions = session.scalars(reset.returning(InterestSubmission.digest)).all()
+    if reset_submissions and prospect.has_unverified_email:
+        outbox.append(session, MailRequested(kind="subscription", to_ids=[prospect.id]))

@@ -1,0 +1,108 @@
+"""Updates a member's mentorships when the member leaves, is merged or is erased, and exports them.
+
+A departure or a merge can end a mentorship, and then stores its own day in `ended_by_departure`. If
+it is voided, `resume_mentorships` finds the mentorship by that day. For example, Anna is recorded
+as having left on 3 May, which ends her mentorship of Bo. Voiding that departure reopens it, but not
+a mentorship that an officer happened to end on 3 May.
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import delete, func, or_, select
+from sqlalchemy.orm import Session
+
+from infra.domain.organisation.units import Unit
+from infra.localisation import clock
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.welcome.mentorships import (
+    Mentorship,
+    correct_mentorship_end,
+    end_mentorships,
+    has_other_mentor,
+    involved_condition,
+)
+
+
+def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentorship]:
+    """Lock and return the open mentorships in which the member is mentor or mentee."""
+    query = select(Mentorship).where(involved_condition(member_id), Mentorship.ended_on.is_(None))
+    return session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
+
+
+def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict[UUID, str]:
+    """Reopen the mentorships that ended because the member left, or was merged, on `left_on`.
+
+    Returns the reason for each mentorship that cannot be reopened.
+    """
+    refusals = {}
+    query = select(Mentorship).where(
+        involved_condition(member_id), Mentorship.ended_by_departure == left_on
+    )
+    for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
+        pair_condition = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
+        current_member_count = select(func.count()).where(pair_condition, Member.status == "member")
+        are_both_members = session.scalar(current_member_count) == 2
+        if not are_both_members:
+            refusals[mentorship.id] = "The other member has left."
+        elif not session.get_one(Unit, mentorship.unit).open:
+            refusals[mentorship.id] = "The mentorship's unit has closed."
+        elif has_other_mentor(session, mentorship):
+            refusals[mentorship.id] = "The mentee has another mentor."
+        else:
+            mentorship.ended_by_departure = None
+            correct_mentorship_end(session, mentorship, ended_on=None)
+    return refusals
+
+
+def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Move all mentorships from the member `from_id` to the member `into_id`.
+
+    An open mentorship between these two members is ended. If both members still have a mentor, the
+    mentorship of `from_id` is also ended.
+    """
+    query = select(Mentorship).where(or_(involved_condition(from_id), involved_condition(into_id)))
+    mentorships = session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
+    open_mentorships = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
+    survivor_has_mentor = any(
+        mentorship.mentee_id == into_id and mentorship.mentor_id != from_id
+        for mentorship in open_mentorships
+    )
+    ending = []
+    for mentorship in open_mentorships:
+        would_mentor_self = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
+        would_be_second_mentor = survivor_has_mentor and mentorship.mentee_id == from_id
+        if would_mentor_self or would_be_second_mentor:
+            ending.append(mentorship)
+            # Despite its name, this column also holds the day of a merge. It lets
+            # `resume_mentorships` reopen the mentorship if the merge is voided.
+            mentorship.ended_by_departure = clock.today()
+    end_mentorships(session, ending, clock.today())
+    # Store the ends first, because the database allows a mentee only one open mentorship.
+    session.flush()
+    for mentorship in mentorships:
+        if mentorship.mentor_id == from_id:
+            mentorship.mentor_id = into_id
+        if mentorship.mentee_id == from_id:
+            mentorship.mentee_id = into_id
+
+
+def export_mentorships(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """The member's mentorships, without the id of the other member."""
+    query = select(Mentorship).where(involved_condition(member_id))
+    return [
+        {
+            "id": mentorship.id,
+            "as": "mentor" if mentorship.mentor_id == member_id else "mentee",
+            "unit": mentorship.unit,
+            "started_on": mentorship.started_on,
+            "ended_on": mentorship.ended_on,
+        }
+        for mentorship in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id))
+    ]
+
+
+def erase_mentorships(session: Session, member_id: UUID) -> None:
+    session.execute(delete(Mentorship).where(involved_condition(member_id)))

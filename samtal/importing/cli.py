@@ -29,22 +29,15 @@ from samtal.importing.answers import (
 )
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes, read_columns
 from samtal.importing.importer import Importer
-from samtal.importing.options import (
-    TableOptions,
-    table_options,
-    unit_option,
-)
+from samtal.importing.options import TableOptions, table_options, unit_option
 from samtal.importing.rejects import open_rejects
 from samtal.importing.summary import Summary
 from samtal.importing.upload import Upload
 from samtal.keys.data_key import exposure_warning
 from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
-from services.membership.importing.files.columns import (
-    NAME_PARTS,
-    check_columns,
-    header_test,
-)
+from services.membership.importing.files.columns import NAME_PARTS, check_columns
+from services.membership.importing.files.header_guesses import header_test
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
 from services.membership.importing.spreadsheets.errors import TableError

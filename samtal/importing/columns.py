@@ -14,9 +14,9 @@ from services.membership.importing.files.columns import (
     Columns,
     check_columns,
     fields_of_row,
-    propose_columns,
     with_name_parts,
 )
+from services.membership.importing.files.header_guesses import propose_columns
 from services.membership.importing.spreadsheets.tables import Table
 
 PREVIEW_ROWS = 10

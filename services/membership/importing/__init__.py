@@ -1,6 +1,6 @@
 """Imports an uploaded file of members.
 
-`use_cases` stores the upload and the uploader's choices, and `background` does the rest:
+`pieces` stores the file and `use_cases` the uploader's choices, and `background` does the rest:
 
 1. Read. `spreadsheets` finds the table, and `files` turns each of its rows into the values of a
    `RegisterRow`, with a `Finding` for every doubtful cell. Neither sees the register's members.

@@ -25,10 +25,11 @@ from services.membership.importing.chunks import (
 )
 from services.membership.importing.comparison import compare_next
 from services.membership.importing.findings import Finding, Rejected
-from services.membership.importing.models import Import, ImportRow, RowContent, findings_of
+from services.membership.importing.models import Import
 from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.rows.appointments import started_roles
 from services.membership.importing.rows.working_row import WorkingRow
+from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import add_row, subtract_row, without_personal_data
 from services.membership.organisation.units import UnitRequest, register_unit
 from services.membership.roles.holders import APPOINT_SCOPE
@@ -79,7 +80,7 @@ def _apply_previews(chunk: Chunk, previews: list[ImportRow]) -> None:
     _store_results(chunk, previews, contents, rows)
     counts = Counter[str](row.status for row in rows.values())
     counts.subtract(statuses.values())
-    chunk.upload.count(counts)
+    chunk.upload.add_to_counts(counts)
     chunk.upload.rows_done = previews[-1].position
 
 

@@ -18,13 +18,14 @@ from sqlalchemy.orm import Session
 from infra.core.errors import describe_errors
 from infra.database.queries import among_condition
 from infra.programme.tree import Tree
+from services.membership.importing.details import Details, chosen_columns
 from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.findings import SKIP, Finding, Rejected
-from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
-from services.membership.importing.queries import chosen_columns
+from services.membership.importing.models import Import
 from services.membership.importing.register_row import restore_row
 from services.membership.importing.rows.pipeline import import_rows
 from services.membership.importing.rows.working_row import Run, WorkingRow
+from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import id_of
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Erased

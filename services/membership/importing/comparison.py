@@ -19,16 +19,15 @@ from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from services.membership.importing.chunks import Chunk
+from services.membership.importing.details import chosen_columns
 from services.membership.importing.findings import SKIP
-from services.membership.importing.models import Import, ImportRow
-from services.membership.importing.queries import chosen_columns
+from services.membership.importing.models import Import
 from services.membership.importing.settling import settle_next_rows
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.fee_status import payment_recorded_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import select_merge_targets
-from services.membership.register.fee_system.changes import (
-    UnsentChange,
-)
+from services.membership.register.fee_system.changes import UnsentChange
 from services.membership.register.fee_system.outgoing import joiner_condition
 
 MARK_BATCH_SIZE = 2000

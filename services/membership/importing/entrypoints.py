@@ -4,75 +4,42 @@ The routes store the uploader's file and choices, and the jobs at the end then r
 apply it. `models.py` shows the order of the steps.
 
 An import's routes require only FEES_SCOPE, which is enough for one's own file of fees. Any other
-import also needs REGISTER_SCOPES, which a parameter of the type `VisibleImport` checks. A route
-that continues an import calls `continue_as`, which refuses everybody but the uploader.
+import also needs REGISTER_SCOPES, which a parameter of the type `VisibleImport` checks.
+Several officers may see or cancel an import, but only its uploader can take it to the next step.
 """
 
-from collections.abc import Generator
-from typing import Annotated, Any
+from typing import Annotated
 
-from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Forbidden
 from infra.database import Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.formats import csv
-from infra.programme.tree import ROOT, Tree, check_open_unit
-from infra.security.caller import Caller
+from infra.programme.tree import Tree, check_open_unit
 from infra.service import http, timer
 from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase, LockedTree
-from services.membership.importing import column_mappings, queries, sample, schemas, use_cases
-from services.membership.importing.background import ImportRunner
-from services.membership.importing.models import REGISTER_SCOPES, Import
+from services.membership.importing import (
+    column_mappings,
+    pieces,
+    queries,
+    row_lists,
+    sample,
+    schemas,
+    stopping,
+    use_cases,
+)
+from services.membership.importing.background import ImportRunner, ReaderProvider
+from services.membership.importing.models import Import
+from services.membership.importing.permissions import check_visible, require_register_scopes
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
 from services.membership.member_details.permissions import RequiredPurpose
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.fees import FEES_SCOPE
 
-
-def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
-    """Raise Forbidden unless the caller may see the import (see `Import.visible_condition`)."""
-    is_uploader = upload.who == caller.subject and caller.can_access(tree, upload.who_unit or ROOT)
-    if not is_uploader and upload.who_unit != caller.unit:
-        raise Forbidden("The import is another unit's. Use a token for that unit.")
-    if not (is_uploader and upload.is_fees_only):
-        require_register_scopes(caller)
-
-
-def require_register_scopes(caller: Caller) -> None:
-    for scope in REGISTER_SCOPES:
-        caller.require(scope)
-
-
 VisibleImport = Annotated[Import, check_visible]
-
-
-class ReaderProvider(DependencyProvider):
-    """Keeps the file-reading process alive between two steps of the background job."""
-
-    steps: Generator[bool, None, None] | None = None
-
-    def get_dependency(self, worker_ctx: Any) -> "ReaderProvider":
-        return self
-
-    def step(self, runner: ImportRunner) -> bool:
-        """Take one step in reading a file, and return whether there was a step to take."""
-        steps = self.steps or runner.read_steps()
-        self.steps = None  # If the step raises an error, the next call starts afresh.
-        has_taken_step = next(steps, False)
-        if has_taken_step:
-            self.steps = steps
-        return self.steps is not None
-
-    def stop(self) -> None:
-        if self.steps is not None:
-            self.steps.close()
-
-    kill = stop  # Nameko calls one of the two when the service ends.
 
 
 class ImportingEntrypoints(EntrypointsBase):
@@ -134,10 +101,10 @@ class ImportingEntrypoints(EntrypointsBase):
         body: schemas.FilePartRequest,
     ) -> ImportResponse:
         """Upload one part of an import's file. The last part sets the status to `reading`."""
-        member_import.continue_as(self.caller)
+        member_import.require_uploader_and_save_rights(self.caller)
         if self.settings.is_demo:
             sample.check_content(body.content)
-        use_cases.store_part(session, vault, member_import, body)
+        pieces.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
     @http(
@@ -155,7 +122,7 @@ class ImportingEntrypoints(EntrypointsBase):
         body: schemas.LayoutRequest,
     ) -> ImportResponse:
         """Read the file again, with another sheet, header row or encoding."""
-        member_import.continue_as(self.caller)
+        member_import.require_uploader_and_save_rights(self.caller)
         use_cases.start_reading(vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
@@ -174,7 +141,7 @@ class ImportingEntrypoints(EntrypointsBase):
         body: schemas.PreviewRequest,
     ) -> ImportResponse:
         """Choose which member field each column contains, and start a preview of the import."""
-        member_import.continue_as(self.caller)
+        member_import.require_uploader_and_save_rights(self.caller)
         use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
@@ -191,7 +158,7 @@ class ImportingEntrypoints(EntrypointsBase):
         An officer must have confirmed their identity recently. The import runs with the uploader's
         permissions, and stops if the uploader loses their role.
         """
-        member_import.continue_as(self.caller)
+        member_import.require_uploader_and_save_rights(self.caller)
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
@@ -206,7 +173,7 @@ class ImportingEntrypoints(EntrypointsBase):
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:
         """Stop an import, and delete its file. Rows that are already applied stay applied."""
-        use_cases.cancel_import(session, member_import)
+        stopping.cancel_import(session, member_import)
         return queries.describe_import(vault, self.caller, member_import)
 
     @http("GET", "/imports", FEES_SCOPE)
@@ -246,7 +213,9 @@ class ImportingEntrypoints(EntrypointsBase):
     ) -> Page[schemas.ImportRowResponse]:
         """List an import's rows in the file's order, optionally filtered by status or finding."""
         self.caller.require_recent_auth()
-        return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
+        return row_lists.list_rows(
+            session, vault, self.caller, member_import, query, headers.purpose
+        )
 
     @http("GET", "/imports/<uuid:import_id>/rejected.csv", FEES_SCOPE)
     def export_rejected_rows(
@@ -263,7 +232,7 @@ class ImportingEntrypoints(EntrypointsBase):
             paging = Paging(limit=exports.PAGE_ROWS, cursor=cursor)
             with self.database.transaction() as session:
                 upload = get_row(session, Import, member_import.id)
-                return queries.rejected_lines(
+                return row_lists.rejected_lines(
                     session, vault, self.caller, upload, paging, headers.purpose, query.language
                 )
 

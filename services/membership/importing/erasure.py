@@ -14,7 +14,8 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
 from infra.programme.tree import ROOT, Tree
-from services.membership.importing.models import Import, ImportRow
+from services.membership.importing.models import Import
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
@@ -89,7 +90,7 @@ def erase_files(session: Session, member: Member) -> None:
     for upload in session.scalars(query).all():
         # An erasure in one branch must not stop an import that head office is preparing.
         is_callers_import = token_unit is None or tree.within(upload.who_unit or "", token_unit)
-        upload.erase_file(may_stop=is_callers_import)
+        upload.mark_file_for_erasure(may_stop=is_callers_import)
 
 
 def erase_import_rows(session: Session, member: Member) -> None:

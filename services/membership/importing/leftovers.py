@@ -10,11 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra.localisation import clock
 from services.membership.importing.files.reader import NO_TABLE
-from services.membership.importing.models import (
-    Import,
-    ImportPiece,
-    ImportRow,
-)
+from services.membership.importing.models import Import
+from services.membership.importing.pieces import ImportPiece
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.importing.totals import without_personal_data
 from services.membership.member_details.vault import Vault
 

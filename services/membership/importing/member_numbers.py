@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
-from services.membership.importing.models import ImportRow
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.formats import other_paddings
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record

@@ -1,4 +1,4 @@
-"""The tables of an import: its progress, the pieces of its file, and its rows.
+"""The table of imports, which follows each uploaded file from its upload until it is applied.
 
 An import's status normally moves from left to right. The uploader starts each "-ing" status, and
 all but the upload are finished by a background job:
@@ -11,29 +11,24 @@ go back to read or preview the file with other choices, which starts a new attem
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Any, NotRequired, TypedDict, Unpack
+from typing import Any, Unpack
 from uuid import UUID
 
-from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, Text, literal
+from sqlalchemy import JSON, ColumnElement, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.core.errors import Conflict, Forbidden
-from infra.database import Base, BigKey, UtcDateTime
+from infra.database import UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable
 from infra.localisation import clock
-from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller, Person
-from services.membership.importing.findings import Finding
+from services.membership.importing.details import Details
 from services.membership.importing.register_row import FEE_FIELDS, FIELD_TYPES
 from services.membership.importing.schemas import Status
-from services.membership.importing.totals import Totals
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.access_log import actor_columns
-from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
-
-REGISTER_SCOPES = (PERSONAL_SCOPE, "membership:write")
-"""The scopes needed for any import but one's own file of fees."""
 
 SHORT_RETENTION = timedelta(days=1)
 
@@ -60,61 +55,30 @@ REMEDIES = {
 }
 
 
-class Details(TypedDict, total=False):
-    """An import's details, which are encrypted because even a file name can name a person.
-
-    `layout` and `choices` are the uploader's settings, and `table` describes the file's columns.
-    `is_screened` is true if rows of people with a protected identity were removed from the file.
-    `is_final` marks a failure that cannot be retried. `new_units` lists the associations to create.
-    """
-
-    name: str
-    is_screened: bool
-    is_final: bool
-    layout: dict[str, Any]
-    table: dict[str, Any]
-    choices: dict[str, Any] | None
-    problem: dict[str, Any] | None
-    findings: Totals
-    new_units: dict[str, dict[str, str]]
-
-
-class RowContent(TypedDict):
-    """The content of an imported row: its raw cells, its validated `values` and any problems.
-
-    `findings` come from reading the cells, and `later_findings` from comparing with the register.
-    """
-
-    texts: list[str]
-    values: dict[str, Any]
-    fields: list[str]  # The fields that the row changes or, if it is rejected, its invalid fields.
-    problem: str | None
-    findings: list[dict[str, Any]]
-    later_findings: NotRequired[list[dict[str, Any]]]
-
-
 class Import(ActorMixin, Replayable):
     """An uploaded file of members, and the progress of importing it."""
 
     __tablename__ = "member_import"
 
+    # ActorMixin adds the uploader as `who`, and the unit of their token as `who_unit`.
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    unit: Mapped[str] = mapped_column(String(64))
+    unit: Mapped[str] = mapped_column(String(64))  # The unit that the members are imported into.
     # The uploader's permissions, with which the background job runs.
     rights: Mapped[dict[str, Any]] = mapped_column(JSON)
-    size: Mapped[int]
+    size: Mapped[int]  # Of the file, in bytes.
     details: Mapped[bytes] = mapped_column(LargeBinary)
     status: Mapped[Status] = mapped_column(String(10))
     # Rises each time the file is read again, so that a job can tell that its work is obsolete.
     attempt: Mapped[int]
     rows: Mapped[int]  # The number of rows in the file.
     rows_done: Mapped[int]  # The progress of the preview, and then, from 0 again, of applying it.
-    # Only this many rows are shown. If applying stops, a job deletes the rows after them.
+    # How many rows the uploader can see. If applying is cancelled after 300 of 1,000 rows, this
+    # becomes 300, and a job deletes the other 700.
     rows_listed: Mapped[int]
     # The number of rows with each status, such as "created", and of the members who are "mailed".
     counts: Mapped[dict[str, int]] = mapped_column(JSON)
     # Of the unit's `members`, `absent` have no row in the file. Of those, `missing` were expected
-    # to have one, because the fee system knows them.
+    # to have one, because the fee system knows them. Somebody who joined yesterday is only absent.
     members: Mapped[int]
     missing: Mapped[int] = mapped_column(default=0)
     absent: Mapped[int] = mapped_column(default=0)
@@ -132,22 +96,8 @@ class Import(ActorMixin, Replayable):
     # The file is to be deleted early, because a member was erased or the import cannot be retried.
     is_file_erased: Mapped[bool] = mapped_column(default=False)
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    applied_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    applied_at: Mapped[datetime | None] = mapped_column(UtcDateTime)  # When applying began.
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
-
-    @classmethod
-    def visible_condition(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
-        """SQL condition: the caller may see the import.
-
-        The uploader may, and so may those who could import members in the uploader's unit. Higher
-        units may not, because a file can hold more data than the register.
-        """
-        is_head_office = caller.unit == ROOT
-        reached_condition = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(is_head_office)
-        uploader_condition = (cls.who == caller.subject) & reached_condition
-        if not caller.scopes.issuperset(REGISTER_SCOPES):
-            return uploader_condition & cls.is_fees_only
-        return (cls.who_unit == caller.unit) | uploader_condition
 
     @property
     def fields(self) -> list[str]:
@@ -183,8 +133,8 @@ class Import(ActorMixin, Replayable):
     def needs_file(self) -> bool:
         """Whether the file may still be read. Otherwise it is deleted, and no new attempt starts.
 
-        Applying uses the stored rows, and not the file. `is_file_erased` only marks the file for
-        deletion, which waits until the preview is finished or has failed.
+        Applying uses the stored rows, and not the file. Despite its name, `is_file_erased` only
+        marks the file for deletion, which waits until the preview is finished or has failed.
         """
         if self.applied_at is not None or self.status == "cancelled":
             return False
@@ -203,7 +153,7 @@ class Import(ActorMixin, Replayable):
         scopes = frozenset(self.rights["scopes"])
         return Caller(self.who, scopes, self.who_unit or "", expires=0, person=person)
 
-    def continue_as(self, caller: Caller) -> None:
+    def require_uploader_and_save_rights(self, caller: Caller) -> None:
         """Raise Forbidden unless the caller is the uploader, and save their current permissions.
 
         Permissions apply to one unit, so those of a token for another unit are not saved.
@@ -214,7 +164,7 @@ class Import(ActorMixin, Replayable):
             self.who_roles = actor_columns(caller.subject)["who_roles"]
             self.rights = rights_of(caller)
 
-    def require(self, *statuses: str) -> None:
+    def require_status(self, *statuses: str) -> None:
         if self.status not in statuses:
             raise self.wrong_status_error()
 
@@ -249,7 +199,7 @@ class Import(ActorMixin, Replayable):
         self.wrong_fees = 0
         self.open_questions = 0
 
-    def erase_file(self, *, may_stop: bool) -> None:
+    def mark_file_for_erasure(self, *, may_stop: bool) -> None:
         """Mark the uploaded file for deletion, because a member who may be in it was erased.
 
         A finished preview can still be applied, since that needs no file. Any other import fails if
@@ -268,7 +218,7 @@ class Import(ActorMixin, Replayable):
     def expire_soon(self) -> None:
         self.expires_at = min(self.expires_at, clock.now() + SHORT_RETENTION)
 
-    def count(self, changes: Mapping[str, int]) -> None:
+    def add_to_counts(self, changes: Mapping[str, int]) -> None:
         """Add `changes`, such as {"created": 3, "rejected": -1}, to `counts`."""
         statuses = self.counts.keys() | changes.keys()
         self.counts = {
@@ -287,64 +237,6 @@ class Import(ActorMixin, Replayable):
 
     def listed_row_condition(self) -> ColumnElement[bool]:
         return self.latest_attempt_condition() & (ImportRow.position <= self.rows_listed)
-
-
-class PieceContent(TypedDict):
-    base64: str
-
-
-class ImportPiece(Base):
-    """An encrypted piece of an uploaded file. `start` is its offset in bytes."""
-
-    __tablename__ = "import_piece"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    import_id: Mapped[UUID] = mapped_column(ForeignKey("member_import.id"))
-    start: Mapped[int]
-    content: Mapped[bytes] = mapped_column(LargeBinary)
-
-
-class ImportRow(Base):
-    """A row of an imported file, with its previewed or applied result.
-
-    `position` counts the rows from 1, and `number` is the row's number in the spreadsheet.
-    `content` is an encrypted RowContent, and is empty once the member is erased. The `_index`
-    columns are keyed hashes, by which an erasure finds a person's row that has no `member_id`.
-    """
-
-    __tablename__ = "import_row"
-
-    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
-    import_id: Mapped[UUID] = mapped_column(ForeignKey("member_import.id"))
-    attempt: Mapped[int]
-    position: Mapped[int]
-    number: Mapped[int]
-    status: Mapped[str] = mapped_column(String(10))
-    member_id: Mapped[UUID | None]
-    content: Mapped[bytes] = mapped_column(LargeBinary)
-    finding_ids: Mapped[str] = mapped_column(Text, server_default="")
-    personal_number_index: Mapped[bytes | None] = mapped_column(LargeBinary)
-    member_number_index: Mapped[bytes | None] = mapped_column(LargeBinary)
-    name_email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
-    name_phone_index: Mapped[bytes | None] = mapped_column(LargeBinary)
-    name_index: Mapped[bytes | None] = mapped_column(LargeBinary)
-
-    def read_content(self, vault: Vault) -> RowContent:
-        if self.content:
-            return vault.decrypt_as(RowContent, self.content)
-        return RowContent(
-            texts=[],
-            values={},
-            fields=[],
-            problem="The member was erased.",
-            findings=[vars(Finding("removed"))],
-        )
-
-
-def findings_of(content: RowContent) -> list[Finding]:
-    return [
-        Finding(**finding) for finding in (*content["findings"], *content.get("later_findings", ()))
-    ]
 
 
 def rights_of(caller: Caller) -> dict[str, Any]:

@@ -8,11 +8,11 @@ from sqlalchemy import select
 from infra.database.queries import subtree_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.comparison import absent_condition
+from services.membership.importing.details import chosen_columns
 from services.membership.importing.files.columns import fields_of_row
 from services.membership.importing.findings import Finding, ask
-from services.membership.importing.models import ImportRow
-from services.membership.importing.queries import chosen_columns
 from services.membership.importing.spreadsheets.tables import Row
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.importing.totals import add_row, id_of
 from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.member import Member

@@ -28,8 +28,8 @@ from services.membership.importing.files.repeated_people import REPEATS
 from services.membership.importing.findings import Rejected
 from services.membership.importing.leading_zeros import restore_zeros
 from services.membership.importing.member_numbers import find_people
-from services.membership.importing.models import ImportRow, RowContent, findings_of
 from services.membership.importing.other_numbering import report_other_numbering
+from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import add_row, count_open_questions, finding_of
 
 WRONG_FEES = ("older_fee", "distant_fee")
@@ -72,9 +72,9 @@ def preview_rows(chunk: Chunk, read_rows: Sequence[dict[str, Any]]) -> None:
         )
     insert_all(session, ImportRow, stored)
     upload.update_details(vault, findings=totals, new_units=new_units)
-    upload.count(Counter(row.status for row in rows))
+    upload.add_to_counts(Counter(row.status for row in rows))
     # Beside the rows of each status, count the members whom applying the import would mail.
-    upload.count({"mailed": sum(row.is_mailed for row in rows)})
+    upload.add_to_counts({"mailed": sum(row.is_mailed for row in rows)})
     upload.rows_done += len(rows)
     upload.rows_listed = upload.rows_done
 

@@ -13,10 +13,10 @@ from uuid import UUID
 from sqlalchemy import select
 
 from services.membership.importing.chunks import Chunk
+from services.membership.importing.details import chosen_columns
 from services.membership.importing.findings import Finding
 from services.membership.importing.member_numbers import Person, find_people, person_of
-from services.membership.importing.models import ImportRow, RowContent
-from services.membership.importing.queries import chosen_columns
+from services.membership.importing.stored_rows import ImportRow, RowContent
 from services.membership.importing.totals import add_row, id_of
 from services.membership.member_details.member import Member
 
@@ -77,7 +77,7 @@ def _link(chunk: Chunk, row: ImportRow, content: RowContent, recruiter: Person |
         content["fields"].append("recruited_by")
     if row.status == "unchanged":
         row.status = "changed"
-        chunk.upload.count({"unchanged": -1, "changed": 1})
+        chunk.upload.add_to_counts({"unchanged": -1, "changed": 1})
 
 
 def _may_change(chunk: Chunk, member: Member) -> bool:

@@ -9,7 +9,7 @@ from infra.core.ids import new_id
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
-from services.membership.importing.files.reader import MAX_COLUMNS
+from services.membership.importing.files.table_description import MAX_COLUMNS
 from services.membership.importing.register_row import RowStatus
 from services.membership.importing.spreadsheets.errors import ProblemKind
 

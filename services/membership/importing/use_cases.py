@@ -1,20 +1,16 @@
-"""What an uploader does with an import: send the file, choose how to read it, preview and apply.
+"""What an uploader does with an import: create it, choose how to read it, preview and apply.
 
 These functions store the request and set the import's status. `background` does the work.
-
-A file arrives in parts, one in each request, as Base64. Each part is stored as 20 smaller pieces,
-which are encrypted separately.
 """
 
-from base64 import b64decode, b64encode
-from collections.abc import Iterable, Mapping
-from uuid import uuid5
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
-from sqlalchemy import delete, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, TooLarge, invalid
-from infra.database import Created, insert_ignore
+from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
@@ -23,25 +19,16 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from services.membership.importing import schemas
+from services.membership.importing.details import Details, chosen_columns
 from services.membership.importing.files.columns import SKIPPED, check_columns
 from services.membership.importing.memory import recall, remember
-from services.membership.importing.models import (
-    Details,
-    Import,
-    ImportPiece,
-    ImportRow,
-    PieceContent,
-    rights_of,
-)
-from services.membership.importing.queries import chosen_columns
+from services.membership.importing.models import Import, rights_of
 from services.membership.importing.register_row import KEY_COLUMNS
-from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES, Status
+from services.membership.importing.schemas import MAX_FILE_BYTES
 from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-
-PIECE_BYTES = PART_BYTES // 20
 
 REREADABLE = ("reading", "read", "previewing", "previewed", "failed")
 
@@ -81,55 +68,8 @@ def create_import(
     return create_one(session, upload, is_replay=is_replay)
 
 
-def store_part(
-    session: Session, vault: Vault, upload: Import, part: schemas.FilePartRequest
-) -> None:
-    """Store a part of the file, idempotently. Once all parts are stored, a job reads the file."""
-    _check_part(upload, part)
-    if upload.status == "cancelled":
-        raise upload.wrong_status_error()
-    if upload.status != "uploading":
-        return  # The file is whole, so this part is a repeat.
-    _store_pieces(session, vault, upload, part.offset, part.content)
-    # No piece is stored twice, and only the last can be short, so the count shows if any is absent.
-    stored = select(func.count()).where(ImportPiece.import_id == upload.id)
-    if session.scalars(stored).one() * PIECE_BYTES >= upload.size:
-        upload.status = "reading"
-
-
-def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> None:
-    """Replace the uploaded file with `copy`, which omits people whose identity is protected."""
-    session.execute(delete(ImportPiece).filter_by(import_id=upload.id))
-    _store_pieces(session, vault, upload, 0, b64encode(copy.encode()).decode())
-    upload.update_details(vault, is_screened=True)
-
-
-def _store_pieces(session: Session, vault: Vault, upload: Import, offset: int, base64: str) -> None:
-    length = PIECE_BYTES * 4 // 3  # Base64 has four characters for every three bytes.
-    pieces = []
-    for index in range(0, len(base64), length):
-        start = offset + index * 3 // 4
-        content = vault.encrypt(PieceContent(base64=base64[index : index + length]))
-        piece_id = uuid5(upload.id, str(start))
-        pieces.append(ImportPiece(id=piece_id, import_id=upload.id, start=start, content=content))
-    insert_ignore(session, ImportPiece, pieces)
-
-
-def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:
-    if part.offset % PART_BYTES or part.offset >= upload.size:
-        raise invalid("offset", f"Use a multiple of {PART_BYTES} that is below the file's size.")
-    try:
-        size = len(b64decode(part.content, validate=True))
-    except ValueError:
-        raise invalid("content", "Not Base64. Encode the bytes without line breaks.") from None
-    expected = min(PART_BYTES, upload.size - part.offset)
-    expected_characters = (expected + 2) // 3 * 4
-    if size != expected or len(part.content) != expected_characters:
-        raise invalid("content", f"The part has the wrong size. Send {expected} bytes.")
-
-
 def start_reading(vault: Vault, upload: Import, layout: schemas.LayoutRequest) -> None:
-    upload.require(*REREADABLE)
+    upload.require_status(*REREADABLE)
     upload.discard_attempt("reading")
     upload.update_details(vault, layout=vars(layout), choices=None, problem=None, findings={})
 
@@ -137,21 +77,15 @@ def start_reading(vault: Vault, upload: Import, layout: schemas.LayoutRequest) -
 def start_preview(
     session: Session, tree: Tree, vault: Vault, upload: Import, request: schemas.PreviewRequest
 ) -> None:
-    upload.require("read", "previewing", "previewed")
+    upload.require_status("read", "previewing", "previewed")
     table = upload.read_details(vault)["table"]
     columns = table["columns"]
     if len(request.fields) != len(columns):
         raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
     _check_questions(request.answers)
-    answers = recall(session, vault, upload.memory_key)["answers"] | request.answers
-    fields = list(request.fields)
-    # If the uploader left out a decisive column, such as "Unsubscribed", and now answers that it
-    # should be read, map it to its likely field. Drop the answer, so they can unmap it later.
-    for position, column in enumerate(columns):
-        key = f"left_out:{column['name']}"
-        if answers.get(key) == "read":
-            fields[position] = fields[position] or table["decisive"].get(column["name"])
-            del answers[key]
+    earlier_imports_answers = recall(session, vault, upload.memory_key)["answers"]
+    answers = earlier_imports_answers | request.answers
+    fields, answers = _map_columns_to_be_read(table, request.fields, answers)
     choices = {"fields": fields, "answers": answers}
     upload.update_details(vault, choices=choices, findings={}, new_units={})
     _check_fields(chosen_columns(upload.read_details(vault)), upload.fields)
@@ -159,6 +93,24 @@ def start_preview(
     counted_condition = subtree_condition(Member.unit, tree, upload.unit) & ~Member.has_code_name
     members = select(func.count()).where(Member.status == "member", counted_condition)
     upload.members = session.scalars(members).one()
+
+
+def _map_columns_to_be_read(
+    table: dict[str, Any], fields: Sequence[str | None], answers: Mapping[str, str]
+) -> tuple[list[str | None], dict[str, str]]:
+    """Return the fields and answers, with each answer to read a left-out column made a mapping.
+
+    For example, the uploader leaves out the column "Unsubscribed", is asked about it, and answers
+    "read". It then gets its likely field. The answer is dropped, so that they can unmap it later.
+    """
+    fields = list(fields)
+    answers = dict(answers)
+    for position, column in enumerate(table["columns"]):
+        key = f"left_out:{column['name']}"
+        if answers.get(key) == "read":
+            fields[position] = fields[position] or table["decisive"].get(column["name"])
+            del answers[key]
+    return fields, answers
 
 
 def _check_questions(keys: Iterable[str]) -> None:
@@ -171,6 +123,7 @@ def _check_questions(keys: Iterable[str]) -> None:
         cause, _, subject = key.partition(":")
         # The catalogue of screen texts is the only list of all causes.
         texts = TEXTS["import"].get(cause, {})
+        # A question's texts have labels for its choices, or name the cause whose labels they share.
         is_question = "choices" in texts or "choices_of" in texts
         takes_subject = "{subject}" in texts.get("title", "")
         if not is_question or (subject and not takes_subject):
@@ -194,7 +147,20 @@ def start_applying(
 ) -> None:
     if upload.status in ("applying", "applied"):
         return
-    upload.require("previewed")
+    upload.require_status("previewed")
+    _check_doubts_answered(upload, request)
+    seems_complete = not (upload.lacks_many or upload.is_wrong_year)
+    upload.is_complete = seems_complete if request.is_complete is None else request.is_complete
+    _remember_choices(session, vault, upload)
+    upload.status = "applying"
+    upload.rows_done = 0
+    upload.has_leftovers = True
+    upload.applied_at = clock.now()
+    upload.expires_at = upload.applied_at + RETENTION.uploads
+
+
+def _check_doubts_answered(upload: Import, request: schemas.ApplyRequest) -> None:
+    """Raise Conflict if the preview raised a doubt that the uploader has not answered."""
     if upload.open_questions:
         raise Conflict(
             "import_has_open_questions",
@@ -214,14 +180,6 @@ def start_applying(
             "register's, or years ahead. If it is the right file, send true as `is_year_checked`."
         )
         raise Conflict("import_year_unchecked", text, {"is_year_checked": [text]})
-    seems_complete = not (upload.lacks_many or upload.is_wrong_year)
-    upload.is_complete = seems_complete if request.is_complete is None else request.is_complete
-    _remember_choices(session, vault, upload)
-    upload.status = "applying"
-    upload.rows_done = 0
-    upload.has_leftovers = True
-    upload.applied_at = clock.now()
-    upload.expires_at = upload.applied_at + RETENTION.uploads
 
 
 def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
@@ -240,46 +198,3 @@ def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
     # Keep only the answers to questions that this file raised.
     asked = {key: answer for key, answer in answers.items() if key in details["findings"]}
     remember(session, vault, upload.memory_key, corrected, asked)
-
-
-def cancel_import(session: Session, upload: Import) -> None:
-    if upload.status == "applied":
-        raise Conflict(
-            "import_applied",
-            "The import is already applied. Correct the members, or import a new file.",
-        )
-    if upload.status != "cancelled":
-        stop_import(session, upload, "cancelled")
-
-
-def fail_import(
-    session: Session,
-    vault: Vault,
-    upload: Import,
-    kind: str,
-    detail: str,
-    *,
-    can_retry: bool = False,
-) -> None:
-    """Mark the import as failed. Unless `can_retry`, its file is deleted, to protect privacy."""
-    stop_import(session, upload, "failed")
-    if not can_retry:
-        upload.is_file_erased = True
-    if kind == "encoding":
-        # The file is kept for a retry. But it could not be decoded, so people with protected
-        # details may not have been removed from it.
-        upload.expire_soon()
-    upload.update_details(vault, problem={"kind": kind, "detail": detail}, is_final=not can_retry)
-
-
-def stop_import(session: Session, upload: Import, status: Status) -> None:
-    """Stop the import and give it this status. Rows that were not applied are no longer listed."""
-    if upload.applied_at is None:
-        upload.discard_attempt(status)
-        return
-    # Applying has begun, so keep and count the rows that it has reached.
-    upload.status = status
-    upload.rows_listed = upload.rows_done
-    upload.has_leftovers = True
-    counts = select(ImportRow.status, func.count()).where(upload.listed_row_condition())
-    upload.counts = dict(session.execute(counts.group_by(ImportRow.status)).all())

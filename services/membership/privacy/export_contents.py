@@ -18,7 +18,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.export_sections import Section
 from infra.contracts.privacy import EXPORT_PERSON, Rows
 from infra.database import Base
-from services.membership.importing.queries import export_import_rows
+from services.membership.importing.row_lists import export_import_rows
 from services.membership.joining.applications.queries import export_applications
 from services.membership.joining.petitions.signers import export_signatures
 from services.membership.joining.prospects.asks import RecruitmentContact

@@ -16,7 +16,7 @@ from infra.core.chunks import in_chunks
 from infra.database import Base, insert_all, update_all
 from infra.security.encryption import Cipher
 from services.membership.importing.erasure import ROW_INDEXES
-from services.membership.importing.models import ImportRow, findings_of
+from services.membership.importing.stored_rows import ImportRow, findings_of
 from services.membership.importing.totals import id_of
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature

@@ -12,7 +12,9 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
 from services.membership.importing.memory import ImportMemory
-from services.membership.importing.models import Import, ImportPiece, ImportRow
+from services.membership.importing.models import Import
+from services.membership.importing.pieces import ImportPiece
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect

@@ -17,16 +17,15 @@ from infra.localisation import clock
 from infra.security import context
 from infra.security.caller import Caller, Person
 from infra.security.scopes import SCOPES
-from services.membership.importing import background, queries, schemas, use_cases
+from services.membership.importing import background, pieces, queries, row_lists, schemas, use_cases
 from services.membership.importing.files import reader
-from services.membership.importing.models import Import, ImportPiece, ImportRow
+from services.membership.importing.models import Import
+from services.membership.importing.pieces import ImportPiece
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.vault import Vault
 from services.membership.roles.held_roles import start_role
 from services.membership.roles.schemas import RoleRequest
-from tests.membership.factories.members import (
-    JOINED,
-    seed_member,
-)
+from tests.membership.factories.members import JOINED, seed_member
 
 REGISTER = Path(__file__).parents[1] / "importing" / "register.xlsx"
 """300 invented people, as untidy as a real register."""
@@ -68,7 +67,7 @@ class Upload:
             encoded = b64encode(content[offset : offset + schemas.PART_BYTES]).decode()
             with self.open() as (session, upload):
                 part = schemas.FilePartRequest(offset=offset, content=encoded)
-                use_cases.store_part(session, vault, upload, part)
+                pieces.store_part(session, vault, upload, part)
         list(self.jobs.read_steps())
 
     @contextmanager
@@ -93,7 +92,9 @@ class Upload:
         """The listed rows, which the figures must always equal."""
         with self.open() as (session, upload):
             query = schemas.ImportRowsQuery(limit=500)
-            items = queries.list_rows(session, self.vault, self.caller, upload, query, "Test").items
+            items = row_lists.list_rows(
+                session, self.vault, self.caller, upload, query, "Test"
+            ).items
         assert Counter(row.status for row in items) == Counter(vars(self.state.counts))
         return list(items)
 

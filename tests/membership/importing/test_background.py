@@ -22,10 +22,12 @@ from infra.localisation import clock
 from infra.security import context
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
-from services.membership.importing import applying, chunks, queries, schemas, use_cases
+from services.membership.importing import applying, chunks, row_lists, schemas, stopping
 from services.membership.importing.files import reader
-from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
+from services.membership.importing.models import FILE_ERASED, Import
+from services.membership.importing.pieces import ImportPiece
 from services.membership.importing.register_row import RegisterRow, restore_row
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
@@ -173,7 +175,7 @@ def test_stopped_import_lists_only_applied_rows(
         if cause == "role":
             end_role(session, locked(session, HeldRole, role_id), clock.today())
         else:
-            use_cases.cancel_import(session, stored)
+            stopping.cancel_import(session, stored)
     while upload.jobs.apply_step():
         pass
 
@@ -274,7 +276,7 @@ def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     Upload(database, vault, line("1", name="Bo Berg")).preview()
     with database.read_only() as session:
-        (row,) = queries.export_import_rows(session, vault, member_id)
+        (row,) = row_lists.export_import_rows(session, vault, member_id)
     assert row["status"] == "rejected"
     assert row["cells"] == []
 
@@ -301,7 +303,7 @@ def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, va
     assert [row.values.get("name") for row in upload.rows] == [None] * 4 + ["Bo Berg", "Åsa Ek"]
     assert "Åsa" not in str(upload.table)
     with upload.open() as (session, stored):
-        rejects, _ = queries.rejected_lines(
+        rejects, _ = row_lists.rejected_lines(
             session, vault, OPERATOR, stored, Paging(), "Test", "en"
         )
     assert "Åsa".encode() not in rejects
@@ -328,7 +330,7 @@ def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     upload = Upload(database, vault, line("1", paid="2030-01-01")).preview()
     with database.transaction() as session:
-        assert "Åsa Ek" in queries.export_import_rows(session, vault, member_id)[0]["cells"]
+        assert "Åsa Ek" in row_lists.export_import_rows(session, vault, member_id)[0]["cells"]
     erase(database, vault, member_id)
     (row,) = upload.apply().rows
     assert row.status == "rejected"
@@ -349,7 +351,7 @@ def test_import_is_deleted_after_seven_days(database: Database, vault: Vault) ->
 def test_rejected_rows_are_downloaded_in_pages(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, *(line(n, name="") for n in ("1", "2", "@3"))).preview()
     with upload.open() as (session, stored):
-        read = partial(queries.rejected_lines, session, vault, OPERATOR, stored)
+        read = partial(row_lists.rejected_lines, session, vault, OPERATOR, stored)
         first, cursor = read(Paging(limit=2), "Test", "en")
         last, end = read(Paging(limit=2, cursor=cursor), "Test", "en")
     cells = [csv_line.split(";")[0] for csv_line in (first + last).decode("utf-8-sig").splitlines()]

@@ -11,9 +11,9 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
-from services.membership.importing import queries, schemas
-from services.membership.importing.models import ImportRow
-from services.membership.importing.queries import export_import_rows
+from services.membership.importing import row_lists, schemas
+from services.membership.importing.row_lists import export_import_rows
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.roles.models import HeldRole
@@ -217,7 +217,7 @@ def test_wrong_column_is_named_with_its_rows(vault: Vault, upload) -> None:
     assert finding.is_wrong_column
     with first.open() as (session, stored):
         query = schemas.ImportRowsQuery(finding=finding.id)
-        assert len(queries.list_rows(session, vault, OPERATOR, stored, query, "Test").items) == 3
+        assert len(row_lists.list_rows(session, vault, OPERATOR, stored, query, "Test").items) == 3
     first.apply().stored()
     assert first.findings["unreadable:email"].examples == []
 
@@ -355,7 +355,9 @@ def test_row_with_shifted_cells_is_stored_with_only_its_number(
         assert row.number == 3
         assert row.read_content(vault)["texts"] == []
         assert row.name_index is None
-        lines, _ = queries.rejected_lines(session, vault, OPERATOR, stored, Paging(), "Test", "en")
+        lines, _ = row_lists.rejected_lines(
+            session, vault, OPERATOR, stored, Paging(), "Test", "en"
+        )
     assert lines.splitlines()[1].startswith(b";;;;;#3: ")
 
 

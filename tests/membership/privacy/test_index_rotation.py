@@ -14,8 +14,8 @@ from sqlalchemy import delete, select
 from infra.core.errors import NotFound
 from infra.database import Database
 from infra.security.encryption import Cipher
-from services.membership.importing import queries, schemas
-from services.membership.importing.models import ImportRow
+from services.membership.importing import row_lists, schemas
+from services.membership.importing.stored_rows import ImportRow
 from services.membership.joining import personal_links
 from services.membership.joining.prospects.mail_list import has_withdrawn_consent
 from services.membership.member_details.identities import Erased, NameWord
@@ -136,7 +136,7 @@ def test_earlier_upload_can_still_be_filtered_and_erased(database: Database, old
     (finding,) = upload.findings.values()
     with upload.open() as (session, stored):
         query = schemas.ImportRowsQuery(finding=finding.id)
-        assert queries.list_rows(session, new, upload.caller, stored, query, "Test").items
+        assert row_lists.list_rows(session, new, upload.caller, stored, query, "Test").items
     with database.transaction() as session:
         erase_member(session, new, session.get_one(Member, member.id), allow_all_units)
         assert session.scalars(select(ImportRow.content)).all() == [b""]

@@ -7,7 +7,8 @@ import pytest
 from click.testing import CliRunner, Result
 
 from samtal.importing.columns import choose_columns, column_notes
-from services.membership.importing.files.columns import Columns, fields_of_row, header_test
+from services.membership.importing.files.columns import Columns, fields_of_row
+from services.membership.importing.files.header_guesses import header_test
 from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.importing.spreadsheets.tables import Table, read
 

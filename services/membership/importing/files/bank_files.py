@@ -3,7 +3,7 @@
 import re
 from itertools import islice
 
-from services.membership.importing.files.columns import header_test
+from services.membership.importing.files.header_guesses import header_test
 from services.membership.importing.files.spellings import WORDS, fold_words
 from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, Sheet

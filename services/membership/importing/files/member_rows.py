@@ -20,31 +20,24 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from infra.core.errors import describe_errors
-from infra.localisation.country.countries import HOME_COUNTRY
 from infra.validation.partial_dates import first_day
-from services.membership.importing.files.columns import SKIPPED, Columns, fields_of_row
+from services.membership.importing.files.cell_reader import PLACE_FIELDS, CellReader
+from services.membership.importing.files.columns import Columns, fields_of_row, headers_of
 from services.membership.importing.files.days import Days
-from services.membership.importing.files.fee_cells import end_of_period
-from services.membership.importing.files.meanings import MEANING_FIELDS, find_exemption
+from services.membership.importing.files.fee_texts import end_of_period
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.repeated_people import People
 from services.membership.importing.files.role_cells import Role, RoleCells
-from services.membership.importing.files.spellings import WORDS, fold_header
+from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.findings import Finding, Rejected
-from services.membership.importing.register_row import (
-    DATE_FIELDS,
-    DEPARTURE_FIELDS,
-    MEMBER_KEYS,
-)
+from services.membership.importing.register_row import DATE_FIELDS, DEPARTURE_FIELDS, MEMBER_KEYS
 from services.membership.importing.spreadsheets.tables import HAS_MORE_CELLS, Row, Table
 from services.membership.importing.spreadsheets.workbooks import HIDDEN_ROW
 from services.membership.member_details.formats import fold_name
 
 MAX_DITTO_CHARACTERS = 6
-PLACE_FIELDS = ("unit", "association", "roles", "role_unit")
-"""The fields that depend on the row's unit, and are therefore not read by `Cells`."""
 
 CAUSES_BY_PROBLEM = {DROPPED: "protected", HIDDEN_ROW: "hidden"}
 """The cause with which a `Row.problem` rejects its row. All other problems are "broken"."""
@@ -58,11 +51,7 @@ class LastRow(NamedTuple):
 
 
 class MemberRows:
-    """Validates the rows of an imported file of members.
-
-    `left_out` maps the columns that are not imported, but must be checked, to the field that each
-    seems to hold, or to None for free text.
-    """
+    """Validates the rows of an imported file of members. `CellReader` explains `left_out`."""
 
     def __init__(
         self,
@@ -76,29 +65,25 @@ class MemberRows:
         self._columns = columns
         self._places = places
         self._answers = answers
-        self._left_out = left_out
-        self._cell_columns = _in_reading_order(columns)
+        self._cell_reader = CellReader(columns, left_out, answers)
         self._headers_by_field = {
-            field: _headers_of(columns, field)
+            field: headers_of(columns, field)
             for field in (*PLACE_FIELDS, "personal_number", "joined_on", "left_on")
         }
-        self._exemption_headers = _headers_of(columns, SKIPPED, "reason", "paid_until", "roles")
-        """The columns that may say that a member owes no fee, as "honorary member" does."""
-        self._balance_headers = [header for header in columns if _is_about_balance(header)]
-
         self._people = People()
         self._roles = RoleCells(places, answers)
+        # By personal number. It is filled only if the file has leaving dates.
         self._last_rows: dict[str, LastRow] = {}
         self._days, rows_with_roles = self._first_pass()
         self._note_holders(rows_with_roles)
 
     def _first_pass(self) -> tuple[Days, list[Row]]:
         """Resolve the file's unit names, and return its date parser and the rows with roles."""
-        date_headers = _headers_of(self._cell_columns, *DATE_FIELDS, "reason")
+        date_headers = headers_of(self._columns, *DATE_FIELDS, "reason")
         rows_by_unit_cells = Counter[tuple[str, str]]()
         date_texts = set[str]()
         rows_with_roles = []
-        for row in self._records():
+        for row in _repaired_rows(self._table):
             if row.problem:
                 continue
             personal_number = self._text(row, "personal_number")
@@ -115,7 +100,7 @@ class MemberRows:
     def _note_holders(self, rows_with_roles: list[Row]) -> None:
         """Note the roles of those who have not left, so that two chairs of a unit are noticed."""
         for row in rows_with_roles:
-            values = self._read_cells(row).values
+            values = self._cell_reader.read(row, self._days).values
             if not values.keys().isdisjoint(DEPARTURE_FIELDS):
                 continue
             try:
@@ -126,7 +111,7 @@ class MemberRows:
             self._roles.note_holder(name, self._read_roles(row, place, findings=[]), place)
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
-        for row in self._records():
+        for row in _repaired_rows(self._table):
             try:
                 content = self._accepted_content(row, self._read(row))
             except Rejected as rejection:
@@ -145,7 +130,7 @@ class MemberRows:
         """Return the row's parsed cells, with its unit and roles. Raises Rejected."""
         if row.problem:
             raise Rejected(CAUSES_BY_PROBLEM.get(row.problem, "broken"), "body", row.problem)
-        cells = self._read_cells(row)
+        cells = self._cell_reader.read(row, self._days)
         values = cells.values
         if "is_outsider" in values:  # The cells say that the person is not a member.
             questions = [finding for finding in cells.findings if finding.answer == "not_member"]
@@ -156,7 +141,7 @@ class MemberRows:
         is_person = "name" in values and (has_details or any(self._unit_cells(row)))
         if "left_on" in values:
             self._check_not_returned(row, values["left_on"])
-        self._people.add(row.number, cells)
+        self._people.add(row.number, cells)  # This rejects a second row about the same person.
         if not is_person and values.keys().isdisjoint(MEMBER_KEYS):
             raise Rejected("no_person", "name", "The row does not say who it is. Add a name.")
         cells.findings += place.findings
@@ -165,30 +150,6 @@ class MemberRows:
         if roles := self._read_roles(row, place, cells.findings):
             self._roles.doubt_shared(roles, place)
             values["roles"] = roles
-        return cells
-
-    def _read_cells(self, row: Row) -> Cells:
-        cells = Cells(self._days, self._answers)
-        for header, field in self._cell_columns.items():
-            text = row.cells[header]
-            is_exemption = field in ("reason", "paid_until") and WORDS["exempt"].fullmatch(text)
-            # An empty cell is read only where it can mean something, as under "Newsletter".
-            if (text or field in MEANING_FIELDS) and not is_exemption:
-                cells.read(field, text, header)
-        for header, likely_field in self._left_out.items():
-            if likely_field:
-                cells.statuses.read_left_out(likely_field, row.cells[header], header)
-            elif row.cells[header]:
-                cells.statuses.read_free_text(row.cells[header], header)
-        for header in self._exemption_headers:
-            if exemption := find_exemption(header, row.cells[header]):
-                cells.values.setdefault("exemption", exemption)
-        for header in self._balance_headers:
-            cells.fee.read_balance(row.cells[header], header)
-        # In a file that has countries, a town without one is in the party's own country.
-        if "city" in cells.values and "country" in self._cell_columns.values():
-            cells.values.setdefault("country", HOME_COUNTRY)
-        cells.combine()
         return cells
 
     def _read_roles(self, row: Row, place: Place, findings: list[Finding]) -> list[Role]:
@@ -226,7 +187,9 @@ class MemberRows:
                 findings = [Finding("broken")]
                 problem = HAS_MORE_CELLS
         # The rejection discarded the parsed cells, so read them again to see the consent.
-        has_union_consent = not row.problem and "union" in self._read_cells(row).values
+        has_union_consent = (
+            not row.problem and "union" in self._cell_reader.read(row, self._days).values
+        )
         return {
             "texts": self._texts_to_store(row, has_union_consent=has_union_consent),
             "values": {},
@@ -244,25 +207,6 @@ class MemberRows:
                 texts[position] = ""
         return texts
 
-    def _records(self) -> Iterator[Row]:
-        """Yield the rows, replacing each ditto mark with the value of the cell above it.
-
-        A row with too many or too few cells is emptied, because a trade union or a mark of
-        protected identity may have been shifted out of its column, and would then be stored.
-        """
-        above: dict[str, str] = {}
-        columns = self._table.columns
-        for row in self._table.records():
-            has_text_without_column = any(row.texts[len(columns) :])
-            has_column_without_cell = any(columns[len(row.texts) :])
-            if has_text_without_column or has_column_without_cell:
-                row.texts.clear()
-            for header, text in row.cells.items():
-                if 0 < len(text) <= MAX_DITTO_CHARACTERS and WORDS["ditto"].fullmatch(text):
-                    row.cells[header] = above.get(header, "")
-            above = row.cells
-            yield row
-
     def _text(self, row: Row, field: str) -> str:
         texts = (row.cells[header] for header in self._headers_by_field[field])
         return ", ".join(filter(None, texts))
@@ -276,29 +220,21 @@ class MemberRows:
         return fields_of_row(Row(row.number, row.texts, cells), self._columns)
 
 
-def _headers_of(columns: Columns, *fields: str) -> list[str]:
-    return [header for header, field in columns.items() if field in fields]
+def _repaired_rows(table: Table) -> Iterator[Row]:
+    """Yield the rows, replacing each ditto mark with the value of the cell above it.
 
-
-def _is_about_balance(header: str) -> bool:
-    """Return whether a column may show what is paid or owed, as "Paid" and "Balance" do."""
-    words = fold_header(header)
-    return bool(WORDS["paid_header"].search(words) or WORDS["unpaid_header"].search(words))
-
-
-def _in_reading_order(columns: Columns) -> dict[str, str]:
-    """Return the columns that `Cells` reads, in the order in which it must read them."""
-    headers = [header for header in columns if columns[header] not in (SKIPPED, *PLACE_FIELDS)]
-    headers.sort(key=lambda header: _rank(header, columns[header]))
-    return {header: columns[header] for header in headers}
-
-
-def _rank(header: str, field: str) -> int:
-    """Put "Mobile" and "Paid until" first, so that they beat other phone and fee columns.
-
-    A status comes last, because the other cells may have settled what it leaves unclear.
+    A row with too many or too few cells is emptied, because a trade union or a mark of
+    protected identity may have been shifted out of its column, and would then be stored.
     """
-    if field in MEANING_FIELDS:
-        return 2
-    is_preferred = WORDS["mobile"].search(header) or WORDS["until"].search(fold_header(header))
-    return 0 if is_preferred else 1
+    above: dict[str, str] = {}
+    columns = table.columns
+    for row in table.records():
+        has_text_without_column = any(row.texts[len(columns) :])
+        has_column_without_cell = any(columns[len(row.texts) :])
+        if has_text_without_column or has_column_without_cell:
+            row.texts.clear()
+        for header, text in row.cells.items():
+            if 0 < len(text) <= MAX_DITTO_CHARACTERS and WORDS["ditto"].fullmatch(text):
+                row.cells[header] = above.get(header, "")
+        above = row.cells
+        yield row

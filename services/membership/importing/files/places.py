@@ -19,10 +19,8 @@ from typing import NamedTuple
 
 from infra.programme.current import PROGRAMME
 from services.membership.importing.files.spellings import WORDS
-from services.membership.importing.files.unit_names import (
-    OtherUnit,
-    Unit,
-    UnitNames,
+from services.membership.importing.files.unit_names import OtherUnit, Unit, UnitNames
+from services.membership.importing.files.unit_spellings import (
     has_initial,
     is_part,
     is_same_unit_name,

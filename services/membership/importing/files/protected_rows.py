@@ -26,8 +26,8 @@ import orjson
 
 from services.membership.importing.spreadsheets.cells import clean
 from services.membership.importing.spreadsheets.errors import TableError
+from services.membership.importing.spreadsheets.header_rows import MIN_KNOWN_COLUMNS, find_header
 from services.membership.importing.spreadsheets.sheets import IsHeader, Sheet
-from services.membership.importing.spreadsheets.tables import MIN_KNOWN_COLUMNS, find_header
 
 PROTECTION_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
 NO_WORDS = ("", "-", "0", "n", "nej", "no", "falskt", "false")

@@ -1,7 +1,14 @@
 """Reads an uploaded file in a process of its own, with limited memory and time.
 
 A spreadsheet library cannot pause, and a small file can make it allocate gigabytes. The process
-gets a Task as a line of JSON, followed by the file. It writes messages as lines of JSON.
+gets a Task as a line of JSON, followed by the file. It writes these messages, as lines of JSON:
+
+    {"table": …, "copy": …}                  the result of `Describe`
+    {"rows": […]}                            one of the many results of `Validate`
+    {"table": …, "copy": …, "problem": …}    a failure of either
+
+`copy` is None unless the file has people whose identity is protected. It is then a *screened copy*
+without their rows, which the service stores in place of the uploaded file.
 """
 
 import resource
@@ -14,33 +21,19 @@ from typing import Any, Literal, TypedDict
 import orjson
 
 from services.membership.importing.files import bank_files
-from services.membership.importing.files.column_values import judge_columns
-from services.membership.importing.files.columns import Columns, header_test
+from services.membership.importing.files.columns import Columns
+from services.membership.importing.files.header_guesses import header_test
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
+from services.membership.importing.files.table_description import describe_columns
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.lists import name_rows
 from services.membership.importing.spreadsheets.sheets import MemoryFile, Sheet
-from services.membership.importing.spreadsheets.tables import (
-    IS_HEADER,
-    IS_TOTAL,
-    Layout,
-    Table,
-    find_table,
-    read_sheets,
-)
+from services.membership.importing.spreadsheets.tables import Layout, Table, find_table, read_sheets
 
 MAX_MEMORY_BYTES = 320 * 2**20
 """The memory limit of the file-reading process. It leaves room for the service within 512 MB."""
 
 
 MAX_CPU_SECONDS = 600
-MAX_ROWS = 200_000
-MAX_COLUMNS = 500
-MAX_ROW_CHARACTERS = 10_000
-MAX_CELL_CHARACTERS = 200
-EXAMPLE_ROWS = 3
-SAMPLE_VALUES = 30
-"""The number of distinct values by which a column is judged. They may come from any row."""
 
 CHUNK_ROWS = 500
 """The maximum number of rows that the reader process sends to the service in one message."""
@@ -79,7 +72,7 @@ class Validate(TypedDict):
 
 
 class Task(TypedDict):
-    """A job for the process. A screened copy lacks the people whose identity is protected."""
+    """A job for the process. `fields` are the member fields that columns can be mapped to."""
 
     source: Literal["upload", "screened_copy"]
     fields: list[str]
@@ -106,6 +99,7 @@ class FileReader:
         self._file = MemoryFile("The file", content)
         self._layout = Layout(**task["layout"])
         self._is_header = header_test(task["fields"], {})
+        # Even after a failure, the uploader is shown the sheets' names, to choose another.
         self._outline = NO_TABLE | {"sheet": self._layout.sheet}
         self._sheets: list[Sheet] = []
         self._copy: str | None = None  # The screened copy, if the file has protected people.
@@ -115,7 +109,9 @@ class FileReader:
             self._read_sheets()
             if self._task["source"] == "upload":
                 self._remove_protected_rows()
-            description = _describe(self._find_table(), self._task["fields"], step["remembered"])
+            description = describe_columns(
+                self._find_table(), self._task["fields"], step["remembered"]
+            )
         except TableError as error:
             return self._failure(error)
         return {"table": self._outline | description, "copy": self._copy}
@@ -152,55 +148,11 @@ class FileReader:
         return find_table(self._file, self._sheets, self._is_header, self._layout)
 
     def _failure(self, error: TableError) -> dict[str, Any]:
+        # The file is kept for a retry only if another sheet, header row or encoding could help.
         may_be_kept = error.kind not in ("bank_file", "protected")
         can_retry = (bool(self._sheets) and may_be_kept) or error.kind == "encoding"
         problem = {"kind": error.kind, "detail": error.message, "can_retry": can_retry}
         return {"table": self._outline, "problem": problem, "copy": self._copy}
-
-
-def _describe(table: Table, fields: list[str], remembered: Columns) -> dict[str, Any]:
-    count = 0
-    totals = []
-    # Each column's distinct values, in a dict because a set would not keep their order.
-    values: dict[str, dict[str, None]] = {name: {} for name in table.columns if name}
-    for row in table.rows():
-        for name, text in row.cells.items():
-            if text and len(values[name]) < SAMPLE_VALUES:
-                values[name][text[:MAX_CELL_CHARACTERS]] = None
-        if row.problem in (IS_TOTAL, IS_HEADER):
-            totals.append(row.number)
-        else:
-            count += 1
-        if count > MAX_ROWS:
-            raise TableError("too_complex", f"The table has over {MAX_ROWS:,} rows. Split it.")
-        if sum(map(len, row.texts)) + len(row.texts) > MAX_ROW_CHARACTERS:
-            raise TableError("too_complex", f"Row {row.number} is too long. Remove its long texts.")
-    if count == 0:
-        raise TableError("empty", "The table has no rows below its header. Choose another file.")
-    if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_CELL_CHARACTERS:
-        raise TableError("not_a_table", "The header has too many or too long cells. Remove some.")
-    samples = {name: list(texts) for name, texts in values.items()}
-    proposed, decisive = judge_columns(samples, fields, remembered)
-    columns = [
-        {
-            "name": name,
-            "field": proposed.get(name) or None,
-            "examples": texts[:EXAMPLE_ROWS],
-        }
-        for name, texts in samples.items()
-    ]
-    notes = []
-    if totals:
-        notes.append(f"Totals and repeated headers are not imported: {name_rows(totals)}.")
-    return {
-        "sheet": table.sheet.name or None,
-        "header_row": table.header_row,
-        "headers": table.columns,
-        "columns": columns,
-        "decisive": decisive,
-        "notes": table.notes + notes,
-        "rows": count,
-    }
 
 
 def _validated_rows(step: Validate, table: Table) -> Iterator[dict[str, Any]]:

@@ -23,7 +23,7 @@ from rapidfuzz import fuzz, process
 from infra.programme.current import PROGRAMME
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import ROLES, WORDS, fold_words
-from services.membership.importing.files.unit_names import is_same_unit_name
+from services.membership.importing.files.unit_spellings import is_same_unit_name
 from services.membership.importing.findings import SKIP, Finding, ask
 from services.membership.importing.register_row import is_for_one
 from services.membership.importing.spreadsheets.cells import restore_unit_code

@@ -1,48 +1,35 @@
-"""Looks up a unit by its code or by common spellings of its name.
+"""Looks up a unit by its code or its name, and suggests units for a misspelt name.
 
-Names are compared by their stems. A stem is the name in lower case, without the words that only say
-what kind of unit it is, and without a final s. For example, "Lunds arbetarekommun", "Lunds kommun"
-and "Lund" all have the stem "lund". Which words are removed depends on the kind of unit.
+Names are compared by their stems, so "Lunds kommun" finds "Lunds arbetarekommun": both have the
+stem "lund". A name is *folded* when it is in lower case and has no punctuation.
 """
 
 import re
-import tomllib
-import unicodedata
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
-from functools import lru_cache
-from pathlib import Path
 from typing import Any
 
 from rapidfuzz import fuzz, process
-from rapidfuzz.distance import OSA
 
-from services.membership.importing.files.spellings import abbreviates
+from services.membership.importing.files.unit_spellings import (
+    fold_unit_name,
+    may_mean,
+    names_association,
+    possible_stems,
+    stem_as_kind,
+    without_accents,
+)
 from services.membership.importing.spreadsheets.lists import list_some
 
 Unit = Mapping[str, Any]
 
-_AFFIX_FILE = Path(__file__).parent / "unit_affixes.toml"
-AFFIXES = {
-    kind: re.compile(f"^(?:{'|'.join(words['before'])}) | (?:{'|'.join(words['after'])})$")
-    for kind, words in tomllib.loads(_AFFIX_FILE.read_text("utf-8")).items()
-}
-"""Optional prefixes and suffixes of unit names, for each kind of unit."""
-
-
-SHORT_FORMS = {"falu": "falun"}
-"""Place names that change in front of a suffix, as Falun does in "Falu kommun"."""
-
 CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
 """Matches "1280 malmö" in groups 1 and 2, or "malmö 1280" in groups 3 and 4."""
 
-REMARK = re.compile(r" \(.*\)$")
-
-MIN_LIKENESS = 65
-SURE_LIKENESS = 80
+MIN_LIKENESS_PERCENT = 65
+SURE_LIKENESS_PERCENT = 80
 MAX_SIMILAR = 3
-MIN_MISSPELT_LETTERS = 5
 
 
 class OtherUnit(ValueError):
@@ -52,18 +39,19 @@ class OtherUnit(ValueError):
 class UnitNames:
     """Resolves unit names and codes to unit codes.
 
-    If several units share a name, the unit kinds listed in `kinds` are preferred. A branch is
-    preferred to a district.
+    If several units share a name, those of the given `kinds` are preferred, and then a branch to a
+    district. Only units of these kinds are suggested for a misspelt name.
     """
 
     def __init__(self, units: Iterable[Unit], kinds: Collection[str]) -> None:
-        self._kinds = kinds
+        self._preferred_kinds = kinds
         self._units = {unit["code"]: unit for unit in units}
+        # The open units by their kind and unaccented stem, such as ("branch", "malmo").
         self._by_stem: dict[tuple[str, str], list[Unit]] = defaultdict(list)
         for unit in self._units.values():
             if unit["open"]:
-                stem = _stem(_fold(unit["name"]), unit["kind"])
-                self._by_stem[unit["kind"], _without_accents(stem)].append(unit)
+                stem = stem_as_kind(fold_unit_name(unit["name"]), unit["kind"])
+                self._by_stem[unit["kind"], without_accents(stem)].append(unit)
 
     def code_of(self, text: str, within: str | None = None) -> str:
         """Return the code of the unit whose name or code matches `text`.
@@ -78,7 +66,7 @@ class UnitNames:
             raise ValueError(f"No unit has this code or name. {advice}")
         inside = [unit for unit in units if within is None or self._is_within(unit, within)]
         if not inside and not any(unit["open"] for unit in units):
-            # Its members may now belong to the searched unit, so their rows must not be rejected.
+            # OtherUnit would reject the row, but the closed unit's members may now be in `within`.
             raise ValueError(f"{_describe(units)} has closed. Use the unit that took over.")
         if not inside:
             raise OtherUnit(
@@ -114,7 +102,7 @@ class UnitNames:
         scores = self._likeness_scores(text, within)
         close = [code for code in scores if may_mean(text, self.name_of(code))]
         if not close:
-            close = [code for code, score in scores.items() if score >= SURE_LIKENESS]
+            close = [code for code, score in scores.items() if score >= SURE_LIKENESS_PERCENT]
         likely = close[0] if len(close) == 1 else self._branch_at_start(text, within)
         return likely, [code for code in scores if code != likely]
 
@@ -132,10 +120,10 @@ class UnitNames:
         """Return the units that the text can mean, by the first of four readings that finds any."""
         # 1. The code of a unit of a preferred kind, such as "1280".
         with_code = self._units.get(text)
-        if with_code and with_code["kind"] in self._kinds:
+        if with_code and with_code["kind"] in self._preferred_kinds:
             return [with_code]
         # 2. A code and a name that agree, such as "1280 Malmö" or "Malmö 1280".
-        folded = _fold(text)
+        folded = fold_unit_name(text)
         if match := CODE_WITH_NAME.fullmatch(folded):
             code = (match[1] or match[4]).zfill(4)
             name = match[2] or match[3]
@@ -153,9 +141,9 @@ class UnitNames:
         units = [
             unit
             for kind in ("party", "side_organisation", "district", "branch", "association", "club")
-            for unit in self._by_stem.get((kind, _without_accents(_stem(folded, kind))), ())
+            for unit in self._by_stem.get((kind, without_accents(stem_as_kind(folded, kind))), ())
         ]
-        units = _prefer(units, lambda unit: unit["kind"] in self._kinds)
+        units = _prefer(units, lambda unit: unit["kind"] in self._preferred_kinds)
         if any(unit["kind"] == "branch" for unit in units):
             units = [unit for unit in units if unit["kind"] != "district"]
         # Prefer a match with the same accents: Håbo and Habo are different branches.
@@ -165,9 +153,12 @@ class UnitNames:
             # Two matching associations remain ambiguous.
             return units
         # Prefer the whole name: "Lund" means the branch, and not "Lunds förening".
-        if exact := [unit for unit in units if _fold(unit["name"]) == folded]:
+        if exact := [unit for unit in units if fold_unit_name(unit["name"]) == folded]:
             return exact
-        unaccented = [unit for unit in branches if _without_accents(_fold(unit["name"])) == folded]
+        # Or the whole name without its accents, as in "malmo".
+        unaccented = [
+            unit for unit in branches if without_accents(fold_unit_name(unit["name"])) == folded
+        ]
         return unaccented or units
 
     def _is_within(self, unit: Unit, code: str) -> bool:
@@ -176,16 +167,16 @@ class UnitNames:
 
     def _likeness_scores(self, text: str, within: str | None) -> dict[str, float]:
         """Return the units whose names most resemble the text, as {code: score from 0 to 100}."""
-        folded = _fold(text)
+        folded = fold_unit_name(text)
         # Also try without the last word, which may be a misspelt suffix such as "kommun".
         without_last_word, _, _ = folded.rpartition(" ")
-        stems = {*_stems(text), _without_accents(without_last_word).removesuffix("s")}
-        keys = [(kind, stem) for kind, stem in self._by_stem if kind in self._kinds]
+        stems = {*possible_stems(text), without_accents(without_last_word).removesuffix("s")}
+        keys = [(kind, stem) for kind, stem in self._by_stem if kind in self._preferred_kinds]
         known_stems = [stem for _, stem in keys]
         scores: dict[str, float] = {}
         for stem in filter(None, stems):
             for known_stem, score, index in process.extract(
-                stem, known_stems, scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS
+                stem, known_stems, scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS_PERCENT
             ):
                 kind, _ = keys[index]
                 if kind == "branch" and names_association(text):
@@ -203,74 +194,9 @@ def _prefer(units: list[Unit], test: Callable[[Unit], bool]) -> list[Unit]:
 
 
 def _has_same_stem(unit: Unit, folded: str) -> bool:
-    return _stem(_fold(unit["name"]), unit["kind"]) == _stem(folded, unit["kind"])
-
-
-def names_association(text: str) -> bool:
-    """Return whether the text has a word that marks an association, such as "förening"."""
-    return bool(AFFIXES["association"].search(_fold(text)))
-
-
-def stem_of(name: str) -> str:
-    """Return the stem of a name whose kind of unit is unknown: the shortest of its `_stems`."""
-    return min(sorted(_stems(name)), key=len)
-
-
-def has_initial(name: str) -> bool:
-    """Return whether a word is shortened to one letter, as in "V Hamnen" for "Västra Hamnen"."""
-    return any(len(word) == 1 and word.isalpha() for word in stem_of(name).split())
-
-
-def may_mean(text: str, name: str) -> bool:
-    """Return whether `text` could be a misspelt, abbreviated or annotated form of `name`."""
-    is_short = has_initial(text) and abbreviates(stem_of(text), stem_of(name))
-    return is_short or _is_misspelling(REMARK.sub("", text), REMARK.sub("", name), edits=1)
-
-
-def is_part(text: str, name: str) -> bool:
-    """Return whether the words of one name are a proper subset of the other name's words."""
-    one = set(stem_of(text).split())
-    other = set(stem_of(name).split())
-    return one < other or other < one
-
-
-def is_same_unit_name(text: str, name: str) -> bool:
-    """Return whether the names have the same stem, as "Limhamn" and "Limhamns förening" do."""
-    return _is_misspelling(text, name, edits=0)
-
-
-def _is_misspelling(text: str, name: str, edits: int) -> bool:
-    """Return whether the names differ by at most `edits` typing errors. Digits must be equal."""
-    if re.findall(r"\d+", text) != re.findall(r"\d+", name):
-        return False
-    # A name with fewer than MIN_MISSPELT_LETTERS letters, such as "Lund", must match exactly.
-    return any(
-        OSA.distance(one, other) <= (edits if len(other) >= MIN_MISSPELT_LETTERS else 0)
-        for one in _stems(text)
-        for other in _stems(name)
+    return stem_as_kind(fold_unit_name(unit["name"]), unit["kind"]) == stem_as_kind(
+        folded, unit["kind"]
     )
-
-
-@lru_cache(4096)
-def _stems(text: str) -> set[str]:
-    """Return the text's stems without accents, both as a branch's name and as an association's."""
-    folded = _fold(text)
-    return {_without_accents(_stem(folded, kind)) for kind in ("branch", "association")}
-
-
-def _fold(text: str) -> str:
-    return " ".join(re.findall(r"[^\W_]+", unicodedata.normalize("NFKC", text).casefold()))
-
-
-def _stem(folded: str, kind: str) -> str:
-    """Strip a unit name of affixes such as "kommun" (municipality), and of a genitive s."""
-    name = AFFIXES[kind].sub("", folded) if kind in AFFIXES else folded
-    return SHORT_FORMS.get(name, name).removesuffix("s")
-
-
-def _without_accents(text: str) -> str:
-    letters = unicodedata.normalize("NFD", text)
-    return "".join(letter for letter in letters if not unicodedata.combining(letter))
 
 
 def _describe(units: list[Unit]) -> str:

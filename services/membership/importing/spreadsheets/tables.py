@@ -1,8 +1,12 @@
-"""Locates the table in a file and reports any content outside it."""
+"""Finds the table in a CSV file or a workbook, and yields its rows.
+
+It chooses the sheet, finds the header row, and names each cell after its column. A CSV file is
+treated as one sheet without a name. `is_header` tells whether a text is a known column name.
+"""
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import islice
 from typing import NamedTuple
@@ -10,21 +14,15 @@ from typing import NamedTuple
 from services.membership.importing.spreadsheets.cells import clean
 from services.membership.importing.spreadsheets.csv_files import read_csv
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.lists import name_rows
-from services.membership.importing.spreadsheets.sheets import (
-    MAX_HEADER_ROW,
-    File,
-    IsHeader,
-    Sheet,
-    column_letters,
+from services.membership.importing.spreadsheets.header_rows import (
+    MIN_KNOWN_COLUMNS,
+    PERSONAL_VALUE,
+    check_no_records_above,
+    find_header,
 )
+from services.membership.importing.spreadsheets.notes import cell_notes, sheet_notes
+from services.membership.importing.spreadsheets.sheets import File, IsHeader, Sheet
 from services.membership.importing.spreadsheets.workbooks import is_workbook, read_workbook
-
-MIN_KNOWN_COLUMNS = 2
-"""How many known column names a row needs to be recognised as the header.
-
-One is not enough, because a title or data cell can contain a word such as "medlem".
-"""
 
 TOTAL = re.compile(
     r"(?:(?:del|total)?summa|s:a|antal|(?:sub|grand )?totalt?)\b.*|.* totalt?[: 0-9]*",
@@ -38,8 +36,6 @@ AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
 IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."
 HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
-PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
-"""Finds an e-mail address or a long number, which shows that a row has data and is no header."""
 
 
 @dataclass(frozen=True)
@@ -52,7 +48,11 @@ class Layout:
 
 
 class Row(NamedTuple):
-    """A data row, numbered as in the spreadsheet. `cells` is empty if `problem` is set."""
+    """A data row, numbered as in the spreadsheet.
+
+    `texts` has its cells in order, and `cells` has them by header. If `problem` says why the row
+    cannot be imported, `cells` is empty.
+    """
 
     number: int
     texts: list[str]
@@ -105,12 +105,6 @@ class Table:
         return ""
 
 
-class Header(NamedTuple):
-    row: int
-    texts: list[str]
-    known_columns: int
-
-
 def read(path: File, is_header: IsHeader, layout: Layout | None = None) -> Table:
     """Read the table in a file. Raises TableError if there is no table or more than one."""
     layout = layout or Layout()
@@ -130,9 +124,9 @@ def find_table(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Lay
     if is_data or not any(header.texts):
         raise TableError("header", f"{path.name} has no header row. Add one, or give its number.")
     if layout.header_row is None:
-        _check_no_records_above(path, sheet, header)
+        check_no_records_above(path, sheet, header)
     columns = _number_duplicates(header.texts)
-    notes = _sheet_notes(sheet, sheets) + _cell_notes(sheet, header.row, columns)
+    notes = sheet_notes(sheet, sheets) + cell_notes(sheet, header.row, columns)
     return Table(path, sheet, header.row, columns, sum(1 for _ in sheet.read_rows()), notes)
 
 
@@ -164,45 +158,6 @@ def _sheet_label(sheet: Sheet) -> str:
     return f"“{sheet.name}” (hidden)" if sheet.is_hidden else f"“{sheet.name}”"
 
 
-def find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
-    """Return the sheet's header row.
-
-    `number` is the row number given by the user. If it is None, the row with the most known column
-    names is used. If no row has enough known names, the first row with several values is used.
-    """
-    headers = []
-    for row, cells in enumerate(islice(sheet.read_rows(), number or MAX_HEADER_ROW), start=1):
-        texts = list(map(clean, cells))
-        if any(texts) and number in (None, row):
-            known_columns = sum(map(is_header, set(texts) - {""}))
-            headers.append(Header(row, texts, known_columns))
-    if not headers:
-        return Header(0, [], 0)
-    best = max(headers, key=lambda header: header.known_columns)
-    if best.known_columns >= MIN_KNOWN_COLUMNS:
-        return best
-    return next((header for header in headers if _count_filled(header.texts) > 1), best)
-
-
-def _count_filled(cells: Iterable[object]) -> int:
-    return sum(map(bool, cells))
-
-
-def _check_no_records_above(path: File, sheet: Sheet, header: Header) -> None:
-    """Raise TableError if there are data rows above the header.
-
-    This happens when a user sorts a sheet together with its header row.
-    """
-    min_cells = max(_count_filled(header.texts) // 2, 3)
-    for number, cells in enumerate(islice(sheet.read_rows(), header.row - 1), start=1):
-        if _count_filled(cells) >= min_cells and any(map(PERSONAL_VALUE.search, cells)):
-            raise TableError(
-                "header",
-                f"{path.name} has a record in row {number}, above the header. Move the header to "
-                f"the top, or give {header.row} as its row to leave out the rows above it.",
-            )
-
-
 def _number_duplicates(names: list[str]) -> list[str]:
     """Make repeated headers unique: a second "Telefon" becomes "Telefon (2)"."""
     counts: Counter[str] = Counter()
@@ -211,37 +166,3 @@ def _number_duplicates(names: list[str]) -> list[str]:
         counts[name] += 1
         columns.append(f"{name} ({counts[name]})" if name and counts[name] > 1 else name)
     return columns
-
-
-def _sheet_notes(chosen: Sheet, sheets: list[Sheet]) -> list[str]:
-    notes = [f"Sheet “{chosen.name}” is read."] if chosen.name else []
-    for sheet in sheets:
-        if sheet is not chosen:
-            reason = "it is hidden" if sheet.is_hidden else "an import reads one sheet"
-            notes.append(f"Sheet “{sheet.name}” is not imported: {reason}.")
-    return notes + chosen.notes
-
-
-def _cell_notes(sheet: Sheet, header_row: int, columns: list[str]) -> list[str]:
-    """Return notes about rows above the header, unnamed columns and hidden columns."""
-    above = []
-    unnamed: dict[int, list[int]] = {index: [] for index, name in enumerate(columns) if not name}
-    for number, cells in enumerate(sheet.read_rows(), start=1):
-        if number < header_row and any(map(clean, cells)):
-            above.append(number)
-        for index, numbers in unnamed.items():
-            if number > header_row and index < len(cells) and clean(cells[index]):
-                numbers.append(number)
-    notes = []
-    if above:
-        notes.append(f"The header is row {header_row}. Not imported above it: {name_rows(above)}.")
-    notes += [
-        f"Column {column_letters(index)} is not imported: it has no header ({name_rows(numbers)})."
-        for index, numbers in unnamed.items()
-        if numbers
-    ]
-    return notes + [
-        f"Column “{name}” is hidden, and is read like the others."
-        for index, name in enumerate(columns)
-        if name and index in sheet.hidden_columns
-    ]

@@ -7,7 +7,7 @@ from zipfile import ZipFile
 import pytest
 from xlsxwriter import Workbook
 
-from services.membership.importing.files.columns import header_test
+from services.membership.importing.files.header_guesses import header_test
 from services.membership.importing.spreadsheets import tables
 from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.importing.spreadsheets.tables import Layout, Table

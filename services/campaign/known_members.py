@@ -1,14 +1,8 @@
-"""This service's copy of each member's unit, and of which members left or were erased or merged.
+"""This service's copy of who is a member: their unit, their confirmation and whether they left.
 
-The membership service's events fill the tables, and can arrive in any order. Phones also keep
-sending the id of a merged or erased member long afterwards, so an id is resolved before it is used.
-If Anna's record was merged into Bo's, and Cilla was erased:
-
-    resolve_member_ids([Anna, Bo, Cilla])   {Anna: Bo, Bo: Bo, Cilla: None}
-    with_merged_ids([Bo])                   {Bo, Anna}
-
-One advisory lock, MEMBER_MERGES, keeps such answers valid until the commit. Event handlers take it
-exclusively, and requests take it shared, with `lock_merges`.
+The membership service's events fill the tables, and can arrive in any order. Most routes only need
+`signed_in_member`. `member_merges.py` has the copy of merges and erasures, and explains the lock
+MEMBER_MERGES, which also makes departures wait for the requests in progress.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -20,7 +14,7 @@ from sqlalchemy import String, bindparam, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Forbidden, recheck_after_pending_events, unknown_member
-from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore, upsert_all
+from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore
 from infra.domain.organisation.departures import (
     Changes,
     Departure,
@@ -31,12 +25,11 @@ from infra.domain.organisation.departures import (
     departed,
     store_departures,
 )
-from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.events.event import Event
-from infra.localisation import clock
-from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
+from services.campaign.imposed_addresses import ImposedAddress
+from services.campaign.member_merges import MergeOrErasure, resolve_member_ids
 
 Data = TypeVar("Data", bound=MemberData)
 
@@ -70,126 +63,11 @@ class MemberConfirmation(Base):
     confirmed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
 
-class MergeOrErasure(Base):
-    """What has become of a member's or prospect's id. Most ids have no row.
-
-    the person was             `into_id`
-    merged into Bo             Bo's id
-    merged, which was undone   the person's own id
-    erased                     None
-    """
-
-    __tablename__ = "former_member"
-
-    member_id: Mapped[UUID] = mapped_column(primary_key=True)
-    into_id: Mapped[UUID | None]
-    merged_on: Mapped[date | None]
-    # Orders a member's merges and undoings, whose events can arrive in any order. Only an undoing
-    # raises the revision, so the true order is: merge 0, undoing 1, merge 1, undoing 2.
-    revision: Mapped[int] = mapped_column(server_default="0")
-
-    @property
-    def is_erased(self) -> bool:
-        return self.into_id is None
-
-
-# `left_on` is a member's latest departure, and `rejoined_after` is the date of the latest departure
-# from which they came back, or `date.min`. The member has left if `left_on` is the later date.
+# A member has left if `left_on` is later than `rejoined_after`. For example, Anna leaves on 1 May,
+# so `left_on` is 1 May, while `rejoined_after` still has its default, `date.min`. When she rejoins,
+# `rejoined_after` also becomes 1 May: the departure from which she came back.
 class MemberDeparture(Departure, Base):
     __tablename__ = "member_departure"
-
-
-# Merges and erasures
-
-
-def lock_merges(session: Session) -> None:
-    """Take a shared lock that blocks member departures, merges and erasures until commit.
-
-    Call this before locking any rows.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES, shared=True)
-
-
-def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
-    """Map each member id to its current id after merges, or to None if it was erased."""
-    current_ids: dict[UUID, UUID | None] = {}
-    # Merges form chains, such as Anna into Bo and Bo into Cilla, so follow each to its last member.
-    for member_id, chain_end in follow_merges(session, MergeOrErasure, ids).items():
-        is_last_member_erased = chain_end.has_null_target
-        current_ids[member_id] = None if is_last_member_erased else chain_end.last_id
-    return current_ids
-
-
-def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
-    """Return these member ids, plus the ids of all duplicates that were merged into them."""
-    return with_duplicates(session, MergeOrErasure, ids)
-
-
-def own_ids(session: Session, member_id: UUID) -> set[UUID]:
-    """Return the ids whose secret data, such as written proposals, the member may see as their own.
-
-    This is `with_merged_ids` without the merges that can still be undone, because a mistaken merge
-    would show the member another person's data.
-    """
-    final_merge_condition = MergeOrErasure.merged_on < clock.today() - RETENTION.merged_duplicates
-    return with_duplicates(session, MergeOrErasure, [member_id], final_merge_condition)
-
-
-def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
-    """Mark these members as erased. Members merged into them count as erased too."""
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
-    upsert_all(session, MergeOrErasure, rows, overwrite=["into_id"])
-
-
-def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    row = {
-        "member_id": member_id,
-        "into_id": into_id,
-        "revision": revision,
-        "merged_on": clock.today(),
-    }
-    upsert_all(session, MergeOrErasure, [row], overwrite=["into_id", "revision", "merged_on"])
-
-
-def lock_and_check_erased(session: Session, member_id: UUID) -> bool:
-    """Block erasures until the commit, and return whether this member or prospect was erased."""
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    return resolve_member_ids(session, [member_id])[member_id] is None
-
-
-def is_merge_outdated(session: Session, member_id: UUID, revision: int) -> bool:
-    """Return whether the member was erased, or the merge with this `revision` was undone.
-
-    Blocks merges until this transaction ends, so that the result stays valid.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    member = session.get(MergeOrErasure, member_id, populate_existing=True)
-    if member is None:
-        return False
-    # Merge 0 is outdated after undoing 1, but merge 1 is not.
-    return member.is_erased or member.revision > revision
-
-
-def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
-    """Undo a merge, so that the member's id no longer resolves to the surviving member.
-
-    Returns False, and does nothing, if the member was erased or `revision` is outdated.
-    """
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    member = session.get(MergeOrErasure, member_id, populate_existing=True)
-    if member is not None:
-        # Undoing 1 is outdated if undoing 1 or merge 1 is stored, or anything later.
-        is_outdated = member.revision >= revision
-        if member.is_erased or is_outdated:
-            return False
-    row = {"member_id": member_id, "into_id": member_id, "revision": revision}
-    upsert_all(session, MergeOrErasure, [row], overwrite=["into_id", "revision"])
-    return True
-
-
-# Units, departures and confirmations
 
 
 def store_membership_changes(
@@ -268,7 +146,7 @@ def resolve_known_members(
     return current_ids
 
 
-# These queries run in most of a member's requests, so they are built only once.
+# The queries below run in most of a member's requests, so they are built only once.
 _LATEST_UNIT = (
     select(MemberUnit.unit)
     .where(MemberUnit.member_id == bindparam("id"))
@@ -342,42 +220,6 @@ def signed_in_member(session: Session, caller: Caller) -> CurrentMember:
             )
         )
     return member
-
-
-# E-mail addresses that somebody else has changed
-
-
-# Whoever changes a member's e-mail address could sign in and vote as that member. The member
-# therefore cannot answer the consultations that were already open at the change.
-class ImposedAddress(Base):
-    """When somebody else changed the e-mail address or number with which a member signs in."""
-
-    __tablename__ = "imposed_address"
-
-    member_id: Mapped[UUID] = mapped_column(primary_key=True)
-    changed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
-
-
-def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
-    rows = [{"member_id": member_id, "changed_at": at} for member_id, at in set(times)]
-    insert_ignore(session, ImposedAddress, rows, returning="member_id")
-
-
-_LAST_IMPOSED = select(func.max(ImposedAddress.changed_at)).where(
-    ImposedAddress.member_id == bindparam("id")
-)
-
-
-def has_imposed_address(session: Session, member_ids: Collection[UUID], since: datetime) -> bool:
-    """Return whether somebody else has changed how one of these members signs in, after `since`.
-
-    The member's own later changes do not undo this, because the other person could have made them.
-    """
-    times = (session.scalar(_LAST_IMPOSED, {"id": member_id}) for member_id in member_ids)
-    return any(at is not None and at > since for at in times)
-
-
-# Deleting the copies of an erased member
 
 
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:

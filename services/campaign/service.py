@@ -10,11 +10,14 @@ from services.campaign.activities.entrypoints import ActivityEntrypoints
 from services.campaign.activities.mail_lookups.entrypoints import MailLookupEntrypoints
 from services.campaign.activities.pictures.entrypoints import PictureEntrypoints
 from services.campaign.activities.signups.entrypoints import SignupEntrypoints
+from services.campaign.annual_plans.calendars.entrypoints import CalendarEntrypoints
 from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
+from services.campaign.annual_plans.templates.entrypoints import TemplateEntrypoints
 from services.campaign.areas.entrypoints import AreaEntrypoints
 from services.campaign.campaigns.entrypoints import CampaignEntrypoints
 from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
+from services.campaign.conversations.workplaces.entrypoints import WorkplaceEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
 from services.campaign.hosting.entrypoints import HostingEntrypoints
 from services.campaign.hosting.led_activities.entrypoints import LeaderEntrypoints
@@ -27,6 +30,7 @@ class CampaignService(
     CampaignEntrypoints,
     ConsultationEntrypoints,
     ConversationEntrypoints,
+    WorkplaceEntrypoints,
     DoorKnockingEntrypoints,
     ActivityEntrypoints,
     SignupEntrypoints,
@@ -37,6 +41,8 @@ class CampaignService(
     MemberEntrypoints,
     ProposalEntrypoints,
     AnnualPlanEntrypoints,
+    TemplateEntrypoints,
+    CalendarEntrypoints,
     UnitHandlers,
 ):
     """Campaign stores what the party does: its conversations with voters, and its activities.

@@ -12,10 +12,10 @@ from sqlalchemy import Select, event
 from sqlalchemy.orm import ORMExecuteState, Session
 
 from infra.validation.schema import EmptyRequest
-from services.campaign import known_members
+from services.campaign import member_merges
 from services.campaign.activities import schemas
 from services.campaign.activities.series import SeriesRequest
-from services.campaign.activities.signups.use_cases import SignupRequest
+from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.annual_plans.conferences import ConferenceRequest
 from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
 from services.campaign.conversations.models import Conversation
@@ -44,7 +44,7 @@ def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
             table = state.statement.get_final_froms()[0]
             locks.append(f"sorted {table}" if "ORDER BY" in sql else str(table))
 
-    monkeypatch.setattr(known_members, "advisory_lock", lambda *_, **__: locks.append("merges"))
+    monkeypatch.setattr(member_merges, "advisory_lock", lambda *_, **__: locks.append("merges"))
     event.listen(Session, "do_orm_execute", record)
     yield locks
     event.remove(Session, "do_orm_execute", record)

@@ -21,9 +21,10 @@ from infra.localisation import clock
 from samtal.backup.finish_restore import mark_restored
 from services.access.roles.holders import KnownRole
 from services.campaign import known_members as campaign
+from services.campaign import member_merges
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.use_cases import publish_activity
+from services.campaign.activities.publishing import publish_new_version
 from services.mail.choices.preferences import MergedPerson, save_choices
 from services.mail.messages.models import Message
 from services.membership.member_details.contact_flags import CallChoice
@@ -294,7 +295,7 @@ def test_return_after_a_crash_gives_no_former_seat_back(party: Party) -> None:
 
 
 def assert_merge_leads_to(party: Party, member_id: UUID) -> None:
-    assert party.read("campaign", select(campaign.MergeOrErasure.into_id)) == [member_id]
+    assert party.read("campaign", select(member_merges.MergeOrErasure.into_id)) == [member_id]
     assert party.read("training", select(training.MergedMember.into_id)) == [member_id]
     assert party.read("mail", select(MergedPerson.into_id)) == [member_id]
 
@@ -379,7 +380,7 @@ def test_activity_outranks_the_versions_that_campaign_lost(party: Party) -> None
     def publish() -> int:
         with party.databases["campaign"].transaction() as session:
             activity = session.get_one(Activity, activity_id)
-            publish_activity(session, activity)
+            publish_new_version(session, activity)
             return activity.version
 
     with party.losing_commits("campaign"):

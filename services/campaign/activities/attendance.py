@@ -3,47 +3,31 @@
 Each member's attendance is published as ActivityAttended, and taken back with AttendanceVoided. A
 prospect's attendance is published only once they have joined, under their new member id.
 
-A void must name the same id as the event that it takes back, so a member's row keeps that id in
-`recorded_for`. For example, Anna and Bo both attend, and Anna is then merged into Bo:
-
-    member_id   recorded_for
-    Bo          Anna
-    Bo          Bo
-
-They are now one person, so only the row with the lowest `recorded_for` counts, and the other row's
-event is voided. If the merge is undone, Anna gets her row back, and both rows count again.
+A void must name the same id as the event that it takes back, so a member's row keeps that
+*published id* in `recorded_for`. It differs from `member_id` only after a merge, which can also
+leave a member with two rows for one activity (see `attendance_merges.py`).
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, delete, func, select, update
+from sqlalchemy import ColumnElement, ForeignKey, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import invalid
 from infra.database import Base, insert_ignore
 from infra.database.changes import track_changes
-from infra.domain.organisation.departures import departed
 from infra.events import outbox
 from infra.events.versions import next_version
 from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
 from services.campaign.activities.models import Activity
-from services.campaign.activities.queries import get_activity
+from services.campaign.activities.publishing import publish_new_version, update_conference_year
 from services.campaign.activities.schemas import AttendanceRequest
-from services.campaign.activities.use_cases import publish_activity, reserve_conference_year
-from services.campaign.known_members import (
-    MemberDeparture,
-    resolve_known_members,
-    resolve_member_ids,
-    with_merged_ids,
-)
-
-MAX_REGULARS = 40
-REGULARS_PERIOD = timedelta(days=365)
+from services.campaign.known_members import resolve_known_members
+from services.campaign.member_merges import resolve_member_ids
 
 
 class Attendance(Base):
@@ -87,31 +71,23 @@ class Attendees:
     """The ids of the prospects."""
 
 
-@dataclass(frozen=True)
-class Regulars:
-    members: list[UUID]
-    """The ids of the members, starting with those who attend most often."""
-
-
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
     """Record attendees and the guest count, and mark the activity as held.
 
     The caller must have locked the activity. Repeated calls add or remove attendees, and replace
     the guest count.
     """
+    _check_request(activity, request)
     if request.signatures is not None:
-        if not activity.rules.signatures:
-            raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
         activity.signatures = request.signatures
-    named_as_present = {*request.member_ids, *request.prospect_ids}
-    if not named_as_present.isdisjoint(request.absent):
-        raise invalid("absent", "A person is both present and absent. Name them only once.")
     is_first_report = activity.hold(request.held_on)
     present_ids = _resolve_present_members(session, request.member_ids)
 
     voided_ids: Sequence[UUID] = []
     if request.absent:
-        _remove_prospects(session, activity, ProspectAttendance.prospect_id.in_(request.absent))
+        _remove_and_void_prospects(
+            session, activity, ProspectAttendance.prospect_id.in_(request.absent)
+        )
         voided_ids = _remove_members(session, activity, request.absent, present_ids)
     new_member_ids = _add_members(session, activity, present_ids)
     new_prospect_ids = _add_prospects(session, activity, request.prospect_ids)
@@ -120,12 +96,21 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     if is_first_report or new_member_ids or voided_ids or guests != activity.guests:
         activity.members += len(new_member_ids) - len(voided_ids)
         activity.guests = guests
-        publish_activity(session, activity, corrected=not is_first_report)
-        _publish_attendees(session, AttendanceVoided, activity, voided_ids)
-        _publish_attendees(session, ActivityAttended, activity, new_member_ids)
-    # Prospects count among the guests, so naming one changes none of the activity's numbers.
+        publish_new_version(session, activity, corrected=not is_first_report)
+        publish_attendees(session, AttendanceVoided, activity, voided_ids)
+        publish_attendees(session, ActivityAttended, activity, new_member_ids)
+    # The request's `guests` already includes the prospects, so naming one changes no number. A
+    # prospect who has joined since the activity is published at once.
     joined_ids = _member_ids_of_joined(session, new_prospect_ids)
-    _publish_attendees(session, ActivityAttended, activity, joined_ids)
+    publish_attendees(session, ActivityAttended, activity, joined_ids)
+
+
+def _check_request(activity: Activity, request: AttendanceRequest) -> None:
+    if request.signatures is not None and not activity.rules.signatures:
+        raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
+    named_as_present = {*request.member_ids, *request.prospect_ids}
+    if not named_as_present.isdisjoint(request.absent):
+        raise invalid("absent", "A person is both present and absent. Name them only once.")
 
 
 def _resolve_present_members(session: Session, member_ids: Sequence[UUID]) -> set[UUID]:
@@ -137,7 +122,7 @@ def _resolve_present_members(session: Session, member_ids: Sequence[UUID]) -> se
 
 def _add_members(session: Session, activity: Activity, member_ids: set[UUID]) -> Collection[UUID]:
     """Store these members' attendance, and return the ids of those who had none before."""
-    uncounted_ids = member_ids - _published_ids(session, activity).keys()
+    uncounted_ids = member_ids - published_id_by_member(session, activity).keys()
     rows = [
         {"activity_id": activity.id, "member_id": member_id, "recorded_for": member_id}
         for member_id in uncounted_ids
@@ -165,7 +150,7 @@ def link_prospects(session: Session, member_by_prospect: Mapping[UUID, UUID]) ->
     query = select(Activity, ProspectAttendance.prospect_id).join_from(Activity, ProspectAttendance)
     attended = session.execute(query.where(ProspectAttendance.prospect_id.in_(newly_linked)))
     for activity, prospect_id in attended.all():
-        _publish_attendees(session, ActivityAttended, activity, [member_by_prospect[prospect_id]])
+        publish_attendees(session, ActivityAttended, activity, [member_by_prospect[prospect_id]])
 
 
 def _member_ids_of_joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
@@ -176,13 +161,13 @@ def _member_ids_of_joined(session: Session, prospect_ids: Collection[UUID]) -> S
     return session.scalars(query).all()
 
 
-def _remove_prospects(
+def _remove_and_void_prospects(
     session: Session, activity: Activity, *conditions: ColumnElement[bool]
 ) -> None:
     """Delete the matching prospects' attendance, and void it for those who have joined since."""
     rows = delete(ProspectAttendance).filter_by(activity_id=activity.id).where(*conditions)
     removed = session.scalars(rows.returning(ProspectAttendance.prospect_id)).all()
-    _publish_attendees(session, AttendanceVoided, activity, _member_ids_of_joined(session, removed))
+    publish_attendees(session, AttendanceVoided, activity, _member_ids_of_joined(session, removed))
 
 
 def _remove_members(
@@ -194,14 +179,14 @@ def _remove_members(
     """
     current_ids = set(resolve_member_ids(session, set(absent_ids)).values())
     removed_ids = current_ids - {None} - present_ids  # An erased member resolves to None.
-    published_ids = _published_ids(session, activity)
+    published_ids = published_id_by_member(session, activity)
     rows = delete(Attendance).filter_by(activity_id=activity.id)
     session.execute(rows.where(Attendance.member_id.in_(removed_ids)))
     return [published_ids[member_id] for member_id in published_ids if member_id in removed_ids]
 
 
-def _published_ids(session: Session, activity: Activity) -> dict[UUID, UUID]:
-    """Map each member who attended to the `recorded_for` of their row that counts."""
+def published_id_by_member(session: Session, activity: Activity) -> dict[UUID, UUID]:
+    """Map each member who attended to their published id. Of two, only the lowest counts."""
     query = select(Attendance.member_id, Attendance.recorded_for).filter_by(activity_id=activity.id)
     # A member's lowest `recorded_for` comes last, and so overwrites the others in the dict.
     return dict(session.execute(query.order_by(Attendance.recorded_for.desc())).all())
@@ -214,20 +199,20 @@ def void_attendance(session: Session, activity: Activity) -> None:
     """
     if activity.status != "held":
         return
-    member_ids = _published_ids(session, activity).values()
+    member_ids = published_id_by_member(session, activity).values()
     session.execute(delete(Attendance).where(Attendance.activity_id == activity.id))
-    _remove_prospects(session, activity)
+    _remove_and_void_prospects(session, activity)
     activity.reopen()
     activity.version = next_version(session, activity.version)
     outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
-    _publish_attendees(session, AttendanceVoided, activity, member_ids)
+    publish_attendees(session, AttendanceVoided, activity, member_ids)
     # The events above name the day on which the attendance counted, so reset the day only now.
     activity.held_on = clock.day_of(activity.starts_at)
     if activity.rules.conference:
-        reserve_conference_year(session, activity.id, activity.held_on)
+        update_conference_year(session, activity)
 
 
-def _publish_attendees(
+def publish_attendees(
     session: Session, event: type[ActivityAttended], activity: Activity, member_ids: Iterable[UUID]
 ) -> None:
     events = (
@@ -241,74 +226,3 @@ def get_attendees(session: Session, activity: Activity) -> Attendees:
     members = select(Attendance.member_id).filter_by(activity_id=activity.id).distinct()
     prospects = select(ProspectAttendance.prospect_id).filter_by(activity_id=activity.id)
     return Attendees(sorted(session.scalars(members)), sorted(session.scalars(prospects)))
-
-
-def list_regulars(session: Session, activity: Activity) -> Regulars:
-    """Return the current members who came most often to the unit's activities in the past year.
-
-    Members who came to the same series as `activity` are listed first. Board meetings are counted
-    separately from other activities, because only the board may know who came to them.
-    """
-    times_attended = func.count(Activity.id.distinct())
-    times_in_series = times_attended.filter(
-        Activity.series_id.is_not(None), Activity.series_id == activity.series_id
-    )
-    query = (
-        select(Attendance.member_id)
-        .join(Activity)
-        .where(
-            Activity.unit == activity.unit,
-            Activity.board_only == activity.board_only,
-            Activity.held_on >= activity.held_on - REGULARS_PERIOD,
-            Activity.id != activity.id,
-        )
-        .group_by(Attendance.member_id)
-        .order_by(times_in_series.desc(), times_attended.desc(), func.max(Activity.held_on).desc())
-    )
-    member_ids = session.scalars(query.order_by(Attendance.member_id).limit(MAX_REGULARS)).all()
-    former = departed(session, MemberDeparture, member_ids)
-    return Regulars([member_id for member_id in member_ids if member_id not in former])
-
-
-def erase_attendance(session: Session, person_ids: Collection[UUID]) -> None:
-    """Delete the attendance rows of these members or prospects.
-
-    The activities' attendance counts do not change.
-    """
-    session.execute(delete(Attendance).where(Attendance.member_id.in_(person_ids)))
-    prospects_condition = ProspectAttendance.prospect_id.in_(person_ids)
-    session.execute(delete(ProspectAttendance).where(prospects_condition))
-    # A merge updates Attendance but not JoinedProspect, which may thus still have a duplicate's id.
-    member_condition = JoinedProspect.member_id.in_(with_merged_ids(session, person_ids))
-    prospect_condition = JoinedProspect.prospect_id.in_(person_ids)
-    session.execute(delete(JoinedProspect).where(member_condition | prospect_condition))
-
-
-def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's attendance to the surviving member, `into_id`.
-
-    If both members attended the same activity, the duplicate attendance is voided.
-    """
-    _move_attendance(session, Attendance.member_id == member_id, into_id)
-
-
-def return_attendance(session: Session, member_id: UUID) -> None:
-    """Give a member their attendance back, and let it count, after their merge is undone."""
-    own_condition = Attendance.recorded_for.in_(with_merged_ids(session, [member_id]))
-    _move_attendance(session, own_condition, member_id)
-
-
-def _move_attendance(session: Session, condition: ColumnElement[bool], member_id: UUID) -> None:
-    """Give the matching rows to the member, and publish which rows begin or cease to count."""
-    query = select(Attendance.activity_id).where(condition).distinct()
-    for activity_id in session.scalars(query.order_by(Attendance.activity_id)).all():
-        activity = get_activity(session, activity_id, lock=True)
-        before = set(_published_ids(session, activity).values())
-        moved = update(Attendance).where(condition, Attendance.activity_id == activity_id)
-        session.execute(moved.values(member_id=member_id))
-        after = set(_published_ids(session, activity).values())
-        if after != before:
-            activity.members += len(after) - len(before)
-            publish_activity(session, activity, corrected=True)
-            _publish_attendees(session, AttendanceVoided, activity, before - after)
-            _publish_attendees(session, ActivityAttended, activity, after - before)

@@ -36,6 +36,7 @@ from services.campaign.activities import (
     attendance,
     kinds,
     queries,
+    regulars,
     schemas,
     series,
     series_changes,
@@ -63,7 +64,7 @@ from services.campaign.activities.signups.use_cases import (
     count_waiting,
 )
 from services.campaign.annual_plans.queries import check_entry
-from services.campaign.annual_plans.templates import check_template
+from services.campaign.annual_plans.templates.use_cases import check_template
 
 
 class ActivityEntrypoints(Service):
@@ -243,9 +244,9 @@ class ActivityEntrypoints(Service):
         return attendance.get_attendees(session, activity)
 
     @http("GET", "/activities/<uuid:activity_id>/regulars", "campaign:activities")
-    def list_regulars(self, session: Session, activity: OrganisedActivity) -> attendance.Regulars:
+    def list_regulars(self, session: Session, activity: OrganisedActivity) -> regulars.Regulars:
         """List the members who most often attend the activities of this activity's unit."""
-        return attendance.list_regulars(session, activity)
+        return regulars.list_regulars(session, activity)
 
     @http(
         "POST",

@@ -13,10 +13,8 @@ from infra.domain.pictures import Owner
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.model import ActivityKind as ProgrammeKind
-from services.campaign.activities.events import (
-    MAX_KIND_LENGTH,
-)
-from services.campaign.known_members import lock_merges
+from services.campaign.activities.events import MAX_KIND_LENGTH
+from services.campaign.member_merges import lock_merges
 
 PLAIN_KIND = ProgrammeKind(name={})
 CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")

@@ -1,4 +1,9 @@
-"""Lets a unit override the entries of an annual plan, and shows the plan with the overrides."""
+"""Lets a unit override the entries of an annual plan, and shows the plan with the overrides.
+
+A unit's overrides of one entry are its *adaptation*, in which None means "as in the entry". Only
+the nearest adaptation applies. For example, if Skåne changes an entry's title and Malmö its dates,
+Lund sees Skåne's title, but Malmö sees the original title with its own dates.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,15 +19,13 @@ from infra.core.errors import Conflict, NotFound, invalid
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
+from services.campaign.annual_plans.adoption import count_activities
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
-from services.campaign.annual_plans.queries import (
-    count_activities,
-    entries_of_annual_plan,
-    get_entry,
-)
+from services.campaign.annual_plans.queries import entries_of_annual_plan, get_entry
 from services.campaign.annual_plans.schemas import AdaptationRequest, EntryPlanned, EntryWhole
-from services.campaign.annual_plans.template_schemas import LinkToMaterial
-from services.campaign.annual_plans.templates import Template, get_version
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.schemas import LinkToMaterial
+from services.campaign.annual_plans.templates.use_cases import get_version
 
 Adaptations = Mapping[UUID, list[AnnualPlanAdaptation]]
 """Maps the id of each annual plan entry to the overrides that apply to one unit.
@@ -76,9 +79,8 @@ def adaptations_for_unit(
     query = select(AnnualPlanAdaptation).where(
         AnnualPlanAdaptation.entry_id.in_(by_entry), AnnualPlanAdaptation.unit.in_(path)
     )
-    for adaptation in sorted(
-        session.scalars(query), key=lambda candidate: path.index(candidate.unit)
-    ):
+    nearest_first = sorted(session.scalars(query), key=lambda stored: path.index(stored.unit))
+    for adaptation in nearest_first:
         by_entry[adaptation.entry_id].append(adaptation)
     return by_entry
 
@@ -104,7 +106,7 @@ def apply_adaptations(
     `adaptations` must start with the unit's own overrides, followed by its parent's, and so on.
     """
     if not adaptations:
-        return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)
+        return AdaptedEntry(entry.title, entry.from_on, entry.to_on, dropped=False, adapted_by=None)
     nearest = adaptations[0]
     from_on = nearest.from_on or entry.from_on
     return AdaptedEntry(

@@ -22,8 +22,8 @@ from infra.localisation import clock
 from infra.programme.tree import Node, Tree
 from infra.validation.fields import ChoiceField, UnitCode
 from services.campaign.activities.models import STATUSES, Activity, ConferenceYear
+from services.campaign.activities.publishing import publish_new_version
 from services.campaign.activities.queries import get_activity
-from services.campaign.activities.use_cases import publish_activity
 from services.campaign.annual_plans.models import AnnualPlan
 from services.campaign.events import CampaignEvent
 
@@ -93,7 +93,7 @@ def attend_conference(
     if by_party or activity.ends_at <= clock.now():
         has_changed = activity.hold(activity.held_on)
         if has_changed:
-            publish_activity(session, activity)
+            publish_new_version(session, activity)
     rows = [{"activity_id": activity_id, "unit": unit} for unit in units]
     new_units = insert_ignore(session, UnitPresent, rows, returning="unit")
     events = (

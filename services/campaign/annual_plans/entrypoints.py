@@ -1,14 +1,13 @@
-"""The routes for annual plans, activity templates, the yearly conference and calendar feeds.
+"""The routes for annual plans and the yearly conference.
 
 The party or a district drafts an annual plan, adds entries that are based on templates, and
 publishes the plan. The units below can then adapt each entry, which means overriding its texts or
 dates for themselves.
 
-A row that the path names is normally accessible to callers in or above the row's unit. Plans and
-templates are also meant for other units, so some routes add marks to the parameter's type:
+A `plan` parameter is normally accessible only to callers in or above the plan's unit. Plans are
+also meant for other units, so some routes add marks to the parameter's type:
 
-- `Annotated[AnnualPlan, check_annual_plan_visible]` replaces the normal access check by that
-  function.
+- `check_annual_plan_visible` replaces the normal access check.
 - `UNLOCKED` loads the row without a lock, in a route that writes only to other rows.
 
 An `entry_id` needs no access check of its own, because it is looked up only within the plan.
@@ -22,65 +21,23 @@ from sqlalchemy.orm import Session
 
 from infra.database import Created
 from infra.database.paging import Page
-from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
-from infra.formats.ical import CONTENT_TYPE, render
-from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import Service, http
-from infra.service.token_revocations import check_may_create_link_token
 from infra.transport.api.arguments import UNLOCKED
-from infra.transport.http import RawResponse
-from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
-from services.campaign.annual_plans import (
-    calendars,
-    conferences,
-    queries,
-    schemas,
-    template_queries,
-    templates,
-    use_cases,
-)
+from services.campaign.annual_plans import conferences, queries, schemas, use_cases
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
-from services.campaign.annual_plans.calendar_tokens import (
-    CalendarQuery,
-    CalendarToken,
-    CalendarTokenMade,
-    CalendarTokenRequest,
-    CalendarTokenResponse,
-    check_token,
-    create_token,
-    list_tokens,
-)
+from services.campaign.annual_plans.adoption import annual_plan_adoption
 from services.campaign.annual_plans.conferences import (
     ConferenceAttendanceResponse,
     ConferenceRequest,
     ConferenceResponse,
 )
+from services.campaign.annual_plans.copying import copy_annual_plan
+from services.campaign.annual_plans.entries import add_entry, change_entry
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
-from services.campaign.annual_plans.queries import annual_plan_adoption
-from services.campaign.annual_plans.template_queries import (
-    describe_template,
-    describe_with_versions,
-    list_reviews,
-    with_grades_and_usage,
-)
-from services.campaign.annual_plans.template_schemas import (
-    ReviewRequest,
-    ReviewResponse,
-    TemplateHosting,
-    TemplateListed,
-    TemplateQuery,
-    TemplateRequest,
-    TemplateResponse,
-    TemplatesQuery,
-    TemplateWhole,
-    VersionRequest,
-    VersionResponse,
-)
-from services.campaign.annual_plans.templates import Template, TemplateReview, TemplateVersion
-from services.campaign.annual_plans.use_cases import add_entry, change_entry, copy_annual_plan
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
@@ -111,10 +68,6 @@ def _units_with_visible_drafts(caller: Caller, tree: Tree) -> list[str] | None:
 def _parent_of(tree: Tree, unit: str) -> str | None:
     unit_and_ancestors = tree.path(unit)
     return unit_and_ancestors[1] if len(unit_and_ancestors) > 1 else None
-
-
-def check_template_visible(caller: Caller, tree: Tree, template: Template) -> None:
-    template.check_visible_to(tree, caller.unit)
 
 
 class AnnualPlanEntrypoints(Service):
@@ -285,129 +238,6 @@ class AnnualPlanEntrypoints(Service):
 
     @http(
         "POST",
-        "/templates",
-        "campaign:activities",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def add_template(
-        self, session: Session, tree: Tree, body: TemplateRequest
-    ) -> Created[TemplateResponse]:
-        """Create an activity template."""
-        created = templates.add_template(session, tree, body)
-        return Created(describe_template(session, created.value), is_new=created.is_new)
-
-    @http(
-        "POST",
-        "/templates/<uuid:template_id>/versions",
-        "campaign:activities",
-        response=VersionResponse,
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def add_template_version(
-        self, session: Session, template: Template, body: VersionRequest
-    ) -> Created[TemplateVersion]:
-        """Add a version to a template."""
-        return templates.add_version(session, template, body)
-
-    @http(
-        "POST",
-        "/templates/<uuid:template_id>/share",
-        "campaign:activities",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def share_template(
-        self, session: Session, template: Template, body: EmptyRequest
-    ) -> TemplateResponse:
-        """Let every unit see and use a template."""
-        template.share()
-        return describe_template(session, template)
-
-    @http(
-        "POST",
-        "/templates/<uuid:template_id>/unshare",
-        "campaign:activities",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def unshare_template(
-        self, session: Session, template: Template, body: EmptyRequest
-    ) -> TemplateResponse:
-        """Stop sharing a template. Annual plans that already use it are not affected."""
-        template.unshare()
-        return describe_template(session, template)
-
-    @http(
-        "PUT",
-        "/templates/<uuid:template_id>/hosting",
-        "campaign:activities",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def set_template_hosting(
-        self, session: Session, template: Template, body: TemplateHosting
-    ) -> TemplateResponse:
-        """Decide whether members may host a template. Accepted offers are not affected."""
-        template.set_hosting(is_allowed=body.members_may_host)
-        return describe_template(session, template)
-
-    @http("POST", "/templates/<uuid:template_id>/take-down", CHAIR_SCOPE)
-    def take_down_template(
-        self, session: Session, template: Template, body: TakedownRequest
-    ) -> TemplateResponse:
-        """Replace a template's texts with "Removed", for good. `part` is `reviews` or `all`."""
-        templates.take_down(session, template, body.part)
-        return describe_template(session, template)
-
-    @http("GET", "/templates", "campaign:calendar", in_stable_api=True)
-    def list_templates(
-        self, session: Session, tree: Tree, query: TemplatesQuery
-    ) -> Page[TemplateListed]:
-        """List the templates visible to a unit, newest first."""
-        page = template_queries.list_templates(session, tree, query)
-        return Page(with_grades_and_usage(session, page.items), page.next)
-
-    @http("GET", "/templates/<uuid:template_id>", "campaign:calendar", in_stable_api=True)
-    def get_template(
-        self,
-        session: Session,
-        template: Annotated[Template, check_template_visible],
-        query: TemplateQuery,
-    ) -> TemplateWhole:
-        """Show a template with its material and its versions."""
-        return describe_with_versions(session, template, query.version)
-
-    @http(
-        "POST",
-        "/templates/<uuid:template_id>/reviews",
-        "campaign:activities",
-        response=ReviewResponse,
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def review_template(
-        self,
-        session: Session,
-        tree: Tree,
-        template: Annotated[Template, check_template_visible, UNLOCKED],
-        body: ReviewRequest,
-    ) -> TemplateReview:
-        """Store a unit's review of a template version, replacing any earlier review."""
-        return templates.review_template(session, tree, template, body)
-
-    @http(
-        "GET", "/templates/<uuid:template_id>/reviews", "campaign:calendar", response=ReviewResponse
-    )
-    def list_template_reviews(
-        self, session: Session, template: Annotated[Template, check_template_visible], query: Paging
-    ) -> Page[TemplateReview]:
-        """List a template's reviews, latest version first."""
-        return list_reviews(session, template.id, query)
-
-    @http(
-        "POST",
         "/conferences/<uuid:activity_id>/attendance",
         "campaign:write",
         handler_authorises=("activity_id",),
@@ -433,73 +263,6 @@ class AnnualPlanEntrypoints(Service):
     ) -> ConferenceResponse:
         """Show the party's yearly conference, with attendance for a unit and the units below."""
         return conferences.conference_of_year(session, tree, year, query.unit)
-
-    @http(
-        "GET",
-        "/units/<code>/calendar.ics",
-        "campaign:read",
-        takes_link_token=True,
-        handler_authorises=("unit",),
-    )
-    def get_unit_calendar(self, code: str, query: CalendarQuery) -> RawResponse:
-        """Get a unit's calendar in iCalendar format."""
-        with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            # A calendar app has only the link token in the URL. Other callers have an access token,
-            # which must cover the unit `code`.
-            if query.token is None:
-                self.caller.require_access(tree, code)
-            else:
-                check_token(session, query.token, code)
-            name = tree.check_known(code, field="code").name
-            occasions = calendars.calendar_entries(
-                session, tree, code, self.settings.public_base_url
-            )
-        text = render(code, name, clock.today(), occasions)
-        # The response has an ETag, so that an app need not download an unchanged calendar again.
-        return RawResponse.tagged(text, CONTENT_TYPE)
-
-    @http(
-        "POST",
-        "/units/<code>/calendar",
-        "campaign:write",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def create_calendar_token(
-        self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
-    ) -> Created[CalendarTokenMade]:
-        """Create a token for a unit's calendar. The URL with the token is returned only once."""
-        creator = self.caller.person.member_id if self.caller.person else None
-        # A link token outlives the access token, so refuse a caller whose access is revoked.
-        check_may_create_link_token(session, self.caller)
-        calendar_token, secret = create_token(session, tree, code, body.id, creator)
-        is_new = secret is not None  # A retry gets no secret, because only its hash was stored.
-        address = f"/campaign/units/{code}/calendar.ics?token={secret}" if is_new else None
-        response = from_attributes(CalendarTokenMade, calendar_token, address=address)
-        return Created(response, is_new=is_new)
-
-    @http("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)
-    def list_calendar_tokens(
-        self, session: Session, tree: Tree, query: UnitPageQuery
-    ) -> Page[CalendarToken]:
-        """List the calendar tokens of a unit and all units below it."""
-        return list_tokens(session, tree, query)
-
-    @http(
-        "POST",
-        "/calendars/<uuid:calendar_id>/revoke",
-        "campaign:write",
-        response=CalendarTokenResponse,
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def revoke_calendar_token(
-        self, session: Session, calendar: CalendarToken, body: EmptyRequest
-    ) -> CalendarToken:
-        """Revoke a calendar token."""
-        calendar.revoke()
-        return calendar
 
     def _viewing_unit(self, tree: Tree, plan: AnnualPlan, unit: str | None) -> str | None:
         """Return the unit whose version of an annual plan to show, or None to show the original.

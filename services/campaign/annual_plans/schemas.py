@@ -16,7 +16,7 @@ from infra.validation.fields import (
     check_distinct,
 )
 from infra.validation.schema import UNSET
-from services.campaign.annual_plans.template_schemas import (
+from services.campaign.annual_plans.templates.schemas import (
     MAX_LINKS,
     MAX_MATERIAL_LENGTH,
     MAX_VERSIONS,

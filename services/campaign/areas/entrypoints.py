@@ -18,7 +18,7 @@ from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import MAX_BODY
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
-from services.campaign.activities.use_cases import unlist_area
+from services.campaign.activities.listed_areas import unlist_area_unless_planned
 from services.campaign.areas import assignments, election_districts, queries, schemas, use_cases
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.election_districts import (
@@ -28,7 +28,7 @@ from services.campaign.areas.election_districts import (
     describe_districts,
 )
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.progress import rounds_of_area, unit_progress
+from services.campaign.areas.progress_reports import rounds_of_area, unit_progress
 from services.campaign.conversations.permissions import check_own
 from services.campaign.door_knocking.area_limits import check_done_has_doors
 
@@ -45,7 +45,7 @@ class AreaEntrypoints(Service):
     ) -> Created[schemas.AreaResponse]:
         """Create an area of a unit."""
         created = use_cases.create_area(session, tree, body)
-        return Created(_response(session, created.value), is_new=created.is_new)
+        return Created(_describe_area(session, created.value), is_new=created.is_new)
 
     @http("GET", "/areas", "campaign:read")
     def list_areas(
@@ -59,7 +59,9 @@ class AreaEntrypoints(Service):
         """Show a door-knocking area, who is assigned to it, and each round of knocking there."""
         # Despite its name, `AreaDoneResponse` describes an area in any status, with its rounds.
         rounds = rounds_of_area(session, area.id)
-        return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
+        return from_attributes(
+            schemas.AreaDoneResponse, _describe_area(session, area), rounds=rounds
+        )
 
     @http(
         "PATCH",
@@ -81,7 +83,7 @@ class AreaEntrypoints(Service):
         use_cases.lock_unit(session, area.unit)
         area = get_row(session, Area, area.id, lock=True)
         use_cases.change_area(session, tree, area, body)
-        return _response(session, area)
+        return _describe_area(session, area)
 
     @http(
         "DELETE",
@@ -92,9 +94,8 @@ class AreaEntrypoints(Service):
     )
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
-        response = _response(session, area)
-        # Removes the area from held and cancelled activities, and refuses if a planned one has it.
-        unlist_area(session, area.id)
+        response = _describe_area(session, area)
+        unlist_area_unless_planned(session, area.id)
         use_cases.delete_area(session, area)
         return response
 
@@ -108,7 +109,7 @@ class AreaEntrypoints(Service):
     def reopen_area(self, session: Session, area: Area, body: EmptyRequest) -> schemas.AreaResponse:
         """Make an area that a volunteer marked as done available again in the same round."""
         use_cases.reopen_area(session, area)
-        return _response(session, area)
+        return _describe_area(session, area)
 
     @http("GET", "/areas/<uuid:area_id>/assignments", "campaign:read")
     def list_area_assignments(
@@ -129,7 +130,7 @@ class AreaEntrypoints(Service):
     ) -> schemas.AreaResponse:
         """Begin the next door-knocking round in an area. The area must be unassigned."""
         use_cases.begin_round(session, area, body.round)
-        return _response(session, area)
+        return _describe_area(session, area)
 
     @http(
         "POST",
@@ -240,5 +241,5 @@ class AreaEntrypoints(Service):
         return expired_count == EXPIRY_BATCH_SIZE
 
 
-def _response(session: Session, area: Area) -> schemas.AreaResponse:
+def _describe_area(session: Session, area: Area) -> schemas.AreaResponse:
     return queries.describe_areas(session, [area])[0]

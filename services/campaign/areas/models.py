@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
-from services.campaign.known_members import lock_merges
+from services.campaign.member_merges import lock_merges
 
 MAX_ROUNDS = 100
 NEVER_VISITED_ROUND = 0

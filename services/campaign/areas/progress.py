@@ -1,4 +1,4 @@
-"""Computes whether an area is free, assigned or done, and how many doors have been visited.
+"""Keeps the totals of an area's rounds, and computes whether the area is free, assigned or done.
 
 A round's progress is the doors knocked on, out of the round's size. The size is normally the area's
 `door_count`, but an officer can correct an area's doors, and visits that were made must still fit:
@@ -15,18 +15,14 @@ round and the number of doors left.
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, Integer, Row, case, exists, func, select
+from sqlalchemy import ColumnElement, ForeignKey, Integer, case, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
-from infra.database.queries import subtree_condition
-from infra.localisation import clock
-from infra.programme.tree import Tree
-from services.campaign.areas import schemas
-from services.campaign.areas.models import STATUSES, Area, AreaAssignment, Door
+from services.campaign.areas.models import Area, AreaAssignment, Door
 
 ASSIGNMENT_IN_ROUND_CONDITION = (AreaAssignment.area_id == Area.id) & (
     AreaAssignment.round == Area.round
@@ -78,7 +74,7 @@ class AreaRound(Base):
 CURRENT_ROUND_CONDITION = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
 
 
-def _round_size() -> ColumnElement[int | None]:
+def round_size() -> ColumnElement[int | None]:
     """SQL for a round's size, in a query that joins `Area` and `AreaRound`.
 
     An ended round has stored its size. The current round's size is the area's doors, plus those
@@ -101,7 +97,7 @@ def doors_left_in_round() -> ColumnElement[int]:
     A round has no `AreaRound` row until its first report, and all the area's doors are then left.
     """
     knocked = func.coalesce(AreaRound.doors, 0)
-    unvisited = _round_size() - knocked
+    unvisited = round_size() - knocked
     # Tallies can count a door twice, so more doors can be knocked on than the round has.
     return case((unvisited < 0, 0), else_=unvisited)
 
@@ -132,7 +128,7 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
 def advance_round(session: Session, area: Area) -> None:
     """Store the current round's size, and begin the next round of the locked area."""
     query = (
-        select(AreaRound, _round_size())
+        select(AreaRound, round_size())
         .join(Area, CURRENT_ROUND_CONDITION)
         .where(Area.id == area.id)
     )
@@ -142,87 +138,3 @@ def advance_round(session: Session, area: Area) -> None:
         ending_round, size = row
         ending_round.door_count = size
     area.round += 1
-
-
-def rounds_of_area(session: Session, area_id: UUID) -> list[schemas.RoundResponse]:
-    """Return the area's rounds that have recorded progress, in round order."""
-    query = select(AreaRound, _round_size()).join(Area).where(Area.id == area_id)
-    return [
-        _round_response(area_round, size)
-        for area_round, size in session.execute(query.order_by(AreaRound.round))
-    ]
-
-
-def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgressResponse:
-    """Return the combined progress per round of all areas in the unit's subtree."""
-    unit_condition = subtree_condition(Area.unit, tree, unit)
-    totals = _sum_areas(session, unit_condition)
-    # If any area is uncounted, the total is too low to compute a round's share from.
-    total_door_count = None if totals.uncounted else totals.door_count
-    return schemas.UnitProgressResponse(
-        unit=unit,
-        areas=totals.free + totals.assigned + totals.done,
-        free=totals.free,
-        assigned=totals.assigned,
-        done=totals.done,
-        uncounted=totals.uncounted,
-        door_count=totals.door_count,
-        doors_left=totals.doors_left,
-        rounds=_sum_rounds(session, unit_condition, total_door_count),
-    )
-
-
-def _sum_areas(session: Session, unit_condition: ColumnElement[bool]) -> Row[*tuple[Any, ...]]:
-    """Sum the areas' doors, and count the areas by status. Each status names a column."""
-    status = area_status(clock.now()).label("status")
-    areas = (
-        select(status, Area.door_count, doors_left_in_round().label("doors_left"))
-        .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
-        .where(unit_condition)
-        .subquery()
-    )
-    query = select(
-        func.coalesce(func.sum(areas.c.door_count), 0).label("door_count"),
-        func.coalesce(func.sum(areas.c.doors_left), 0).label("doors_left"),
-        func.count().filter(areas.c.door_count.is_(None)).label("uncounted"),
-        *(func.count().filter(areas.c.status == name).label(name) for name in STATUSES),
-    )
-    return session.execute(query).one()
-
-
-def _sum_rounds(
-    session: Session, unit_condition: ColumnElement[bool], total_door_count: int | None
-) -> list[schemas.RoundResponse]:
-    """Sum the progress of the areas by round.
-
-    A round's size covers all areas, also those that have no `AreaRound` row for it. For example,
-    area A has 16 doors today, but had 17 in round 1. Area B has 30 doors, and no reports. The size
-    of round 1 is `total_door_count`, which is 46, plus A's correction of 17 - 16, so 47.
-    """
-    size_correction = func.sum(_round_size() - Area.door_count).label("size_correction")
-    sums = [func.sum(getattr(AreaRound, name)).label(name) for name in COUNTS]
-    query = (
-        select(AreaRound.round, size_correction, *sums)
-        .join(Area, Area.id == AreaRound.area_id)
-        .where(unit_condition)
-        .group_by(AreaRound.round)
-        .order_by(AreaRound.round)
-    )
-    rounds = []
-    for row in session.execute(query):
-        size = None if total_door_count is None else total_door_count + row.size_correction
-        rounds.append(_round_response(row, size))
-    return rounds
-
-
-def _round_response(
-    totals: AreaRound | Row[*tuple[Any, ...]], size: int | None
-) -> schemas.RoundResponse:
-    return schemas.RoundResponse(
-        round=totals.round,
-        doors=totals.doors,
-        reached=totals.reached,
-        conversations=totals.conversations,
-        # A tally may count a door twice, and the number of doors may have been lowered.
-        share=round(min(1.0, totals.doors / size), 4) if size else None,
-    )

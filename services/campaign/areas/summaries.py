@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import NotFound
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import MAX_DOOR_COUNT
-from services.campaign.known_members import lock_merges
+from services.campaign.member_merges import lock_merges
 
 # Phones run this query constantly, and Core tables are faster than ORM classes.
 AREA_COLUMNS = cast("Table", Area.__table__).c

@@ -1,17 +1,17 @@
-"""Campaigns and their goals."""
+"""Creates, changes and lists campaigns, and sets the units' targets in them.
+
+A campaign *includes* its own unit and the units below it. Only those can report conversations in
+it, or have a target.
+"""
 
 from collections.abc import Collection
-from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Annotated
 from uuid import UUID
 
-from marshmallow import validate
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid, recheck_after_pending_events
-from infra.core.ids import new_id
 from infra.database import Base, Created, UtcDateTime, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
@@ -19,20 +19,16 @@ from infra.database.queries import equality_filters, related_unit_condition
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.programme.vocabulary import CAMPAIGN_METHODS
-from infra.validation.fields import ChoiceField, IsoDate, NewId, StrictInt, UnitCode
-from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, provided_fields
+from infra.validation.schema import provided_fields
+from services.campaign.campaigns.schemas import (
+    MAX_TEXT_LENGTH,
+    CampaignChange,
+    CampaignGoalResponse,
+    CampaignRequest,
+    CampaignsQuery,
+)
 from services.campaign.campaigns.topics import check_topics
-from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 
-MAX_TARGET = 1_000_000_000
-MAX_TEXT_LENGTH = 2000
-OwnTopics = Topics
-"""The topics allowed in the campaign's conversations. An empty list allows all topics."""
-OnlineTexts = Annotated[
-    list[Annotated[str, ImpersonalText(max_length=500)]], validate.Length(max=5)
-]
 UNIT_NOT_IN_CAMPAIGN = "The campaign does not include the unit. Use a unit that takes part in it."
 
 
@@ -63,6 +59,11 @@ class Campaign(Replayable):
     @property
     def last_day(self) -> date | None:
         return self.ended_on or self.ends_on
+
+    @property
+    def latest_day_so_far(self) -> date:
+        """Today, or the campaign's last day if that has passed."""
+        return min(clock.today(), self.last_day or date.max)
 
     def is_open(self, day: date) -> bool:
         return self.starts_on <= day and (self.last_day is None or day <= self.last_day)
@@ -104,76 +105,6 @@ class CampaignGoal(Base):
     set_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
-@dataclass(frozen=True, kw_only=True)
-class CampaignRequest:
-    id: NewId = field(default_factory=new_id)
-    unit: UnitCode
-    name: Annotated[str, ImpersonalText()]
-    """The name that volunteers see."""
-    method: Annotated[str, ChoiceField(*CAMPAIGN_METHODS)]
-    """How the campaign reaches voters."""
-    starts_on: Annotated[date, IsoDate(FIRST_DAY)]
-    """The first day."""
-    ends_on: Annotated[date | None, IsoDate(FIRST_DAY)] = None
-    """The planned last day, if there is one."""
-    topics: OwnTopics = field(default_factory=list)
-    """The campaign's topics."""
-    text: Annotated[str | None, ImpersonalText(max_length=MAX_TEXT_LENGTH)] = None
-    """What volunteers are told about the campaign."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignChange:
-    name: Annotated[str, ImpersonalText()] = UNSET
-    ends_on: Annotated[date | None, IsoDate(FIRST_DAY)] = UNSET
-    topics: OwnTopics = UNSET
-    text: Annotated[str | None, ImpersonalText(max_length=MAX_TEXT_LENGTH)] = UNSET
-    share_texts: OnlineTexts = UNSET
-    arguments: OnlineTexts = UNSET
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignResponse(CampaignRequest):
-    ended_on: date | None
-    """The last day, if an officer ended the campaign. It takes precedence over `ends_on`."""
-    share_texts: list[str]
-    """Texts that members can share online."""
-    arguments: list[str]
-    """Arguments that members can use online."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class OwnCampaign:
-    id: UUID
-    name: str
-    share_texts: list[str]
-    arguments: list[str]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignsQuery(UnitPageQuery):
-    method: Annotated[str | None, ChoiceField(*CAMPAIGN_METHODS)] = None
-    """Only campaigns with this method."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignEndRequest:
-    ended_on: Annotated[date, IsoDate(FIRST_DAY)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignGoalRequest:
-    """Sets a unit's target number of conversations in a campaign. Null removes the target."""
-
-    target: Annotated[int | None, StrictInt(1, MAX_TARGET)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignGoalResponse(CampaignGoalRequest):
-    campaign_id: UUID
-    unit: UnitCode
-
-
 def create_campaign(session: Session, tree: Tree, request: CampaignRequest) -> Created[Campaign]:
     check_topics(session, request.topics)
     campaign = Campaign(**vars(request), share_texts=[], arguments=[], digest=digest(request))
@@ -205,8 +136,11 @@ def _check_period(tree: Tree, unit: str, starts_on: date, ends_on: date | None) 
     check_not_before("ends_on", ends_on, starts_on, "the campaign starts")
 
 
-def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
-    """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
+def check_campaign_touches_unit(tree: Tree, campaign: Campaign, unit: str) -> None:
+    """Raise Invalid unless the unit or one of its descendants takes part in the campaign.
+
+    For example, Malmö's campaign touches Skåne and the whole party, but does not include them.
+    """
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
         raise recheck_after_pending_events(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
@@ -249,10 +183,10 @@ def set_campaign_goal(
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
         raise recheck_after_pending_events(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
-    row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
     if target is None:
         session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id, unit=unit))
     else:
+        row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
         upsert_all(session, CampaignGoal, [row], overwrite=["target"], stamps=("set_at",))
     return CampaignGoalResponse(campaign_id=campaign.id, unit=unit, target=target)
 

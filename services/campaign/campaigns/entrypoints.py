@@ -16,8 +16,9 @@ from infra.transport.api.arguments import UNLOCKED, check_related
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns import campaigns, guides, topics
-from services.campaign.campaigns.campaigns import (
-    Campaign,
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.campaigns.guides import GuideRequest, GuideResponse
+from services.campaign.campaigns.schemas import (
     CampaignChange,
     CampaignEndRequest,
     CampaignGoalRequest,
@@ -27,7 +28,6 @@ from services.campaign.campaigns.campaigns import (
     CampaignsQuery,
     OwnCampaign,
 )
-from services.campaign.campaigns.guides import GuideRequest, GuideResponse
 from services.campaign.campaigns.topics import (
     Topic,
     TopicChange,
@@ -35,7 +35,7 @@ from services.campaign.campaigns.topics import (
     TopicsRequest,
     TopicsResponse,
 )
-from services.campaign.conversations.campaign_progress import delete_unused_campaign
+from services.campaign.conversations.unused_campaigns import delete_unused_campaign
 from services.campaign.known_members import signed_in_member
 
 

@@ -22,7 +22,7 @@ from infra.security.encryption import Cipher
 from services.campaign.consultations.models import MIN_ANSWERS, Consultation, Statement
 from services.campaign.consultations.opinion_groups import AGREE, DISAGREE, PASS, Sums
 from services.campaign.consultations.schemas import StatementAnswer
-from services.campaign.known_members import with_merged_ids
+from services.campaign.member_merges import with_merged_ids
 
 VALUES = {"agree": AGREE, "disagree": DISAGREE, "pass": PASS}
 

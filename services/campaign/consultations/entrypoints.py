@@ -21,7 +21,14 @@ from infra.security.caller import Caller
 from infra.service import Service, http, internal_rpc, timer
 from infra.transport.http import RawResponse, exports
 from infra.validation.schema import EmptyRequest, from_attributes
-from services.campaign.consultations import board_answers, drafts, lists, schemas, use_cases
+from services.campaign.consultations import (
+    answering,
+    board_answers,
+    drafts,
+    lists,
+    schemas,
+    use_cases,
+)
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import (
     describe_consultation,
@@ -262,7 +269,7 @@ class ConsultationEntrypoints(Service):
         Requires the token from the member's personal link.
         """
         member_id = self._member_with_link()
-        current_id = use_cases.resolve_respondent(session, member_id).id
+        current_id = answering.resolve_respondent(session, member_id).id
         return show_question(session, tree, consultation, current_id)
 
     @http(
@@ -365,7 +372,7 @@ class ConsultationEntrypoints(Service):
         self.event_wait.require_current("membership")
         with self.database.transaction() as session:
             tree = self.units.tree(session)
-            use_cases.answer_consultation(
+            answering.answer_consultation(
                 session, tree, self.data_cipher(), consultation_id, body, member_id
             )
         return Created(schemas.ConsultationAnswerResponse(), is_new=True)

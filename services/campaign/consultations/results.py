@@ -18,9 +18,7 @@ from services.campaign.consultations.schemas import (
     StatementResponse,
     StatementResult,
 )
-from services.campaign.known_members import (
-    has_imposed_address,
-)
+from services.campaign.imposed_addresses import has_imposed_address
 
 
 def describe_consultation(tree: Tree, consultation: Consultation) -> ConsultationResponse:

@@ -1,4 +1,4 @@
-"""The routes for conversation reports, campaigns' progress and workplaces.
+"""The routes for conversation reports and campaigns' progress.
 
 Here, a "volunteer" is any caller whose token has `campaign:report` but not `campaign:write`.
 Volunteers can only log and void reports in their own name, which is their token's subject. Those
@@ -22,23 +22,25 @@ from infra.service import Service, http, timer
 from infra.transport.api.arguments import UNLOCKED, check_related
 from infra.transport.http import RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
-from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
+from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.campaigns.topics import Topic, TopicResponse, list_topics
 from services.campaign.conversations import (
+    corrections,
     own_conversations,
     queries,
     schemas,
     topic_counts,
     use_cases,
-    workplaces,
 )
 from services.campaign.conversations.campaign_progress import (
     CampaignProgressResponse,
+    campaign_progress,
+)
+from services.campaign.conversations.inactive_branches import (
     SilentQuery,
     SilentResponse,
-    campaign_progress,
     list_inactive_branches,
 )
 from services.campaign.conversations.models import Conversation
@@ -53,18 +55,9 @@ from services.campaign.conversations.permissions import (
     is_volunteer,
 )
 from services.campaign.conversations.topic_counts import TopicMonthResponse, TopicMonthsQuery
-from services.campaign.conversations.workplaces import (
-    ReachedQuery,
-    ReachedResponse,
-    Workplace,
-    WorkplaceChange,
-    WorkplaceRequest,
-    WorkplaceResponse,
-    workplaces_reached,
-)
 from services.campaign.conversations.yearly_counts import count_year, years_to_count
 from services.campaign.door_knocking.limits import DailyLimits
-from services.campaign.door_knocking.void import void_conversation_at_door
+from services.campaign.door_knocking.void import void_conversation_and_visit
 from services.campaign.known_members import signed_in_member
 
 
@@ -175,8 +168,7 @@ class ConversationEntrypoints(Service):
         # no date field to blame for a wrong day, so that error names the report's `id`.
         check_own(self.caller, conversation.logged_by)
         check_day(self.caller, field="id", day=conversation.held_on)
-        # This voids any report, and also the visit if the report came from a door.
-        return void_conversation_at_door(session, conversation.id, body.reason)
+        return void_conversation_and_visit(session, conversation.id, body.reason)
 
     @http(
         "POST",
@@ -194,7 +186,7 @@ class ConversationEntrypoints(Service):
         body: schemas.CorrectionRequest,
     ) -> Created[schemas.LoggedResponse]:
         """Void a mistaken conversation report and log its replacement."""
-        created = use_cases.correct_conversation(session, tree, conversation.id, body)
+        created = corrections.correct_conversation(session, tree, conversation.id, body)
         return Created(_response(body, created.value), is_new=created.is_new)
 
     @http("GET", "/me/conversations", "me")
@@ -224,7 +216,7 @@ class ConversationEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         report = own_conversations.get_voidable_report(session, member, conversation_id)
         if report.voided_at is None:
-            report = void_conversation_at_door(session, report.id, "mistake")
+            report = void_conversation_and_visit(session, report.id, "mistake")
         return own_conversations.describe_report(report)
 
     @http("GET", "/me/conversation-topics", "me", response=TopicResponse)
@@ -264,70 +256,6 @@ class ConversationEntrypoints(Service):
         branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
         return Page(branches, None)
 
-    @http("GET", "/workplaces/reached", "campaign:read")
-    def count_reached_workplaces(
-        self, session: Session, tree: Tree, query: ReachedQuery
-    ) -> ReachedResponse:
-        """Count the workplaces where a unit and its sub-units had conversations in a year."""
-        year = query.year or clock.today().year
-        return workplaces_reached(session, tree, query.unit, year)
-
-    @http(
-        "POST",
-        "/workplaces",
-        "campaign:write",
-        response=WorkplaceRequest,
-        needs_recent_passkey=False,
-        change_log_retention=None,
-    )
-    def add_workplace(
-        self, session: Session, tree: Tree, body: WorkplaceRequest
-    ) -> Created[Workplace]:
-        """Add a workplace to the party's list."""
-        return workplaces.add_workplace(session, tree, body)
-
-    @http("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, in_stable_api=True)
-    def list_workplaces(
-        self, session: Session, tree: Tree, query: UnitPageQuery
-    ) -> Page[Workplace]:
-        """List the workplaces of a unit and the units above and below it, by name."""
-        return workplaces.list_workplaces(session, tree, query)
-
-    @http("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
-    def get_workplace(
-        self, session: Session, tree: Tree, workplace: Annotated[Workplace, check_related]
-    ) -> WorkplaceResponse:
-        """Show a workplace, and the activities there that the caller has access to."""
-        return workplaces.describe_workplace(session, tree, workplace, self.caller.unit)
-
-    @http(
-        "PATCH",
-        "/workplaces/<uuid:workplace_id>",
-        "campaign:write",
-        response=WorkplaceRequest,
-        needs_recent_passkey=False,
-        change_log_retention=None,
-    )
-    def rename_workplace(
-        self, session: Session, tree: Tree, workplace: Workplace, body: WorkplaceChange
-    ) -> Workplace:
-        """Rename a workplace, and update the conversation reports and activities that name it."""
-        workplaces.rename_workplace(session, tree, workplace, body.name)
-        return workplace
-
-    @http(
-        "DELETE",
-        "/workplaces/<uuid:workplace_id>",
-        "campaign:write",
-        response=WorkplaceRequest,
-        needs_recent_passkey=False,
-        change_log_retention=None,
-    )
-    def delete_workplace(self, session: Session, workplace: Workplace) -> Workplace:
-        """Delete a workplace that has no reports of conversations."""
-        workplaces.delete_workplace(session, workplace)
-        return workplace
-
     # Publishes each unit's numbers of distinct volunteers and workplaces in a year.
     @timer(interval=600, eager=True)
     def count_years(self) -> bool:
@@ -349,9 +277,8 @@ class ConversationEntrypoints(Service):
         if is_volunteer(self.caller):
             reports = [replace(report, logged_by=self.caller.subject) for report in reports]
         limits = DailyLimits.lock(session, self.caller, Conversation, reports)
-        # `count_conversations` counts a report towards the day's limit, and raises if it is over.
         return use_cases.log_conversations(
-            session, tree, reports, check_limits=limits.count_conversations
+            session, tree, reports, check_limits=limits.check_and_count_conversations
         )
 
     def _store_batch_part(

@@ -44,16 +44,24 @@ from services.campaign.conversations.schemas import (
     VoidRequest,
     with_dropped_topics,
 )
-from services.campaign.door_knocking import hand_outs, retention, schemas, tallies, visits, void
+from services.campaign.door_knocking import (
+    device_void,
+    hand_outs,
+    held_areas,
+    retention,
+    schemas,
+    tallies,
+    visits,
+    void,
+)
 from services.campaign.door_knocking.area_limits import check_hand_out
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from services.campaign.door_knocking.hand_outs import (
     HandOutRequest,
-    HeldAreaResponse,
-    HeldAreasQuery,
     TakeBackRequest,
     TakeBackResponse,
 )
+from services.campaign.door_knocking.held_areas import HeldAreaResponse, HeldAreasQuery
 from services.campaign.door_knocking.limits import DailyLimits
 from services.campaign.door_knocking.results import (
     DoorResultsQuery,
@@ -61,7 +69,7 @@ from services.campaign.door_knocking.results import (
     door_results,
 )
 from services.campaign.door_knocking.tallies import Tally
-from services.campaign.known_members import lock_merges
+from services.campaign.member_merges import lock_merges
 
 RETENTION_BATCH_SIZE = 10
 """The number of door-knocking rounds whose visits are deleted in one transaction.
@@ -88,7 +96,7 @@ class DoorKnockingEntrypoints(Service):
         check_reference(self.caller, "assignee", query.assignee)
         tree.check_known(self.caller.unit)
         assignee = query.assignee or self.caller.subject
-        return Page(hand_outs.list_held_areas(session, tree, self.caller.unit, assignee), None)
+        return Page(held_areas.list_held_areas(session, tree, self.caller.unit, assignee), None)
 
     @http(
         "POST",
@@ -163,7 +171,7 @@ class DoorKnockingEntrypoints(Service):
         # The phone must be locked before the area, so this route loads the area itself instead of
         # receiving it as an argument.
         limits = DailyLimits.lock(session, self.caller, Tally, [body])
-        limits.count_tally(body)  # Raises if the tally is over the phone's daily limit.
+        limits.check_and_count_tally(body)
         area = get_area_summary(session, area_id, lock=True)
         self.caller.require_access(tree, area.unit)
         created = tallies.log_tally(session, tree, area, body)
@@ -222,12 +230,12 @@ class DoorKnockingEntrypoints(Service):
     ) -> schemas.DeviceVoidResponse:
         """Void all door-knocking and conversations that one device reported on one day."""
         with self.database.read_only() as session:
-            area_ids = void.list_areas_of_device(session, tree, body)
+            area_ids = device_void.list_areas_of_device(session, tree, body)
         voided = Counter(visits=0, tallies=0, conversations=0)
         for area_id in area_ids:
             with self.database.transaction() as session:
-                voided.update(void.void_in_area(session, area_id, body))
-        voided["conversations"] = self._void_remaining_conversations(tree, body)
+                voided.update(device_void.void_in_area(session, area_id, body))
+        voided["conversations"] = self._void_conversations_in_batches(tree, body)
         return schemas.DeviceVoidResponse(**voided)
 
     @http("GET", "/door-results", "campaign:read")
@@ -256,19 +264,21 @@ class DoorKnockingEntrypoints(Service):
             part.check(lambda visit: self._check_visit_area(tree, areas, visit))
             requests = part.valid_items
             results = visits.log_visits(
-                session, tree, areas, requests, self._reporter, limits.count_visit
+                session, tree, areas, requests, self._reporter, limits.check_and_count_visit
             )
             # The value is None for a visit that was refused.
             rows = [result.value for result in results]
             dropped_topics.update(find_dropped_topics(session, zip(requests, rows, strict=True)))
         return results
 
-    def _void_remaining_conversations(self, tree: Tree, request: schemas.DeviceVoidRequest) -> int:
+    def _void_conversations_in_batches(self, tree: Tree, request: schemas.DeviceVoidRequest) -> int:
         """Void the device's conversation reports that are not voided yet. Return their number."""
         total = 0
         while True:
             with self.database.transaction() as session:
-                count = void.void_conversations(session, tree, request, VOID_BATCH_SIZE)
+                count = device_void.void_remaining_conversations(
+                    session, tree, request, VOID_BATCH_SIZE
+                )
             total += count
             if count < VOID_BATCH_SIZE:
                 return total

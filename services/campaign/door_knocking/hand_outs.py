@@ -1,11 +1,9 @@
-"""Hands out free areas to volunteers, lists a volunteer's areas and takes them back.
+"""Hands out free areas to volunteers, and takes them back.
 
 To hand out an area is to assign whichever free area is next, among those of a unit or an activity.
-The volunteer's phone then lists the areas that it holds, with the doors to knock on. An area's
-`mode` says whether the volunteer reports each door (`visits`) or only totals (`tally`).
 """
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Annotated, Any
 from uuid import UUID
@@ -20,8 +18,7 @@ from infra.database.idempotent_create import ID_IN_USE, was_created_by_caller
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.validation.fields import ChoiceField, StrictInt, UnitCode
-from infra.validation.schema import from_attributes
+from infra.validation.fields import UnitCode
 from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import (
     assign_area,
@@ -29,32 +26,12 @@ from services.campaign.areas.assignments import (
     is_replay,
     release_assignments,
 )
-from services.campaign.areas.doors import list_next_doors
-from services.campaign.areas.events import MODES
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import ASSIGNMENT_IN_ROUND_CONDITION, area_status
-from services.campaign.areas.queries import (
-    active_assignment_condition,
-    campaigns_of,
-    current_assignment,
-)
-from services.campaign.areas.schemas import (
-    MAX_LISTED_DOORS,
-    AreaAssignmentRequest,
-    DoorResponse,
-    Entrances,
-    GeoPolygon,
-)
-from services.campaign.areas.summaries import AreaSummary
+from services.campaign.areas.queries import active_assignment_condition, current_assignment
+from services.campaign.areas.schemas import AreaAssignmentRequest
 from services.campaign.areas.use_cases import lock_unit
-from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText
-
-MAX_DOORS_IN_TALLY_MODE = 200
-"""The maximum number of an area's next doors to list for a volunteer who reports only totals.
-
-No volunteer visits this many doors in one canvass.
-"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -92,45 +69,6 @@ class TakeBackResponse:
 
     released: int
     reopened: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class HeldCampaign:
-    """The campaign of an assigned area. `text` is shown to the door-knocking volunteers."""
-
-    id: UUID
-    name: str
-    text: str | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class HeldAreaResponse:
-    """An area that is currently assigned to a volunteer. The assignment expires at `until`.
-
-    `doors` lists the next doors to visit. `topics` lists the topics allowed in a conversation
-    report. `polygon` is the area's outline, and is given only if no building entrances are listed.
-    """
-
-    area_id: UUID
-    assignment_id: UUID
-    unit: UnitCode
-    name: str
-    mode: Annotated[str, ChoiceField(*MODES)]
-    until: datetime
-    round: Annotated[int, StrictInt(1)]
-    door_count: Annotated[int | None, StrictInt(1)]
-    polygon: GeoPolygon | None
-    entrances: Entrances = field(default_factory=list)
-    doors: list[DoorResponse]
-    campaign: HeldCampaign | None
-    topics: list[str]
-
-
-@dataclass(frozen=True, kw_only=True)
-class HeldAreasQuery:
-    """Selects the volunteer whose areas are listed. The default is the token's subject."""
-
-    assignee: Annotated[str | None, ImpersonalText(max_length=64)] = None
 
 
 def hand_out_area_of_unit(
@@ -219,59 +157,6 @@ def _hand_out_order() -> list[SQLColumnExpression[Any]]:
         assigned_in_round_condition,
         Area.created_at,
         Area.id,
-    ]
-
-
-def list_held_areas(
-    session: Session, tree: Tree, unit: str, assignee: str
-) -> list[HeldAreaResponse]:
-    """Return the areas currently assigned to a volunteer, most recently assigned first.
-
-    Only areas in `unit` and its descendants are included.
-    """
-    query = (
-        select(AreaAssignment, Area.name, Area.door_count, Area.entrances, Area.polygon)
-        .join(Area, Area.id == AreaAssignment.area_id)
-        .where(
-            AreaAssignment.assignee == assignee,
-            active_assignment_condition(clock.now()),
-            subtree_condition(AreaAssignment.unit, tree, unit),
-        )
-        .order_by(AreaAssignment.assigned_at.desc(), AreaAssignment.id)
-    )
-    rows = session.execute(query).all()
-    campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
-    party_topics = offered_topics(session)
-    areas = []
-    for assignment, name, door_count, entrances, polygon in rows:
-        campaign = campaigns.get(assignment.campaign_id)
-        campaign_topics = campaign.topics if campaign else []
-        known = known_topics(session, campaign_topics)
-        known_campaign_topics = [topic for topic in campaign_topics if topic in known]
-        area = AreaSummary(assignment.area_id, assignment.unit, door_count, assignment.round)
-        areas.append(
-            from_attributes(
-                HeldAreaResponse,
-                assignment,
-                assignment_id=assignment.id,
-                name=name,
-                door_count=door_count,
-                entrances=entrances,
-                polygon=polygon if polygon and not entrances else None,
-                doors=_next_doors(session, area, assignment.mode),
-                campaign=from_attributes(HeldCampaign, campaign) if campaign else None,
-                topics=known_campaign_topics or party_topics,
-            )
-        )
-    return areas
-
-
-def _next_doors(session: Session, area: AreaSummary, mode: str) -> list[DoorResponse]:
-    # In `visits` mode the phone reports each door, so it needs the full list.
-    limit = MAX_DOORS_IN_TALLY_MODE if mode == "tally" else MAX_LISTED_DOORS
-    return [
-        from_attributes(DoorResponse, door, door=door.reference)
-        for door in list_next_doors(session, area, limit)
     ]
 
 

@@ -20,7 +20,7 @@ from uuid import UUID
 from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid
+from infra.core.errors import Problem, invalid
 from infra.database.idempotent_create import HasId
 from infra.localisation import clock
 from infra.security.caller import Caller
@@ -56,15 +56,15 @@ class _Usage:
 class DailyLimits:
     """Counts one transaction's requests towards the caller's daily limits.
 
-    Get an instance from `lock`, and pass each request to a `count_` method before storing it. Those
-    methods raise Invalid if the request is over a limit, or is for a day outside the link's period.
-    They do nothing if the caller is not a phone.
+    Get an instance from `lock`, and pass each request to a `check_and_count_` method before storing
+    it. Those methods raise Invalid if the request is over a limit, or is for a day outside the
+    link's period. They do nothing if the caller is not a phone.
     """
 
     def __init__(self, session: Session, caller: Caller, stored_ids: Iterable[UUID]) -> None:
         self._session = session
         self._caller = caller
-        self._link = phone_session(caller)
+        self._link = phone_session(caller)  # None if the caller is not a phone.
         # A request with one of these ids is a replay, which must not count twice.
         self._counted_ids = set(stored_ids)
         self._usage_by_day: dict[date, _Usage] = {}
@@ -88,14 +88,14 @@ class DailyLimits:
         stored = select(model.id).where(model.id.in_([request.id for request in requests]))
         return cls(session, caller, stored_ids=session.scalars(stored))
 
-    def count_conversations(self, report: ConversationRequest) -> None:
+    def check_and_count_conversations(self, report: ConversationRequest) -> None:
         if self._link is None or report.id in self._counted_ids:
             return
         check_day(self._caller, "held_on", report.held_on)
         usage = _Usage(conversations=report.count, reports=1)
         self._count(report.id, report.held_on, usage, error_field="count")
 
-    def count_visit(self, visit: VisitRequest) -> None:
+    def check_and_count_visit(self, visit: VisitRequest) -> None:
         if self._link is None or visit.id in self._counted_ids:
             return
         if visit.visited_at > self._link.until + CLOCK_TOLERANCE:
@@ -109,7 +109,7 @@ class DailyLimits:
         usage = _Usage(conversations=1 if visit.outcome == "conversation" else 0, reports=1)
         self._count(visit.id, day, usage, error_field="outcome")
 
-    def count_tally(self, tally: TallyRequest) -> None:
+    def check_and_count_tally(self, tally: TallyRequest) -> None:
         if self._link is None or tally.id in self._counted_ids:
             return
         check_day(self._caller, "on", tally.on)
@@ -122,20 +122,25 @@ class DailyLimits:
         if day not in self._usage_by_day:
             self._usage_by_day[day] = _read_usage(self._session, self._caller.subject, day)
         used = self._usage_by_day[day]
-        for name, limit, used_amount, added_amount in (
-            ("conversations", MAX_CONVERSATIONS_PER_DAY, used.conversations, added.conversations),
-            ("reports", MAX_REPORTS_PER_DAY, used.reports, added.reports),
-        ):
-            left = max(0, limit - used_amount)
-            if added_amount > left:
-                raise invalid(
-                    error_field,
-                    f"A phone can send {limit} {name} a day, and has {left} left for that day. "
-                    "Ask an officer to report the rest.",
-                )
+        conversations_left = max(0, MAX_CONVERSATIONS_PER_DAY - used.conversations)
+        if added.conversations > conversations_left:
+            raise _over_limit(
+                error_field, f"{MAX_CONVERSATIONS_PER_DAY} conversations", conversations_left
+            )
+        reports_left = max(0, MAX_REPORTS_PER_DAY - used.reports)
+        if added.reports > reports_left:
+            raise _over_limit(error_field, f"{MAX_REPORTS_PER_DAY} reports", reports_left)
         used.conversations += added.conversations
         used.reports += added.reports
         self._counted_ids.add(request_id)
+
+
+def _over_limit(field: str, limit: str, left: int) -> Problem:
+    return invalid(
+        field,
+        f"A phone can send {limit} a day, and has {left} left for that day. "
+        "Ask an officer to report the rest.",
+    )
 
 
 def _error_field_of(tally: TallyRequest) -> str:

@@ -7,12 +7,12 @@ and tally, and also conversations that were reported without an area.
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, Row, Select, and_, func, select
+from sqlalchemy import Row, Select, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database.queries import subtree_condition
@@ -23,11 +23,17 @@ from infra.validation.query_strings import UnitQuery
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.conversations.topic_counts import visible_topic_condition
+from services.campaign.door_knocking.active_days import (
+    ONE_DAY,
+    active_day_after,
+    active_day_before,
+    at_door_condition,
+    latest_active_day,
+)
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.fields import FIRST_DAY
 
 LAST_DAY = date(2100, 12, 31)
-ONE_DAY = timedelta(days=1)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -109,7 +115,7 @@ class _Totals:
 def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> DoorResultsResponse:
     """Return a day's results in and below a unit. The default is the latest active day."""
     if day is None:
-        day = _latest_active_day(session, tree, unit)
+        day = latest_active_day(session, tree, unit)
     totals_by_reporter = _sum_by_reporter(session, tree, unit, day)
     doors_by_outcome: Counter[str] = Counter()
     reporters = []
@@ -118,8 +124,8 @@ def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> D
         reporters.append(_describe_reporter(logged_by, totals))
     return DoorResultsResponse(
         on=day,
-        earlier=_active_day_before(session, tree, unit, day),
-        later=_active_day_after(session, tree, unit, day),
+        earlier=active_day_before(session, tree, unit, day),
+        later=active_day_after(session, tree, unit, day),
         doors=doors_by_outcome.total(),
         no_answer=doors_by_outcome["no_answer"],
         declined=doors_by_outcome["declined"],
@@ -206,7 +212,7 @@ def _select_conversations(tree: Tree, unit: str, day: date) -> Select[*tuple[Any
         _select_groups(Conversation.logged_by, Conversation.logged_at)
         .add_columns(func.sum(Conversation.count).label("conversations"))
         .outerjoin_from(Conversation, Area, Area.id == Conversation.area_id)
-        .where(_at_door_condition(tree, unit), Conversation.held_on == day)
+        .where(at_door_condition(tree, unit), Conversation.held_on == day)
         .where(Conversation.voided_at.is_(None))
     )
 
@@ -218,7 +224,7 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicRes
     of reports (its `topic_group`), and those sums become visible on the next day.
     """
     groups = select(Conversation.topic_group).where(
-        _at_door_condition(tree, unit), Conversation.held_on == day
+        at_door_condition(tree, unit), Conversation.held_on == day
     )
     total = func.sum(TopicCount.conversations)
     query = (
@@ -229,50 +235,3 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicRes
     )
     rows = session.execute(query)
     return [TopicResult(topic=topic, conversations=count) for topic, count in rows]
-
-
-def _latest_active_day(session: Session, tree: Tree, unit: str) -> date:
-    """Return the latest active day up to and including today, or today if there is none.
-
-    An active day is one on which an area was assigned, or a conversation was held at a door.
-    """
-    today = clock.today()
-    tomorrow = today + ONE_DAY
-    return _active_day_before(session, tree, unit, tomorrow) or today
-
-
-def _active_day_before(session: Session, tree: Tree, unit: str, day: date) -> date | None:
-    last_assignment = select(func.max(AreaAssignment.assigned_at)).where(
-        subtree_condition(AreaAssignment.unit, tree, unit),
-        AreaAssignment.assigned_at < clock.local_midnight(day),
-    )
-    last_conversation = select(func.max(Conversation.held_on)).where(
-        _at_door_condition(tree, unit), Conversation.voided_at.is_(None), Conversation.held_on < day
-    )
-    days = _days_found(session.scalar(last_assignment), session.scalar(last_conversation))
-    return max(days, default=None)
-
-
-def _active_day_after(session: Session, tree: Tree, unit: str, day: date) -> date | None:
-    next_assignment = select(func.min(AreaAssignment.assigned_at)).where(
-        subtree_condition(AreaAssignment.unit, tree, unit),
-        AreaAssignment.assigned_at >= clock.local_midnight(day + ONE_DAY),
-    )
-    next_conversation = select(func.min(Conversation.held_on)).where(
-        _at_door_condition(tree, unit), Conversation.voided_at.is_(None), Conversation.held_on > day
-    )
-    days = _days_found(session.scalar(next_assignment), session.scalar(next_conversation))
-    return min(days, default=None)
-
-
-def _days_found(assigned_at: datetime | None, held_on: date | None) -> list[date]:
-    days = []
-    if assigned_at is not None:
-        days.append(clock.day_of(assigned_at))
-    if held_on is not None:
-        days.append(held_on)
-    return days
-
-
-def _at_door_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return and_(Conversation.arena == "door", subtree_condition(Conversation.unit, tree, unit))

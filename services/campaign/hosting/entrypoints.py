@@ -13,7 +13,8 @@ from infra.validation.fields import Text
 from infra.validation.query_strings import UnitQuery
 from services.campaign.hosting import offers, queries
 from services.campaign.hosting.offers import HostOffer, HostOfferResponse, describe_offer
-from services.campaign.known_members import lock_merges, signed_in_member
+from services.campaign.known_members import signed_in_member
+from services.campaign.member_merges import lock_merges
 
 
 @dataclass(frozen=True, kw_only=True)

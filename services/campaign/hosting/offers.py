@@ -32,12 +32,14 @@ from services.campaign.activities.leaders import check_leader
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity, stage_conditions
 from services.campaign.activities.schemas import ActivityRequest, Link, Time
-from services.campaign.activities.use_cases import cancel_activity, check_times, plan_activity
-from services.campaign.annual_plans.template_queries import latest_texts
-from services.campaign.annual_plans.templates import Template
+from services.campaign.activities.use_cases import cancel_activity, plan_activity
+from services.campaign.activities.validation import check_times
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.queries import latest_texts
 from services.campaign.events import MailRequested
 from services.campaign.fields import ImpersonalText
-from services.campaign.known_members import CurrentMember, has_left, lock_merges
+from services.campaign.known_members import CurrentMember, has_left
+from services.campaign.member_merges import lock_merges
 
 MAX_WAITING = 3
 MIN_NOTICE = timedelta(days=7)  # Officers are told about an offer only in their weekly mail.

@@ -9,12 +9,7 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from infra.contracts.privacy import (
-    GET_HISTORY,
-    History,
-    PersonRequest,
-    Rows,
-)
+from infra.contracts.privacy import GET_HISTORY, History, PersonRequest, Rows
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
@@ -22,16 +17,12 @@ from infra.events.event import Event
 from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
-from services.campaign.annual_plans.calendar_tokens import revoke_tokens_of
-from services.campaign.known_members import (
-    forget_erased,
-    lock_and_check_erased,
-    store_confirmations,
-    store_imposed_addresses,
-    store_units,
-)
-from services.campaign.members import changes
-from services.campaign.members.changes import (
+from services.campaign.annual_plans.calendars.tokens import revoke_tokens_of
+from services.campaign.imposed_addresses import store_imposed_addresses
+from services.campaign.known_members import forget_erased, store_confirmations, store_units
+from services.campaign.member_merges import lock_and_check_erased
+from services.campaign.members import changes, merges
+from services.campaign.members.event_data import (
     AddressData,
     ConfirmedData,
     ErasedData,
@@ -138,7 +129,7 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     @event_handler("membership", "member_merged")
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
-            changes.merge_members(
+            merges.merge_members(
                 session, event.data.member_id, event.data.into_id, event.data.revision
             )
             # A member who is merged into an erased member counts as erased too.
@@ -148,6 +139,6 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     @event_handler("membership", "merge_voided")
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
-            changes.undo_merge(
+            merges.undo_merge(
                 session, event.data.member_id, event.data.into_id, event.data.revision
             )

@@ -26,8 +26,9 @@ from infra.validation.schema import not_none
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
-from services.campaign.activities.signups.use_cases import announce_release, fill_free_seats
-from services.campaign.known_members import has_left, with_merged_ids
+from services.campaign.activities.signups.seats import announce_release, fill_free_seats
+from services.campaign.known_members import has_left
+from services.campaign.member_merges import with_merged_ids
 from services.campaign.members.signups import ACTIVE_CONDITION, SEATED_CONDITION, reactivate_signups
 
 

@@ -10,21 +10,17 @@ from infra.contracts.export_sections import Section
 from infra.contracts.privacy import HistoryEntry
 from services.campaign.activities.attendance import Attendance, ProspectAttendance
 from services.campaign.activities.boards import BoardSeat
-from services.campaign.activities.leaders import LeaderOffer
+from services.campaign.activities.leader_offers import LeaderOffer
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.annual_plans.calendar_tokens import CalendarToken
+from services.campaign.annual_plans.calendars.tokens import CalendarToken
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent
 from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.hosting.offers import HostOffer
-from services.campaign.known_members import (
-    ImposedAddress,
-    MemberConfirmation,
-    MemberDeparture,
-    MemberUnit,
-)
+from services.campaign.imposed_addresses import ImposedAddress
+from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
 
 # Hide the titles of board meetings, because officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")

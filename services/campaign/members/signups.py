@@ -21,14 +21,14 @@ from services.campaign.activities import boards
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
-from services.campaign.activities.signups.use_cases import (
+from services.campaign.activities.signups.seats import (
     announce_release,
     announce_signup,
     fill_free_seats,
     holder_may_see,
     release_seat,
 )
-from services.campaign.known_members import resolve_member_ids
+from services.campaign.member_merges import resolve_member_ids
 
 ACTIVE_CONDITION = Signup.status != "cancelled"
 SEATED_CONDITION = Signup.status == "signed_up"

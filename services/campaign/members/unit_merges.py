@@ -12,12 +12,13 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
-from services.campaign.activities.use_cases import cancel_activity, publish_activity
-from services.campaign.annual_plans.templates import Template
+from services.campaign.activities.publishing import publish_new_version
+from services.campaign.activities.use_cases import cancel_activity
+from services.campaign.annual_plans.templates.models import Template
 from services.campaign.areas.election_districts import ElectionDistrict
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
-from services.campaign.conversations.workplaces import Workplace
+from services.campaign.conversations.workplaces.use_cases import Workplace
 from services.campaign.hosting.offers import HostOffer
 from services.campaign.proposals.models import Proposal
 from services.campaign.proposals.upkeep import hand_over_proposals
@@ -43,7 +44,7 @@ def _hand_over_activities(session: Session, merge: UnitMergeData) -> None:
     with grouped_announcements(session):
         for activity in activities:
             if not activity.board_only:
-                publish_activity(session, activity)
+                publish_new_version(session, activity)
             elif activity.held_on >= merge.merged_on:
                 # The merged unit's board no longer exists, and the successor's board must not read
                 # its agenda.

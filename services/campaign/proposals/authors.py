@@ -17,7 +17,11 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Unavailable
 from infra.security.encryption import Cipher
-from services.campaign.known_members import own_ids, resolve_member_ids, with_merged_ids
+from services.campaign.member_merges import (
+    resolve_member_ids,
+    with_finally_merged_ids,
+    with_merged_ids,
+)
 from services.campaign.proposals.models import Proposal, lock_proposals
 
 SLOTS_PER_WEEK = 10
@@ -88,8 +92,8 @@ def find_authors(session: Session, cipher: Cipher, ids: Collection[UUID]) -> dic
         author_id = read_author(cipher, encrypted)
         if author_id != NOBODY:
             current_id = resolve_member_ids(session, [author_id])[author_id]
-            # `own_ids` leaves out a merge that can still be undone, since it may be a mistake.
-            if current_id is not None and author_id in own_ids(session, current_id):
+            # A merge that can still be undone is left out, since it may be a mistake.
+            if current_id is not None and author_id in with_finally_merged_ids(session, current_id):
                 authors[str(proposal_id)] = current_id
     return authors
 

@@ -13,8 +13,9 @@ from infra.validation.query_strings import Paging, UnitQuery
 from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import check_organiser
 from services.campaign.hosting.led_activities.use_cases import get_accepted
-from services.campaign.known_members import lock_merges, signed_in_member
-from services.campaign.proposals import outcomes, queries, schemas, submissions, upkeep
+from services.campaign.known_members import signed_in_member
+from services.campaign.member_merges import lock_merges
+from services.campaign.proposals import outcomes, queries, retention, schemas, submissions, upkeep
 from services.campaign.proposals.authors import find_authors
 from services.campaign.proposals.models import Proposal
 from services.campaign.proposals.schemas import ProposalCount, ProposalReceipt, ProposalRequest
@@ -212,4 +213,4 @@ class ProposalEntrypoints(Service):
             # Abandoned draft consultations go first, one in each call.
             if upkeep.delete_abandoned_draft(session):
                 return True
-            return submissions.delete_expired(session)
+            return retention.delete_expired(session)

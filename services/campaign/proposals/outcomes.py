@@ -24,10 +24,7 @@ from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.drafts import add_statement
-from services.campaign.consultations.models import (
-    Consultation,
-    Statement,
-)
+from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.events import MailRequested
 from services.campaign.proposals import schemas
 from services.campaign.proposals.events import MAX_IDS, ProposalAnswered
@@ -45,7 +42,7 @@ def answer_proposals(
     for proposal in to_answer:
         proposal.answer = request.text
         proposal.is_declined = request.is_declined
-    _announce_outcome(session, to_answer)
+    _close_and_announce(session, to_answer)
     return len(proposals)
 
 
@@ -57,7 +54,7 @@ def _has_answer(proposal: Proposal, request: schemas.ProposalAnswerRequest) -> b
 def pass_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalPassRequest
 ) -> int:
-    proposals = _lock(session, request.ids)
+    proposals = _lock_with_duplicates(session, request.ids)
     for proposal in proposals:
         _check_may_pass(tree, caller, proposal, request.to_unit)
     to_pass = [proposal for proposal in proposals if proposal.to_unit != request.to_unit]
@@ -184,10 +181,10 @@ def find_newly_opened(session: Session) -> Sequence[Proposal]:
 def announce_opened(session: Session) -> None:
     """Announce the outcome of included proposals once their consultation opens. A job calls it."""
     lock_proposals(session)
-    _announce_outcome(session, find_newly_opened(session))
+    _close_and_announce(session, find_newly_opened(session))
 
 
-def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
+def _lock_with_duplicates(session: Session, ids: Collection[UUID]) -> list[Proposal]:
     """Return the proposals in the order of `ids`, followed by the duplicates joined to them."""
     lock_proposals(session)
     query = select(Proposal).where(Proposal.id.in_(ids) | Proposal.original_id.in_(ids))
@@ -203,8 +200,8 @@ def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
 def _lock_and_authorise(
     session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]
 ) -> list[Proposal]:
-    """Like `_lock`, but raise Forbidden unless the caller has access to each proposal's inbox."""
-    proposals = _lock(session, ids)
+    """Like `_lock_with_duplicates`, but raise Forbidden unless the caller may use each inbox."""
+    proposals = _lock_with_duplicates(session, ids)
     for proposal in proposals:
         caller.require_access(tree, proposal.to_unit)
     return proposals
@@ -225,7 +222,7 @@ def _check_waiting(proposals: Sequence[Proposal]) -> None:
         )
 
 
-def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
+def _close_and_announce(session: Session, proposals: Sequence[Proposal]) -> None:
     """Take proposals out of the inbox, tell metrics, and have their authors mailed.
 
     A withdrawn consultation's proposals return to the inbox, and get a second outcome later.

@@ -21,7 +21,7 @@ from infra.security.encryption import Cipher
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.models import Statement
-from services.campaign.known_members import own_ids
+from services.campaign.member_merges import with_finally_merged_ids
 from services.campaign.proposals.authors import written_by_condition
 from services.campaign.proposals.models import Proposal
 from services.campaign.proposals.schemas import ProposalResponse, ProposalsQuery, ProposalSummary
@@ -69,7 +69,9 @@ def _list_handled(
 def list_own(
     session: Session, tree: Tree, cipher: Cipher, member_id: UUID, query: Paging
 ) -> Page[ProposalResponse]:
-    own = select(Proposal).where(written_by_condition(session, cipher, own_ids(session, member_id)))
+    own = select(Proposal).where(
+        written_by_condition(session, cipher, with_finally_merged_ids(session, member_id))
+    )
     return _describe(session, tree, page(session, own, _ORDER, query), officers_of=None)
 
 

@@ -1,4 +1,4 @@
-"""Receives proposals from members, meetings and the doors, and deletes them.
+"""Receives proposals from members, meetings and the doors, and lets members delete their own.
 
 A proposal's id is derived from the client's `retry_id`, so a repeated request finds the stored
 proposal. A member has ten *slots* a week, and each of their proposals takes one (see `authors.py`).
@@ -9,24 +9,21 @@ from collections.abc import Callable
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import delete, exists, func, select, update
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Created
 from infra.database.attempts import DAY, MAX_DAILY_OWN_ACTIONS, check_attempts, record_attempt
 from infra.database.idempotent_create import ID_IN_USE, create_one
-from infra.database.job_records import take_batch
-from infra.domain.takedowns import REMOVED
 from infra.events import outbox
 from infra.localisation import clock
-from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import known_topics
-from services.campaign.consultations.models import Consultation, Statement
-from services.campaign.known_members import CurrentMember, own_ids
+from services.campaign.known_members import CurrentMember
+from services.campaign.member_merges import with_finally_merged_ids
 from services.campaign.proposals.authors import (
     SLOTS_PER_WEEK,
     read_author,
@@ -44,8 +41,6 @@ from services.campaign.proposals.schemas import (
 MAX_PER_WEEK = 500
 """How many proposals a unit can get in a week from its meetings, and as many from the doors."""
 
-DELETE_BATCH_SIZE = 500
-
 
 def receive_from_member(
     session: Session, tree: Tree, cipher: Cipher, member: CurrentMember, request: ProposalRequest
@@ -58,9 +53,10 @@ def receive_from_member(
     proposal = _build(request, "member", tree.branch_of(unit) or unit)
 
     def take_slot() -> None:
-        # Deleting frees a slot, so this stops a member from sending and deleting without end.
+        # Deleting frees a slot, so this refuses a member who has deleted too many proposals lately.
         check_attempts(session, _deletions_digest(cipher, member.id), MAX_DAILY_OWN_ACTIONS)
-        if not set_author(session, cipher, proposal, member.id):
+        has_taken_slot = set_author(session, cipher, proposal, member.id)
+        if not has_taken_slot:
             raise _too_many(SLOTS_PER_WEEK)
 
     created = _store(session, tree, proposal, before_insert=take_slot)
@@ -170,7 +166,9 @@ def _is_retry(sent: Proposal, stored: Proposal) -> bool:
 def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: UUID) -> None:
     """Delete a member's own proposal. Raises Conflict if it is in a consultation."""
     lock_proposals(session)
-    own_condition = written_by_condition(session, cipher, own_ids(session, member_id))
+    own_condition = written_by_condition(
+        session, cipher, with_finally_merged_ids(session, member_id)
+    )
     proposal = session.scalar(select(Proposal).where(Proposal.id == proposal_id, own_condition))
     if proposal is None:
         raise NotFound("You have no such proposal. Choose one from your list.")
@@ -189,28 +187,3 @@ def _deletions_digest(cipher: Cipher, member_id: UUID) -> bytes:
     The sending itself is not counted, because its time would tie a proposal to the hash.
     """
     return bytes.fromhex(cipher.derive(f"proposal deletions {member_id}"))
-
-
-def delete_expired(session: Session) -> bool:
-    """Delete a batch of proposals past their retention period. Returns whether more may remain."""
-    lock_proposals(session)
-    expired = select(Proposal.id).where(Proposal.week < clock.today() - RETENTION.proposals)
-    ids = take_batch(session, expired.limit(DELETE_BATCH_SIZE), id_column=Proposal.id)
-    session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
-    _expire_statements(session)
-    return len(ids) == DELETE_BATCH_SIZE
-
-
-def _expire_statements(session: Session) -> None:
-    """Overwrite the statements that were copied from proposals which no longer exist.
-
-    This waits until the consultation has been closed for the proposals' retention period.
-    """
-    old = select(Consultation.id).where(Consultation.closes_at < clock.now() - RETENTION.proposals)
-    copies = update(Statement).where(
-        Statement.consultation_id.in_(old),
-        Statement.origin != "board",
-        Statement.text != REMOVED,
-        ~exists().where(Proposal.statement_id == Statement.id),
-    )
-    session.execute(copies.values(text=REMOVED))

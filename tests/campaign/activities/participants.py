@@ -10,10 +10,11 @@ from infra.domain.organisation import units
 from infra.security.caller import NO_UNIT, Caller, Person
 from infra.security.encryption import Cipher
 from infra.validation.query_strings import Paging
-from services.campaign.activities import own_activities
+from services.campaign.activities import own_activities, own_signups
 from services.campaign.activities.guest_links import create_guest_paths
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.own_activities import OwnActivity, OwnSignupRequest
+from services.campaign.activities.own_activities import OwnActivity
+from services.campaign.activities.own_signups import OwnSignupRequest
 from services.campaign.known_members import CurrentMember, signed_in_member
 
 CIPHER = Cipher([Fernet.generate_key().decode()])
@@ -43,6 +44,6 @@ def activities(session: Session, member_id: UUID) -> list[OwnActivity]:
 
 def sign_up(session: Session, member_id: UUID, activity: Activity) -> Signup:
     request = OwnSignupRequest(activity_id=activity.id)
-    return own_activities.sign_up(
+    return own_signups.sign_up(
         session, units.load_tree(session), member(session, member_id), request
     )

@@ -8,7 +8,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid
-from services.campaign.activities.attendance import list_regulars, void_attendance
+from services.campaign.activities.attendance import void_attendance
+from services.campaign.activities.regulars import list_regulars
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.known_members import MemberDeparture
 from services.campaign.members.changes import move_prospect_records

@@ -12,17 +12,16 @@ from infra.core.errors import Invalid, NotFound
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
-from services.campaign.activities.boards import (
-    SeatData,
-    StartedSeatData,
-    boards_of_member,
-)
+from services.campaign.activities.boards import SeatData, StartedSeatData, boards_of_member
 from services.campaign.activities.kinds import find_faults
 from services.campaign.activities.mail_lookups import queries as mail_lookups
+from services.campaign.activities.mail_lookups import weekly_overview
 from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.signups import schemas
 from services.campaign.activities.signups import use_cases as signups
 from services.campaign.activities.use_cases import change_activity
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.changes import erase_members
+from services.campaign.members.merges import merge_members
 from services.campaign.members.privacy import history_of
 from services.campaign.members.signups import release_signups
 from tests.access.client import ok, signed_in
@@ -64,7 +63,7 @@ def test_outsider_cannot_be_signed_up(session: Session) -> None:
     with pytest.raises(NotFound):
         sign_up(session, BO, meeting)
     with pytest.raises(Invalid, match="for the board"):
-        signups.sign_up(session, meeting, signups.SignupRequest(member_id=BO))
+        signups.sign_up(session, meeting, schemas.SignupRequest(member_id=BO))
 
 
 @frozen
@@ -79,7 +78,7 @@ def test_ended_role_hides_meeting_despite_signup(session: Session) -> None:
 
     assert traces() == [1, 1]
     assert history_of(session, [ANNA]) == []
-    assert mail_lookups.calendars_of(session, load_tree(session), "SE").items == []
+    assert weekly_overview.calendars_of(session, load_tree(session), "SE").items == []
     deliver(session, "ended", end)
     assert traces() == [0, 0]
 

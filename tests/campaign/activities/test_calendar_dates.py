@@ -10,7 +10,7 @@ from infra.contracts.weeks import Calendar
 from infra.database import Database
 from infra.domain.organisation.units import Unit, load_tree
 from infra.localisation import clock
-from services.campaign.activities.mail_lookups.queries import calendars_of
+from services.campaign.activities.mail_lookups.weekly_overview import calendars_of
 from tests.support.query_cost import rows_read
 
 WEEKLY_ACTIVITIES = text("""

@@ -14,7 +14,8 @@ from services.campaign.activities.mail_lookups.queries import participants_of
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.signups import public_signups
 from services.campaign.activities.signups import use_cases as signups
-from services.campaign.members.changes import erase_members, merge_members, undo_merge
+from services.campaign.members.changes import erase_members
+from services.campaign.members.merges import merge_members, undo_merge
 from services.campaign.members.signups import (
     release_signups,
     restore_signups,

@@ -13,11 +13,8 @@ from services.campaign.activities.guest_links import (
 )
 from services.campaign.activities.models import Activity
 from services.campaign.activities.signups.public_signups import sign_up_prospect
-from services.campaign.activities.signups.use_cases import (
-    SignupRequest,
-    count_signups,
-    sign_up,
-)
+from services.campaign.activities.signups.schemas import SignupRequest
+from services.campaign.activities.signups.use_cases import count_signups, sign_up
 from tests.campaign.activities.participants import CIPHER, GUEST, guest_token
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA

@@ -11,20 +11,16 @@ from sqlalchemy.orm import Session
 from infra.contracts.leaders import LeadersRequest, SheetRequest
 from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, TooManyRequests
 from infra.domain.organisation.units import load_tree
-from services.campaign.activities import leaders
+from services.campaign.activities import leader_offers, leader_visibility
 from services.campaign.activities.attendance import get_attendees
-from services.campaign.activities.leaders import OwnOfferRequest
+from services.campaign.activities.leader_offers import OwnOfferRequest
 from services.campaign.activities.mail_lookups import queries as mail_lookups
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity
-from services.campaign.hosting.led_activities.use_cases import (
-    LeaderAnswerRequest,
-    SheetReport,
-    answer_request,
-    get_sheet,
-    report_sheet,
-)
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.hosting.led_activities.sheets import SheetReport, get_sheet, report_sheet
+from services.campaign.hosting.led_activities.use_cases import LeaderAnswerRequest, answer_request
+from services.campaign.members.changes import erase_members
+from services.campaign.members.merges import merge_members
 from tests.campaign.activities.boards import appoint, deliver
 from tests.campaign.factories.activities import (
     NOW,
@@ -61,7 +57,7 @@ def sheet(session: Session, activity: Activity, leader_id: UUID = ANNA) -> list[
 
 def is_named(session: Session, activity: Activity, **reader: Any) -> bool:
     request = LeadersRequest(activity_ids=[activity.id], **reader)
-    return bool(leaders.list_leaders(session, load_tree(session), request))
+    return bool(leader_visibility.list_leaders(session, load_tree(session), request))
 
 
 def test_invitation_names_only_a_public_leader_of_all_dates(session: Session) -> None:
@@ -81,15 +77,18 @@ def test_other_units_need_an_offer_and_a_public_office(session: Session) -> None
     offer = OwnOfferRequest(is_offered=True, topics=["skola"])
     appoint(session, ANNA, "elected_office", sphere="party")
     with pytest.raises(Forbidden):
-        leaders.set_offer(session, ANNA, offer)
+        leader_offers.set_offer(session, ANNA, offer)
     end = appoint(session, ANNA, "elected_office", sphere="public")
     with pytest.raises(Invalid):
         make_activity(session, unit="0180", leader_id=ANNA)
 
-    leaders.set_offer(session, ANNA, offer)
+    leader_offers.set_offer(session, ANNA, offer)
     assert make_activity(session, unit="0180", leader_id=ANNA).leader_answer == "asked"
     assert published_names(session)[-1] == "leader_asked"
-    assert [len(leaders.list_offers(session, topic)) for topic in ("skola", "arbete")] == [1, 0]
+    assert [len(leader_offers.list_offers(session, topic)) for topic in ("skola", "arbete")] == [
+        1,
+        0,
+    ]
 
     deliver(session, "ended", end)
     with pytest.raises(Invalid):

@@ -9,10 +9,11 @@ from infra.contracts.occasions import Participants
 from infra.contracts.weeks import AnnualMeeting
 from infra.programme.tree import Tree
 from services.campaign.activities.mail_lookups import queries as mail_lookups
+from services.campaign.activities.mail_lookups import weekly_overview
 from services.campaign.activities.models import Activity
 from services.campaign.activities.signups.use_cases import cancel_signup
 from services.campaign.activities.use_cases import cancel_activity
-from services.campaign.annual_plans.calendars import calendar_entries
+from services.campaign.annual_plans.calendars.content import calendar_entries
 from tests.campaign.factories.activities import NOW, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 
@@ -52,10 +53,10 @@ def test_annual_meeting_is_the_units_own_and_in_spring(session: Session) -> None
     plan(2, unit="1281")
     plan(5)
     cancel_activity(session, plan(2), "weather")
-    assert mail_lookups.find_annual_meeting(session, "1280", new_year) is None
+    assert weekly_overview.find_annual_meeting(session, "1280", new_year) is None
     meeting = plan(3)
     expected = AnnualMeeting(id=meeting.id, day=meeting.held_on, is_held=False)
-    assert mail_lookups.find_annual_meeting(session, "1280", new_year) == expected
+    assert weekly_overview.find_annual_meeting(session, "1280", new_year) == expected
 
 
 def test_day_lists_planned_activities_with_participants(session: Session) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, TooManyRequests
 from infra.database import Database
-from services.campaign.activities import own_activities
+from services.campaign.activities import own_signups
 from services.campaign.activities.models import Activity
 from services.campaign.members.changes import erase_members
 from tests.campaign.activities.participants import CLOSED, activities, member, sign_up
@@ -77,7 +77,7 @@ def test_link_needs_a_seat(session: Session) -> None:
         (None, 2),
     ]
 
-    own_activities.cancel_signup(session, member(session, ANNA), first.id)
+    own_signups.cancel_signup(session, member(session, ANNA), first.id)
     assert [activities(session, member_id)[0].link for member_id in (ANNA, BO)] == [None, LINK]
 
 
@@ -93,7 +93,7 @@ def test_cancelled_activity_stays_only_for_those_signed_up(session: Session) -> 
 def test_member_cannot_cancel_signup_of_another(session: Session) -> None:
     signup = sign_up(session, ANNA, make_activity(session))
     with pytest.raises(NotFound):
-        own_activities.cancel_signup(session, member(session, BO), signup.id)
+        own_signups.cancel_signup(session, member(session, BO), signup.id)
 
 
 def test_seat_is_not_passed_on_after_the_activity(session: Session) -> None:
@@ -102,7 +102,7 @@ def test_seat_is_not_passed_on_after_the_activity(session: Session) -> None:
     session.get_one(Activity, activity.id).ends_at = NOW
     session.flush()
     with pytest.raises(Conflict, match="over"):
-        own_activities.cancel_signup(session, member(session, ANNA), signup.id)
+        own_signups.cancel_signup(session, member(session, ANNA), signup.id)
 
 
 def test_unknown_member_sees_nothing_and_cannot_sign_up(session: Session) -> None:
@@ -143,7 +143,7 @@ def test_signing_up_is_limited_but_cancelling_is_not(
     allow_once(monkeypatch)
     activity = make_activity(session)
     signup = sign_up(session, ANNA, activity)
-    own_activities.cancel_signup(session, member(session, ANNA), signup.id)
+    own_signups.cancel_signup(session, member(session, ANNA), signup.id)
 
     with pytest.raises(TooManyRequests):
         sign_up(session, ANNA, activity)

@@ -13,11 +13,11 @@ from infra.core.errors import Conflict, Invalid
 from infra.core.ids import new_id
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.localisation.clock import TIME_ZONE
-from services.campaign.activities import own_activities
+from services.campaign.activities import own_signups
 from services.campaign.activities.guest_links import withdraw_guest_signup
 from services.campaign.activities.mail_lookups.queries import later_dates, participants_of
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.own_activities import OwnSignupRequest
+from services.campaign.activities.own_signups import OwnSignupRequest
 from services.campaign.activities.schemas import ActivityChange
 from services.campaign.activities.series import SeriesRequest, cancel_series, plan_series
 from services.campaign.activities.series_changes import change_series
@@ -188,7 +188,7 @@ def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> Non
 
 def sign_up(session: Session, member_id: UUID, first: Activity, *, series: bool = True) -> Signup:
     request = OwnSignupRequest(activity_id=first.id, series=series)
-    return own_activities.sign_up(session, load_tree(session), member(session, member_id), request)
+    return own_signups.sign_up(session, load_tree(session), member(session, member_id), request)
 
 
 def announced(session: Session, name: str, dates: list[Activity]) -> list[list[int]]:
@@ -219,7 +219,7 @@ def test_series_withdrawal_and_departure_are_one_announcement_each(session: Sess
     sign_up(session, ANNA, dates[0])
     sign_up(session, BO, dates[0])
     third = sign_up(session, ANNA, dates[2])
-    own_activities.cancel_signup(session, member(session, ANNA), third.id, series=True)
+    own_signups.cancel_signup(session, member(session, ANNA), third.id, series=True)
     release_signups(session, [ANNA])
     for name in ("seat_released", "seat_assigned"):
         assert [sorted(announcement) for announcement in announced(session, name, dates)] == [

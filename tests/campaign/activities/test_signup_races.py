@@ -16,7 +16,8 @@ from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.signups.use_cases import cancel_signup
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.changes import erase_members
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_names

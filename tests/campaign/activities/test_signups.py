@@ -19,9 +19,8 @@ from services.campaign.activities.signups.public_signups import (
     sign_up_prospect,
     withdraw_public_signup,
 )
+from services.campaign.activities.signups.schemas import SignupRequest, SignupsQuery
 from services.campaign.activities.signups.use_cases import (
-    SignupRequest,
-    SignupsQuery,
     cancel_signup,
     count_signups,
     count_waiting,

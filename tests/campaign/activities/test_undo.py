@@ -11,12 +11,8 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.campaign.activities.attendance import (
-    Attendees,
-    get_attendees,
-    reassign_attendance,
-    void_attendance,
-)
+from services.campaign.activities.attendance import Attendees, get_attendees, void_attendance
+from services.campaign.activities.attendance_merges import reassign_attendance
 from services.campaign.activities.models import ConferenceYear
 from services.campaign.activities.queries import StageCounts, count_stages, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, OrganiserQuery
@@ -24,7 +20,7 @@ from services.campaign.activities.signups.public_signups import withdraw_public_
 from services.campaign.activities.signups.use_cases import count_signups
 from services.campaign.activities.use_cases import cancel_activity, restore_activity
 from services.campaign.hosting.queries import get_hosting
-from services.campaign.known_members import store_merge
+from services.campaign.member_merges import store_merge
 from services.campaign.members.merged_signups import reassign_signups
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO

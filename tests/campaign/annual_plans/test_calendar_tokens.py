@@ -8,13 +8,14 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.annual_plans.calendar_tokens import (
+from services.campaign.annual_plans.calendars.tokens import (
     CalendarToken,
     check_token,
     create_token,
     list_tokens,
 )
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.changes import erase_members
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories.annual_plan import unit_tree_of
 
 

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.formats.ical import Occasion
 from services.campaign.annual_plans.adaptations import adapt_entry
-from services.campaign.annual_plans.calendars import calendar_entries
+from services.campaign.annual_plans.calendars.content import calendar_entries
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
     make_annual_plan,
@@ -133,7 +133,7 @@ def test_entries_older_than_one_year_are_left_out(session: Session) -> None:
 def test_oldest_entries_are_replaced_by_notice_in_full_calendar(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.campaign.annual_plans.calendars.MAX_ENTRIES", 2)
+    monkeypatch.setattr("services.campaign.annual_plans.calendars.content.MAX_ENTRIES", 2)
     plan = make_annual_plan(session)
     for day in range(1, 4):
         make_entry(session, plan.id, title=f"Fönster {day}", from_on=date(2027, 3, day))

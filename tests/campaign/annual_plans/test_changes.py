@@ -9,9 +9,10 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Invalid
 from infra.database.queries import get_row
 from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
+from services.campaign.annual_plans.entries import change_entry
 from services.campaign.annual_plans.schemas import EntryChange
-from services.campaign.annual_plans.templates import Template, add_version
-from services.campaign.annual_plans.use_cases import change_entry
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.use_cases import add_version
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
     make_annual_plan,

@@ -6,9 +6,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Invalid
+from services.campaign.annual_plans.copying import copy_annual_plan
 from services.campaign.annual_plans.queries import entries_of_annual_plan
-from services.campaign.annual_plans.templates import add_version
-from services.campaign.annual_plans.use_cases import copy_annual_plan
+from services.campaign.annual_plans.templates.use_cases import add_version
 from tests.campaign.factories.annual_plan import (
     make_annual_plan,
     make_annual_plan_activity,

@@ -9,9 +9,11 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound
+from services.campaign.annual_plans.entries import add_entry
 from services.campaign.annual_plans.queries import entries_of_annual_plan, get_entry
-from services.campaign.annual_plans.templates import TemplateVersion, add_version
-from services.campaign.annual_plans.use_cases import add_entry, publish_annual_plan
+from services.campaign.annual_plans.templates.models import TemplateVersion
+from services.campaign.annual_plans.templates.use_cases import add_version
+from services.campaign.annual_plans.use_cases import publish_annual_plan
 from tests.campaign.factories.annual_plan import (
     entry_request,
     make_annual_plan,
@@ -164,7 +166,7 @@ def test_entries_can_be_added_and_withdrawn_after_publishing(session: Session) -
 
 
 def test_entry_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("services.campaign.annual_plans.use_cases.MAX_ENTRIES", 1)
+    monkeypatch.setattr("services.campaign.annual_plans.entries.MAX_ENTRIES", 1)
     plan = make_annual_plan(session)
     make_entry(session, plan.id)
     with pytest.raises(Conflict):

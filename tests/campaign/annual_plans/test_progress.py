@@ -9,12 +9,9 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Invalid
 from infra.programme.tree import Tree
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
+from services.campaign.annual_plans.adoption import annual_plan_adoption
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
-from services.campaign.annual_plans.queries import (
-    annual_plan_adoption,
-    check_entry,
-    entries_of_annual_plan,
-)
+from services.campaign.annual_plans.queries import check_entry, entries_of_annual_plan
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
     make_annual_plan,

@@ -12,22 +12,18 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
-from services.campaign.annual_plans.calendar_tokens import create_token, list_tokens
-from services.campaign.annual_plans.calendars import calendar_entries
+from services.campaign.annual_plans.adoption import annual_plan_adoption
+from services.campaign.annual_plans.calendars.content import calendar_entries
+from services.campaign.annual_plans.calendars.tokens import create_token, list_tokens
+from services.campaign.annual_plans.copying import copy_annual_plan
+from services.campaign.annual_plans.entries import add_entry
 from services.campaign.annual_plans.models import AnnualPlan
-from services.campaign.annual_plans.queries import (
-    annual_plan_adoption,
-    entries_of_annual_plan,
-    list_annual_plans,
-)
-from services.campaign.annual_plans.template_queries import grades_of_templates, list_templates
-from services.campaign.annual_plans.template_schemas import ReviewRequest, TemplatesQuery
-from services.campaign.annual_plans.templates import Template, add_version, review_template
-from services.campaign.annual_plans.use_cases import (
-    add_entry,
-    copy_annual_plan,
-    publish_annual_plan,
-)
+from services.campaign.annual_plans.queries import entries_of_annual_plan, list_annual_plans
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.queries import grades_of_templates, list_templates
+from services.campaign.annual_plans.templates.schemas import ReviewRequest, TemplatesQuery
+from services.campaign.annual_plans.templates.use_cases import add_version, review_template
+from services.campaign.annual_plans.use_cases import publish_annual_plan
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
     entry_request,

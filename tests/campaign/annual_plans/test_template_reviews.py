@@ -10,14 +10,15 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Forbidden, Invalid
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
-from services.campaign.annual_plans.template_queries import (
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.queries import (
     describe_template,
     describe_with_versions,
     grades_of_templates,
     list_reviews,
 )
-from services.campaign.annual_plans.template_schemas import ReviewRequest
-from services.campaign.annual_plans.templates import Template, add_version, review_template
+from services.campaign.annual_plans.templates.schemas import ReviewRequest
+from services.campaign.annual_plans.templates.use_cases import add_version, review_template
 from tests.campaign.factories.annual_plan import make_template, unit_tree_of, version_request
 
 PAGE = Paging(limit=100, cursor=None)

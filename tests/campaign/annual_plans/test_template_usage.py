@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from services.campaign.annual_plans.template_queries import (
+from services.campaign.annual_plans.templates.queries import (
     describe_template,
     list_templates,
     with_grades_and_usage,
 )
-from services.campaign.annual_plans.template_schemas import TemplatesQuery
+from services.campaign.annual_plans.templates.schemas import TemplatesQuery
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.annual_plan import make_template, unit_tree_of
 

@@ -12,14 +12,14 @@ from infra.database.queries import get_row
 from infra.domain.takedowns import REMOVED
 from infra.localisation import clock
 from services.campaign.annual_plans.adaptations import entry_for_unit
-from services.campaign.annual_plans.template_queries import list_templates, list_versions
-from services.campaign.annual_plans.template_schemas import (
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.queries import list_templates, list_versions
+from services.campaign.annual_plans.templates.schemas import (
     LinkToMaterial,
     ReviewRequest,
     TemplatesQuery,
 )
-from services.campaign.annual_plans.templates import (
-    Template,
+from services.campaign.annual_plans.templates.use_cases import (
     add_template,
     add_version,
     get_version,
@@ -107,7 +107,7 @@ def test_version_id_cannot_be_reused(session: Session) -> None:
 
 
 def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("services.campaign.annual_plans.templates.MAX_VERSIONS", 2)
+    monkeypatch.setattr("services.campaign.annual_plans.templates.use_cases.MAX_VERSIONS", 2)
     created = make_template(session)
     add_version(session, created, version_request())
 

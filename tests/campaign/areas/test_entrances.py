@@ -11,13 +11,14 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
 from infra.validation.schema import load
+from services.campaign.areas import schemas
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.models import Area
-from services.campaign.areas.progress import rounds_of_area, schemas, unit_progress
+from services.campaign.areas.progress_reports import rounds_of_area, unit_progress
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
 from services.campaign.areas.summaries import get_area_summary
 from services.campaign.areas.use_cases import begin_round, change_area
-from services.campaign.door_knocking.hand_outs import list_held_areas
+from services.campaign.door_knocking.held_areas import list_held_areas
 from tests.campaign.factories.areas import (
     HOUR,
     NOW,

@@ -3,7 +3,7 @@
 from infra.database import Database
 from infra.domain.organisation import units
 from services.campaign.areas.models import Area
-from services.campaign.areas.progress import rounds_of_area, unit_progress
+from services.campaign.areas.progress_reports import rounds_of_area, unit_progress
 from services.campaign.areas.schemas import RoundResponse, UnitProgressResponse
 from tests.campaign.factories.visits import (
     DAY,

@@ -8,7 +8,8 @@ from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation import units
 from services.campaign.areas.models import Area
-from services.campaign.areas.progress import RoundProgress, add_progress, unit_progress
+from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.areas.progress_reports import unit_progress
 from services.campaign.areas.queries import describe_areas
 from services.campaign.areas.schemas import AreaChange, AreaResponse, Entrance
 from services.campaign.areas.use_cases import change_area

@@ -12,13 +12,8 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
-from services.campaign.campaigns.campaigns import (
-    Campaign,
-    CampaignChange,
-    CampaignsQuery,
-    change_campaign,
-    list_campaigns,
-)
+from services.campaign.campaigns.campaigns import Campaign, change_campaign, list_campaigns
+from services.campaign.campaigns.schemas import CampaignChange, CampaignsQuery
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from tests.campaign.factories.campaigns import (

@@ -14,23 +14,16 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.campaigns.campaigns import (
-    Campaign,
-    CampaignsQuery,
-    list_campaigns,
-    set_campaign_goal,
-)
+from services.campaign.campaigns.campaigns import Campaign, list_campaigns, set_campaign_goal
+from services.campaign.campaigns.schemas import CampaignsQuery
 from services.campaign.conversations.campaign_progress import (
     CampaignProgressResponse,
     campaign_progress,
-    list_inactive_branches,
 )
-from services.campaign.conversations.use_cases import (
-    log_conversation,
-    log_conversations,
-    void_conversation,
-)
-from services.campaign.conversations.workplaces import list_workplaces, workplaces_reached
+from services.campaign.conversations.corrections import void_conversation
+from services.campaign.conversations.inactive_branches import list_inactive_branches
+from services.campaign.conversations.use_cases import log_conversation, log_conversations
+from services.campaign.conversations.workplaces.use_cases import list_workplaces, workplaces_reached
 from tests.campaign.factories.campaigns import (
     START,
     TODAY,

@@ -16,7 +16,7 @@ from infra.localisation import clock
 from services.campaign.activities.use_cases import plan_activity
 from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.schedule import open_or_close_one
-from services.campaign.members.changes import merge_members
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories.activities import activity_request
 from tests.campaign.factories.consultations import (
     CIPHER,

@@ -21,14 +21,12 @@ from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import ConsultationRequest
 from services.campaign.consultations.use_cases import plan_consultation, withdraw_consultation
-from services.campaign.known_members import (
-    CurrentMember,
-    store_confirmations,
-    store_imposed_addresses,
-    store_units,
-    void_merge,
-)
-from services.campaign.members.changes import TransferredData, erase_members, merge_members
+from services.campaign.imposed_addresses import store_imposed_addresses
+from services.campaign.known_members import CurrentMember, store_confirmations, store_units
+from services.campaign.member_merges import void_merge
+from services.campaign.members.changes import erase_members
+from services.campaign.members.event_data import TransferredData
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories.areas import freeze_clock
 from tests.campaign.factories.consultations import (
     CIPHER,

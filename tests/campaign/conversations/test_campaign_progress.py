@@ -19,7 +19,8 @@ from services.campaign.conversations.campaign_progress import (
     CampaignProgressResponse,
     campaign_progress,
 )
-from services.campaign.conversations.use_cases import log_conversations, void_conversation
+from services.campaign.conversations.corrections import void_conversation
+from services.campaign.conversations.use_cases import log_conversations
 from tests.campaign.factories.campaigns import (
     TODAY,
     log_todays_report,

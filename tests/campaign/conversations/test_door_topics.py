@@ -14,11 +14,11 @@ from infra.domain.organisation import units
 from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Visit
+from services.campaign.conversations.corrections import correct_conversation
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_topic_months
-from services.campaign.conversations.use_cases import correct_conversation
-from services.campaign.door_knocking import void
+from services.campaign.door_knocking import device_void, void
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, VisitRequest
 from tests.campaign.factories.visits import (
     DAY,
@@ -152,7 +152,7 @@ def test_topics_from_voided_device_are_subtracted_the_next_day(
     phone = DeviceVoidRequest(unit="SE", logged_by="stolen", reported_on=START.date(), reason=None)
 
     with any_database.transaction() as session:
-        void.void_in_area(session, area_id, phone)
+        device_void.void_in_area(session, area_id, phone)
 
     assert counts(any_database) == {"skola": 1, "vård": 2}
     at(MIDNIGHT + DAY)

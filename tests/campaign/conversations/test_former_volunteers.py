@@ -7,10 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from services.campaign.conversations.models import Participation
-from services.campaign.conversations.use_cases import (
-    erase_volunteers,
-    reassign_conversations,
-)
+from services.campaign.conversations.volunteers import erase_volunteers, reassign_conversations
 from tests.campaign.factories.campaigns import TODAY, log_todays_report, make_campaign
 
 ANNA = UUID("11111111-1111-4111-8111-111111111111")

@@ -10,8 +10,8 @@ from infra.core.errors import Invalid
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
 from services.campaign.campaigns.campaigns import Campaign
-from services.campaign.conversations.campaign_progress import list_inactive_branches
-from services.campaign.conversations.use_cases import void_conversation
+from services.campaign.conversations.corrections import void_conversation
+from services.campaign.conversations.inactive_branches import list_inactive_branches
 from tests.campaign.factories.campaigns import START, TODAY, log_todays_report, make_campaign
 
 DAY = timedelta(days=1)

@@ -22,14 +22,10 @@ from sqlalchemy import select
 from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation import units
+from services.campaign.conversations.corrections import correct_conversation, void_conversation
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.conversations.schemas import ConversationRequest
-from services.campaign.conversations.use_cases import (
-    correct_conversation,
-    log_conversation,
-    log_conversations,
-    void_conversation,
-)
+from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from tests.campaign.factories.conversations import conversation_request
 from tests.campaign.factories.outbox import published_events
 from tests.support.example_counts import examples

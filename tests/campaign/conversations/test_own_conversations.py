@@ -11,12 +11,12 @@ from infra.domain.organisation import units
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.campaign.conversations import own_conversations
+from services.campaign.conversations.corrections import void_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.own_conversations import (
     OwnConversation,
     OwnConversationRequest,
 )
-from services.campaign.conversations.use_cases import void_conversation
 from services.campaign.known_members import CurrentMember
 from tests.campaign.factories import organisation
 

@@ -17,19 +17,13 @@ from infra.database.queries import get_row
 from infra.domain.organisation import units
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from services.campaign.conversations.corrections import correct_conversation, void_conversation
 from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.use_cases import (
-    correct_conversation,
-    erase_volunteers,
-    log_conversation,
-    reassign_conversations,
-    void_conversation,
-)
-from services.campaign.known_members import store_erased
+from services.campaign.conversations.use_cases import log_conversation
+from services.campaign.conversations.volunteers import erase_volunteers, reassign_conversations
+from services.campaign.member_merges import store_erased
 from tests.campaign.factories.conversations import conversation_request, make_conversation
-from tests.campaign.factories.outbox import (
-    published_events,
-)
+from tests.campaign.factories.outbox import published_events
 from tests.support.concurrency import run_overlapping
 
 

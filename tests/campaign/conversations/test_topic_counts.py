@@ -10,13 +10,10 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation import units
 from infra.localisation import clock
+from services.campaign.conversations.corrections import correct_conversation, void_conversation
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_topic_months
-from services.campaign.conversations.use_cases import (
-    correct_conversation,
-    log_conversations,
-    void_conversation,
-)
+from services.campaign.conversations.use_cases import log_conversations
 from tests.campaign.factories.consultations import NOW, add_two_districts
 
 MAY = date(2026, 5, 1)

@@ -18,21 +18,15 @@ from infra.database import Database
 from infra.domain.organisation import units
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from services.campaign.conversations.corrections import correct_conversation, void_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import dropped_topics
-from services.campaign.conversations.use_cases import (
-    correct_conversation,
-    erase_volunteers,
-    log_conversation,
-    log_conversations,
-    reassign_conversations,
-    void_conversation,
-)
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.conversations.use_cases import log_conversation, log_conversations
+from services.campaign.conversations.volunteers import erase_volunteers, reassign_conversations
+from services.campaign.members.changes import erase_members
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories.conversations import DAY, conversation_request, make_conversation
-from tests.campaign.factories.outbox import (
-    published_events,
-)
+from tests.campaign.factories.outbox import published_events
 
 
 def reload(session: Session, conversation: Conversation) -> Conversation:

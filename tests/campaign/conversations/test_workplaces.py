@@ -9,11 +9,14 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.conversations import workplaces
-from services.campaign.conversations.use_cases import log_conversations, void_conversation
-from services.campaign.conversations.workplaces import (
+from services.campaign.conversations.corrections import void_conversation
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.conversations.workplaces.use_cases import (
     Workplace,
+    delete_workplace,
+    describe_workplace,
     list_workplaces,
+    rename_workplace,
     workplaces_reached,
 )
 from tests.campaign.factories.activities import make_activity
@@ -114,7 +117,7 @@ def test_rename_keeps_reports_and_own_activities(session: Session, harbour: Work
     log_todays_report(session, workplace="Hamnen", count=3)
     own, other = (make_activity(session, place="Hamnen", unit=unit) for unit in ("1280", "1281"))
 
-    workplaces.rename_workplace(session, tree, harbour, "Hamnen, Malmö")
+    rename_workplace(session, tree, harbour, "Hamnen, Malmö")
 
     [reached] = workplaces_reached(session, tree, "SE", TODAY.year).by_workplace
     assert reached.name == harbour.name
@@ -122,24 +125,24 @@ def test_rename_keeps_reports_and_own_activities(session: Session, harbour: Work
     assert reached.last_held_on == TODAY
     assert own.place == "Hamnen, Malmö"
     assert other.place == "Hamnen"
-    [activity] = workplaces.describe_workplace(session, tree, harbour, "SE").activities
+    [activity] = describe_workplace(session, tree, harbour, "SE").activities
     assert activity.id == own.id
-    assert workplaces.describe_workplace(session, tree, harbour, "1280-rosengard").activities == []
+    assert describe_workplace(session, tree, harbour, "1280-rosengard").activities == []
 
 
 def test_rename_to_taken_name_is_refused(session: Session, harbour: Workplace) -> None:
     make_workplace(session, "Skolan", "0180")
 
     with pytest.raises(Conflict, match="0180 has a workplace of that name"):
-        workplaces.rename_workplace(session, load_tree(session), harbour, "Skolan")
+        rename_workplace(session, load_tree(session), harbour, "Skolan")
 
 
 def test_workplace_is_deleted_only_without_reports(session: Session, harbour: Workplace) -> None:
     report_id = log_todays_report(session, workplace="Hamnen")
     with pytest.raises(Conflict, match="has reports"):
-        workplaces.delete_workplace(session, harbour)
+        delete_workplace(session, harbour)
 
     void_conversation(session, report_id, "mistake")
-    workplaces.delete_workplace(session, harbour)
+    delete_workplace(session, harbour)
 
     assert session.scalars(select(Workplace)).all() == []

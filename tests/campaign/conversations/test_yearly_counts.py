@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy.orm import Session
 
-from services.campaign.conversations.use_cases import void_conversation
+from services.campaign.conversations.corrections import void_conversation
 from services.campaign.conversations.yearly_counts import count_year, years_to_count
 from tests.campaign.factories.campaigns import TODAY, log_todays_report, make_workplace
 from tests.campaign.factories.outbox import published_data

@@ -10,10 +10,8 @@ from sqlalchemy import select
 from infra.database import Database
 from infra.domain.organisation import units
 from services.campaign.campaigns.campaigns import Campaign
-from services.campaign.conversations.campaign_progress import (
-    campaign_progress,
-    list_inactive_branches,
-)
+from services.campaign.conversations.campaign_progress import campaign_progress
+from services.campaign.conversations.inactive_branches import list_inactive_branches
 from services.campaign.conversations.models import TopicCount
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from tests.campaign.factories.campaigns import make_campaign

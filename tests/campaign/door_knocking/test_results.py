@@ -9,10 +9,10 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.campaign.areas.summaries import get_area_summary
+from services.campaign.door_knocking.device_void import void_in_area
 from services.campaign.door_knocking.results import DoorResultsResponse, door_results
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, TallyRequest
 from services.campaign.door_knocking.tallies import log_tally
-from services.campaign.door_knocking.void import void_in_area
 from tests.campaign.factories.conversations import make_conversation
 from tests.campaign.factories.visits import (
     DAY,

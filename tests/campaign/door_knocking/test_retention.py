@@ -12,8 +12,8 @@ from infra.localisation import clock
 from services.campaign.areas.assignments import assign_area
 from services.campaign.areas.models import Area, AreaAssignment, Visit
 from services.campaign.areas.schemas import AreaAssignmentRequest
+from services.campaign.conversations.corrections import void_conversation
 from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.use_cases import void_conversation
 from services.campaign.door_knocking.retention import delete_outcomes
 from tests.campaign.factories.visits import (
     DAY,

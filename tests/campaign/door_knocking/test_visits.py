@@ -12,8 +12,8 @@ from sqlalchemy import func, select
 from infra.database import Database
 from infra.localisation import clock
 from services.campaign.areas.models import Visit
+from services.campaign.conversations.corrections import void_conversation
 from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.use_cases import void_conversation
 from tests.campaign.factories.visits import (
     DAY,
     HOUR,

@@ -11,17 +11,20 @@ from sqlalchemy import select
 from infra.database import Database
 from infra.domain.organisation import units
 from infra.localisation import clock
+from services.campaign.conversations.corrections import correct_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
-from services.campaign.conversations.use_cases import correct_conversation, log_conversation
+from services.campaign.conversations.use_cases import log_conversation
+from services.campaign.door_knocking.device_void import (
+    list_areas_of_device,
+    void_in_area,
+    void_remaining_conversations,
+)
 from services.campaign.door_knocking.schemas import DeviceVoidRequest
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.door_knocking.void import (
-    list_areas_of_device,
     lock_report,
-    void_conversation_at_door,
-    void_conversations,
-    void_in_area,
+    void_conversation_and_visit,
     void_tally,
 )
 from tests.campaign.factories.campaigns import make_campaign, todays_report
@@ -87,7 +90,7 @@ def test_visit_is_voided_together_with_its_conversation(
 
     with database.transaction() as session:
         conversation_id = session.scalars(select(Conversation.id)).one()
-        void_conversation_at_door(session, conversation_id, "mistake")
+        void_conversation_and_visit(session, conversation_id, "mistake")
 
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert next_doors(database, area_id) == ["a"]
@@ -183,7 +186,8 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
                 (void_in_area(session, area_id, request) for area_id in area_ids), Counter()
             )
             return Voided(
-                in_areas=voided, conversations=void_conversations(session, tree, request, 50)
+                in_areas=voided,
+                conversations=void_remaining_conversations(session, tree, request, 50),
             )
 
     other_day = void_all(date(2026, 3, 1))

@@ -12,7 +12,7 @@ from services.campaign.activities.attendance import record_attendance
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest, AttendanceRequest
 from services.campaign.activities.signups import use_cases as activities_signups
-from services.campaign.activities.signups.use_cases import SignupRequest
+from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.activities.use_cases import change_activity, plan_activity
 from tests.campaign.factories.organisation import add_members
 

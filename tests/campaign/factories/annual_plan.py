@@ -12,6 +12,7 @@ from infra.domain.organisation import units
 from infra.programme.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import plan_activity
+from services.campaign.annual_plans.entries import add_entry, change_entry
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
 from services.campaign.annual_plans.schemas import (
     AdaptationRequest,
@@ -21,18 +22,14 @@ from services.campaign.annual_plans.schemas import (
     EntryRequest,
     NextAnnualPlanRequest,
 )
-from services.campaign.annual_plans.template_schemas import (
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.schemas import (
     LinkToMaterial,
     TemplateRequest,
     VersionRequest,
 )
-from services.campaign.annual_plans.templates import Template, add_template
-from services.campaign.annual_plans.use_cases import (
-    add_entry,
-    change_entry,
-    plan_annual_plan,
-    publish_annual_plan,
-)
+from services.campaign.annual_plans.templates.use_cases import add_template
+from services.campaign.annual_plans.use_cases import plan_annual_plan, publish_annual_plan
 from tests.campaign.factories.activities import activity_request
 
 PHASES = [

@@ -9,10 +9,12 @@ from sqlalchemy.orm import Session
 
 from infra.database import Created
 from infra.domain.organisation import units
-from services.campaign.campaigns.campaigns import Campaign, CampaignRequest, create_campaign
+from services.campaign.campaigns.campaigns import Campaign, create_campaign
+from services.campaign.campaigns.schemas import CampaignRequest
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation
-from services.campaign.conversations.workplaces import WorkplaceRequest, add_workplace
+from services.campaign.conversations.workplaces.schemas import WorkplaceRequest
+from services.campaign.conversations.workplaces.use_cases import add_workplace
 from tests.campaign.factories.conversations import conversation_request
 
 Row = dict[str, Any]

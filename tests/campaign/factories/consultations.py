@@ -11,13 +11,14 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation import units
 from infra.security.encryption import Cipher
+from services.campaign.consultations.answering import answer_consultation
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.schemas import (
     ConsultationAnswerRequest,
     ConsultationRequest,
     StatementAnswer,
 )
-from services.campaign.consultations.use_cases import answer_consultation, plan_consultation
+from services.campaign.consultations.use_cases import plan_consultation
 from tests.campaign.factories.organisation import add_members, unit_registered
 from tests.support.process import DATA_KEY
 

@@ -17,7 +17,7 @@ from infra.database.idempotent_create import CreateResult
 from infra.domain.organisation import units
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Door, Visit
-from services.campaign.areas.progress import rounds_of_area
+from services.campaign.areas.progress_reports import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.summaries import area_summaries, get_area_summary
 from services.campaign.areas.use_cases import create_area

@@ -22,15 +22,17 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.public_pages import list_public_activities
 from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.use_cases import restore_activity
-from services.campaign.annual_plans.template_schemas import TemplateRequest
-from services.campaign.annual_plans.templates import Template, add_template
+from services.campaign.annual_plans.templates.models import Template
+from services.campaign.annual_plans.templates.schemas import TemplateRequest
+from services.campaign.annual_plans.templates.use_cases import add_template
 from services.campaign.hosting import offers
 from services.campaign.hosting.entrypoints import HostAnswerRequest
 from services.campaign.hosting.led_activities import use_cases as leading
 from services.campaign.hosting.offers import HostOffer, HostOfferRequest
 from services.campaign.hosting.queries import Hosting, get_hosting
 from services.campaign.known_members import MemberConfirmation, find_current_member
-from services.campaign.members.changes import apply_membership_changes, erase_members, merge_members
+from services.campaign.members.changes import apply_membership_changes, erase_members
+from services.campaign.members.merges import merge_members
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.service import CampaignService
 from tests.campaign.activities.boards import appoint, deliver

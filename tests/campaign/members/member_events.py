@@ -8,7 +8,8 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.departures import JoinedData, LeftData
 from infra.events.event import Event
-from services.campaign.members.changes import MemberJoinedData, apply_membership_changes
+from services.campaign.members.changes import apply_membership_changes
+from services.campaign.members.event_data import MemberJoinedData
 from tests.campaign.factories.organisation import ANNA
 
 DAY = date(2026, 5, 1)

@@ -5,7 +5,7 @@ from uuid import uuid4
 from infra.database import Database
 from services.campaign.activities.leaders import reassign_leader, release_leaders
 from services.campaign.activities.models import Activity
-from services.campaign.conversations.use_cases import erase_volunteers, reassign_conversations
+from services.campaign.conversations.volunteers import erase_volunteers, reassign_conversations
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.conversations import make_conversation
 from tests.support.changed_records import assert_announces

@@ -12,15 +12,13 @@ from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
-from services.campaign.activities.leaders import LeaderOffer, list_offers
-from services.campaign.known_members import units_of_members, void_merge
-from services.campaign.members.changes import (
-    MemberJoinedData,
-    apply_membership_changes,
-    erase_members,
-    merge_members,
-)
+from services.campaign.activities.leader_offers import LeaderOffer, list_offers
+from services.campaign.known_members import units_of_members
+from services.campaign.member_merges import void_merge
+from services.campaign.members.changes import apply_membership_changes, erase_members
 from services.campaign.members.entrypoints import MemberEntrypoints
+from services.campaign.members.event_data import MemberJoinedData
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_names

@@ -17,11 +17,8 @@ from infra.events.event import Event
 from infra.localisation import clock
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
-from services.campaign.members.changes import (
-    apply_membership_changes,
-    erase_members,
-    merge_members,
-)
+from services.campaign.members.changes import apply_membership_changes, erase_members
+from services.campaign.members.merges import merge_members
 from tests.campaign.factories import areas as areas_factory
 from tests.campaign.factories.activities import NOW, attend, make_activity, sign_up
 from tests.campaign.factories.areas import find_assignment, in_transaction, make_area

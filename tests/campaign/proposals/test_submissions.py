@@ -18,9 +18,10 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.encryption import Cipher
 from services.campaign.hosting.led_activities.use_cases import get_accepted
-from services.campaign.known_members import CurrentMember, MergeOrErasure
-from services.campaign.members.changes import merge_members
-from services.campaign.proposals import submissions
+from services.campaign.known_members import CurrentMember
+from services.campaign.member_merges import MergeOrErasure
+from services.campaign.members.merges import merge_members
+from services.campaign.proposals import retention, submissions
 from services.campaign.proposals.authors import (
     NOBODY,
     erase_authors,
@@ -222,7 +223,7 @@ def test_proposals_expire(session: Session) -> None:
     session.get_one(Proposal, old).week = clock.today() - RETENTION.proposals - timedelta(days=1)
     session.get_one(Proposal, kept).original_id = old
 
-    submissions.delete_expired(session)
+    retention.delete_expired(session)
 
     assert [proposal.id for proposal in listed_proposals(session)] == [kept]
 
@@ -232,11 +233,11 @@ def test_statement_expires_with_its_proposal(
 ) -> None:
     copy, written = make_statements(session, 2, opens_at=None, closes_at=None).statements
     copy.origin = "member"
-    submissions.delete_expired(session)
+    retention.delete_expired(session)
     assert copy.text != REMOVED
     later = clock.now() + RETENTION.proposals + timedelta(days=1)
     monkeypatch.setattr(clock, "now", lambda: later)
-    submissions.delete_expired(session)
+    retention.delete_expired(session)
     assert copy.text == REMOVED
     assert written.text == "Påstående 1"
 

@@ -18,7 +18,7 @@ from infra.database.queries import get_row
 from infra.programme.tree import ROOT
 from infra.service import Service, internal_rpc
 from services.campaign.activities import guest_links
-from services.campaign.activities.mail_lookups import queries
+from services.campaign.activities.mail_lookups import queries, weekly_overview
 from services.campaign.activities.models import Activity
 from services.campaign.consultations.board_answers import unanswered_by_unit
 from services.campaign.hosting.queries import get_hosting
@@ -70,7 +70,7 @@ class MailLookupEntrypoints(Service):
         """Get the dates of the last and the next activity, for a unit and each unit below it."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
-            calendars = queries.calendars_of(session, tree, body.unit)
+            calendars = weekly_overview.calendars_of(session, tree, body.unit)
             hosting = get_hosting(session, tree, body.unit)
             return replace(
                 calendars,

@@ -1,30 +1,25 @@
-"""Answers the mail service's questions about activities.
+"""Answers the mail service's questions about an activity's details and participants.
 
-Mail asks for an activity's details and participants when it writes an invitation, a reminder or a
-cancellation. It asks for the units' calendars for the officers' weekly overview.
+Mail asks when it writes an invitation, a reminder or a cancellation. Each date of a series is a
+separate activity.
 """
 
 from collections.abc import Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.occasions import OccasionDetails, Participants, SeriesDate
-from infra.contracts.weeks import AnnualMeeting, Calendar, Calendars, Group, year_turn_ends_on
-from infra.database.queries import subtree_condition
-from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.signups.use_cases import holder_may_see
+from services.campaign.activities.signups.seats import holder_may_see
 
-FORMAL_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.decides}
-ELECTING_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.elects}
-IN_OVERVIEW_CONDITION = (Activity.status != "cancelled") & ~Activity.board_only
+DECISION_MEETING_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.decides}
 
 
 def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
@@ -37,7 +32,7 @@ def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDe
         version=activity.version + activity.seat_changes,
         later_dates=[from_attributes(SeriesDate, series_date) for series_date in later],
         starts_on=clock.day_of(activity.starts_at),
-        is_formal=activity.kind in FORMAL_KINDS,
+        is_formal=activity.kind in DECISION_MEETING_KINDS,
         leader_id=_leader_to_name([activity, *later]),
         is_cancelled=activity.status == "cancelled",
         is_over=activity.status == "held" or activity.ends_at <= clock.now(),
@@ -125,68 +120,3 @@ def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | No
     district = [node.code for node in path if node.kind == "district"]
     nearest = session.scalar(upcoming.where(Activity.unit.in_(local)))
     return nearest or session.scalar(upcoming.where(Activity.unit.in_(district)))
-
-
-def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
-    """Return the day of the latest and the next activity in the unit and in each unit below it.
-
-    For the unit itself, also return its annual meeting and the activities that await a report.
-    """
-    upcoming_condition = (Activity.status == "planned") & (Activity.ends_at > clock.now())
-    next_days = _next_days(session, tree, unit, upcoming_condition)
-    last_days = _last_days(session, tree, unit, ~upcoming_condition)
-    return Calendars(
-        items=[
-            Calendar(unit=code, last_on=last_days.get(code), next_on=next_days.get(code))
-            for code in sorted(last_days.keys() | next_days.keys())
-        ],
-        unreported=_count_unreported(session, unit, ~upcoming_condition),
-        annual_meeting=find_annual_meeting(session, unit, clock.today()),
-    )
-
-
-def _next_days(
-    session: Session, tree: Tree, unit: str, upcoming_condition: ColumnElement[bool]
-) -> dict[str, date]:
-    query = select(Activity.unit, func.min(Activity.held_on)).where(
-        subtree_condition(Activity.unit, tree, unit), IN_OVERVIEW_CONDITION, upcoming_condition
-    )
-    return dict(session.execute(query.group_by(Activity.unit)).all())
-
-
-def _last_days(
-    session: Session, tree: Tree, unit: str, past_condition: ColumnElement[bool]
-) -> dict[str, date]:
-    # One lookup for each unit, because grouping would read every activity that was ever held.
-    past_days = select(Activity.held_on).where(
-        Activity.unit == Unit.code, IN_OVERVIEW_CONDITION, past_condition
-    )
-    last_day = past_days.order_by(Activity.held_on.desc()).limit(1).scalar_subquery()
-    query = select(Unit.code, last_day).where(subtree_condition(Unit.code, tree, unit))
-    return {code: day for code, day in session.execute(query) if day}
-
-
-def _count_unreported(
-    session: Session, unit: str, past_condition: ColumnElement[bool]
-) -> Group | None:
-    """Count the unit's past activities without recorded attendance, and find the earliest day."""
-    query = select(func.count(), func.min(Activity.held_on)).where(
-        Activity.unit == unit, Activity.status == "planned", IN_OVERVIEW_CONDITION, past_condition
-    )
-    count, first_on = session.execute(query).one()
-    return Group(count=count, first_on=first_on) if count else None
-
-
-def find_annual_meeting(session: Session, unit: str, today: date) -> AnnualMeeting | None:
-    """Return the unit's first uncancelled annual meeting from January to April of this year."""
-    end_of_april = year_turn_ends_on(today)
-    query = select(Activity).where(
-        Activity.unit == unit,
-        Activity.kind.in_(ELECTING_KINDS),
-        Activity.status != "cancelled",
-        Activity.held_on.between(date(today.year, 1, 1), end_of_april),
-    )
-    meeting = session.scalar(query.order_by(Activity.held_on, Activity.id).limit(1))
-    if meeting is not None:
-        return AnnualMeeting(id=meeting.id, day=meeting.held_on, is_held=meeting.status == "held")
-    return None

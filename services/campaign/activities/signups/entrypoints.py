@@ -11,7 +11,7 @@ from infra.programme.tree import Tree
 from infra.service import Service, event_handler, http
 from infra.validation.query_strings import Paging
 from infra.validation.schema import EmptyRequest
-from services.campaign.activities import guest_links, own_activities
+from services.campaign.activities import guest_links, own_activities, own_signups
 from services.campaign.activities.attendance import JoinedProspect
 from services.campaign.activities.guest_links import (
     GuestSignup,
@@ -19,16 +19,13 @@ from services.campaign.activities.guest_links import (
     GuestWithdrawalRequest,
 )
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.own_activities import (
-    OwnActivity,
-    OwnCancelRequest,
-    OwnSignup,
-    OwnSignupRequest,
-)
+from services.campaign.activities.own_activities import OwnActivity, OwnSignup
+from services.campaign.activities.own_signups import OwnCancelRequest, OwnSignupRequest
 from services.campaign.activities.permissions import OrganisedActivity, check_open_or_reachable
-from services.campaign.activities.signups import public_signups, use_cases
-from services.campaign.activities.signups.use_cases import SignupResponse
-from services.campaign.known_members import lock_merges, signed_in_member, units_of_members
+from services.campaign.activities.signups import public_signups, schemas, use_cases
+from services.campaign.activities.signups.schemas import SignupResponse
+from services.campaign.known_members import signed_in_member, units_of_members
+from services.campaign.member_merges import lock_merges
 from services.campaign.members.changes import move_prospect_records
 
 
@@ -46,7 +43,7 @@ class SignupEntrypoints(Service):
         session: Session,
         tree: Tree,
         activity: Annotated[Activity, check_open_or_reachable],
-        body: use_cases.SignupRequest,
+        body: schemas.SignupRequest,
     ) -> Created[Signup]:
         """Sign up a member or a prospect. If the activity is full, they join the waiting list.
 
@@ -66,7 +63,7 @@ class SignupEntrypoints(Service):
         response=SignupResponse,
     )
     def list_signups(
-        self, session: Session, activity: OrganisedActivity, query: use_cases.SignupsQuery
+        self, session: Session, activity: OrganisedActivity, query: schemas.SignupsQuery
     ) -> Page[Signup]:
         """List an activity's sign-ups in sign-up order."""
         return use_cases.list_signups(session, activity, query)
@@ -108,7 +105,7 @@ class SignupEntrypoints(Service):
         """Sign the caller up. If the activity is full, they join the waiting list."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
-        return own_activities.sign_up(session, tree, member, body)
+        return own_signups.sign_up(session, tree, member, body)
 
     @http(
         "POST",
@@ -122,7 +119,7 @@ class SignupEntrypoints(Service):
     ) -> Signup:
         """Cancel the caller's sign-up. The seat goes to the first person on the waiting list."""
         member = signed_in_member(session, self.caller)
-        return own_activities.cancel_signup(session, member, signup_id, series=body.series)
+        return own_signups.cancel_signup(session, member, signup_id, series=body.series)
 
     @http("POST", "/guest-signups/lookup", None, writes=False)
     def get_guest_signup(self, session: Session, body: GuestTokenRequest) -> GuestSignup:

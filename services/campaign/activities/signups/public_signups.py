@@ -27,15 +27,14 @@ from infra.core.ids import new_id
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates, lock_series
-from services.campaign.activities.signups.use_cases import (
+from services.campaign.activities.signups.seats import (
     announce_release,
     announce_signup,
-    check_signup,
-    next_signup_number,
     release_seat,
     select_active_signups,
 )
-from services.campaign.known_members import lock_and_check_erased
+from services.campaign.activities.signups.use_cases import check_signup, next_signup_number
+from services.campaign.member_merges import lock_and_check_erased
 
 event_signup_id = func.coalesce(Signup.first_signup_id, Signup.id)
 """SQL for a row's S. It is the row's own id if there is no `first_signup_id`."""

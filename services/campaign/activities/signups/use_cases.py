@@ -1,64 +1,35 @@
-"""Sign-ups to activities, with a waiting list.
+"""Makes, cancels, counts and lists sign-ups to activities.
 
-A sign-up is `signed_up` (it has a seat), `waiting` or `cancelled`. When a seat becomes free,
-`fill_free_seats` gives it to the first person who waits. To announce a change is to publish the
-event from which the mail service tells the person. Sign-ups from the public page are made in
-`public_signups.py`, and do not count towards the activity's capacity.
+A sign-up is `signed_up` (it has a seat), `waiting` or `cancelled`. `seats.py` passes free seats to
+those who wait, and has the `announce_` functions, which have the person told by mail. Sign-ups from
+the public page are made in `public_signups.py`.
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass, field
-from typing import Annotated, Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
-from marshmallow import ValidationError
-from sqlalchemy import Select, func, select, update
+from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid, recheck_after_pending_events
-from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
 from infra.localisation import clock
-from infra.validation.fields import ChoiceField, NewId, StrictInt
-from infra.validation.query_strings import Paging
-from services.campaign.activities.announcements import announce
 from services.campaign.activities.boards import is_hidden_from_member
-from services.campaign.activities.events import SeatAssigned, SeatReleased, SignupRecorded
 from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.signups.schemas import SignupRequest, SignupsQuery
+from services.campaign.activities.signups.seats import (
+    announce_signup,
+    count_free_seats,
+    fill_free_seats,
+    holder_may_see,
+    release_seat,
+    select_active_signups,
+)
 from services.campaign.known_members import has_left, resolve_known_members
-
-SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignupRequest:
-    id: NewId = field(default_factory=new_id)
-    member_id: UUID | None = None
-    prospect_id: UUID | None = None
-    remote: bool | None = None
-
-    def __post_init__(self) -> None:
-        if (self.member_id is None) == (self.prospect_id is None):
-            raise ValidationError("Name a member or a prospect.", "member_id")
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignupResponse:
-    id: UUID
-    activity_id: UUID
-    number: Annotated[int, StrictInt(1)]
-    member_id: UUID | None
-    prospect_id: UUID | None
-    remote: bool
-    status: Annotated[str, ChoiceField(*SIGNUP_STATUSES)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class SignupsQuery(Paging):
-    status: Annotated[str | None, ChoiceField(*SIGNUP_STATUSES)] = None
 
 
 class SignupCounts(NamedTuple):
@@ -101,62 +72,11 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Cre
     return created
 
 
-def announce_signup(session: Session, activity: Activity, signup: Signup) -> None:
-    activity.seat_changes += 1
-    event = SignupRecorded(**_event_ids(activity, signup), waiting=signup.status == "waiting")
-    announce(session, activity, event)
+def store_statuses_at_cancellation(session: Session, activity: Activity) -> None:
+    """Record each sign-up's status as the activity is cancelled, to decide who is told by mail.
 
-
-def _announce_seat(session: Session, activity: Activity, signup: Signup) -> None:
-    activity.seat_changes += 1
-    announce(session, activity, SeatAssigned(**_event_ids(activity, signup)))
-
-
-def announce_release(
-    session: Session, activity: Activity, signup: Signup, *, member_id: UUID | None = None
-) -> None:
-    """Announce that the sign-up's holder has lost their seat, if the activity is upcoming.
-
-    `member_id` names another member to tell instead. For example, Anna was merged into Bo, who got
-    her sign-up. When the merge is undone, the sign-up is Anna's again, and Bo has lost the seat.
+    The status is left empty for a person who must not be told, such as a former board member.
     """
-    if activity.status != "planned" or activity.ends_at <= clock.now():
-        return
-    activity.seat_changes += 1
-    ids = _event_ids(activity, signup)
-    if member_id is not None:
-        ids["member_id"] = member_id
-    announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
-
-
-def _event_ids(activity: Activity, signup: Signup) -> dict[str, Any]:
-    return {
-        "activity_id": activity.id,
-        "signup_id": signup.id,
-        "member_id": signup.member_id,
-        "prospect_id": signup.prospect_id,
-    }
-
-
-def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
-    """Cancel a sign-up, and publish SeatReleased if it had a seat."""
-    if signup.status == "signed_up" and holder_may_see(session, activity, signup):
-        announce_release(session, activity, signup)
-    signup.status = "cancelled"
-
-
-def holder_may_see(session: Session, activity: Activity, signup: Signup) -> bool:
-    """Return whether the person who holds the sign-up may see the activity, and be told about it.
-
-    This is false if the person was erased. It is also false for a board meeting if the member has
-    left the board, which does not cancel their sign-ups.
-    """
-    person_id = signup.member_id or signup.prospect_id
-    return person_id is not None and not is_hidden_from_member(session, activity, person_id)
-
-
-def store_participants(session: Session, activity: Activity) -> None:
-    """Record who is signed up when an activity is cancelled, so that they can be told by mail."""
     for signup in session.scalars(select(Signup).where(Signup.activity_id == activity.id)).all():
         is_told = holder_may_see(session, activity, signup)
         signup.status_at_cancellation = signup.status if is_told else None
@@ -190,26 +110,6 @@ def check_signup(session: Session, activity: Activity, signup: Signup) -> None:
         raise Conflict("already_signed_up", "The person has signed up before.")
 
 
-def select_active_signups(activity: Activity) -> Select[Signup]:
-    return select(Signup).where(Signup.activity_id == activity.id, Signup.status != "cancelled")
-
-
-def count_free_seats(session: Session, activity: Activity) -> int | None:
-    """Return the number of free seats, or None if there is no limit. Public sign-ups take none."""
-    if activity.capacity is None:
-        return None
-    return max(0, activity.capacity - count_taken_seats(session, activity))
-
-
-def count_taken_seats(session: Session, activity: Activity) -> int:
-    signed_up = select(func.count()).where(
-        Signup.activity_id == activity.id, Signup.status == "signed_up", ~Signup.public
-    )
-    if activity.mode == "hybrid":
-        signed_up = signed_up.where(~Signup.remote)
-    return session.scalar(signed_up) or 0
-
-
 def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
     signup = session.get(Signup, signup_id)
     if signup is None or signup.activity_id != activity.id:
@@ -230,41 +130,7 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     return signup
 
 
-def fill_free_seats(
-    session: Session, activity: Activity, restored: Collection[Signup] = ()
-) -> None:
-    """Fill free seats from the waiting list, in sign-up order, unless it is too late to come.
-
-    `restored` are sign-ups whose cancellation was just undone. Each is announced as a new sign-up
-    (SignupRecorded), and not as a seat from the waiting list. The caller must lock the activity.
-    """
-    session.flush()
-    waiting = (
-        select_active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    )
-    if _is_too_late_to_come(activity):
-        waiting = waiting.limit(0)
-    elif activity.capacity is not None:
-        waiting = waiting.limit(count_free_seats(session, activity))
-    for signup in session.scalars(waiting).all():
-        signup.status = "signed_up"
-        if signup not in restored:
-            _announce_seat(session, activity, signup)
-    for signup in restored:
-        announce_signup(session, activity, signup)
-
-
-def _is_too_late_to_come(activity: Activity) -> bool:
-    """Return whether the activity has started, and its last day has begun (in UTC).
-
-    For a meeting from 18:00 to 20:00, that is at 18:00. For a conference from Friday to Sunday,
-    seats are still handed out on Saturday.
-    """
-    last_day_begins_at = clock.start_of(clock.day_of(activity.ends_at))
-    return clock.now() >= max(activity.starts_at, last_day_begins_at)
-
-
-def update_signups(session: Session, activity: Activity) -> None:
+def adjust_signups_to_activity(session: Session, activity: Activity) -> None:
     """Update the sign-ups after the activity's mode or capacity has changed.
 
     The caller must have locked the activity.

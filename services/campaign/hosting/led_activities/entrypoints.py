@@ -19,28 +19,28 @@ from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http, internal_rpc
 from infra.validation.query_strings import Paging
-from services.campaign.activities import leaders
-from services.campaign.hosting.led_activities import use_cases
-from services.campaign.hosting.led_activities.use_cases import (
-    LeaderAnswerRequest,
-    LedActivity,
-    SheetReport,
-)
-from services.campaign.known_members import lock_merges, signed_in_member
+from services.campaign.activities import leader_offers, leader_visibility
+from services.campaign.hosting.led_activities import sheets, use_cases
+from services.campaign.hosting.led_activities.sheets import SheetReport
+from services.campaign.hosting.led_activities.use_cases import LeaderAnswerRequest, LedActivity
+from services.campaign.known_members import signed_in_member
+from services.campaign.member_merges import lock_merges
 
 
 class LeaderEntrypoints(Service):
     @http("GET", "/me/leader-offer", "me")
-    def get_own_offer(self, session: Session) -> leaders.OwnOffer:
+    def get_own_offer(self, session: Session) -> leader_offers.OwnOffer:
         """Show whether the caller has volunteered to lead activities, and whether they may."""
-        return leaders.get_offer(session, signed_in_member(session, self.caller).id)
+        return leader_offers.get_offer(session, signed_in_member(session, self.caller).id)
 
     @http("PUT", "/me/leader-offer", "me")
-    def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
+    def set_own_offer(
+        self, session: Session, body: leader_offers.OwnOfferRequest
+    ) -> leader_offers.OwnOffer:
         """Volunteer to lead activities, or withdraw. Only public office holders can volunteer."""
         member_id = self._member_id_under_merge_lock(session)
-        leaders.set_offer(session, member_id, body)
-        return leaders.get_offer(session, member_id)
+        leader_offers.set_offer(session, member_id, body)
+        return leader_offers.get_offer(session, member_id)
 
     @http("GET", "/me/led-activities", "me")
     def list_led_activities(self, session: Session, tree: Tree, query: Paging) -> Page[LedActivity]:
@@ -76,7 +76,7 @@ class LeaderEntrypoints(Service):
     ) -> LedActivity:
         """Record who came to an activity that the caller leads, which marks it as held."""
         member_id = self._member_id_under_merge_lock(session)
-        activity = use_cases.report_sheet(session, member_id, activity_id, body)
+        activity = sheets.report_sheet(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
     @http(
@@ -96,21 +96,21 @@ class LeaderEntrypoints(Service):
         """List the activities' leaders, omitting those whom the person asking may not see."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
-            return Leaders(items=leaders.list_leaders(session, tree, body))
+            return Leaders(items=leader_visibility.list_leaders(session, tree, body))
 
     @internal_rpc(LIST_LEADER_OFFERS, "person:export")
     def internal_list_leader_offers(self, body: OffersRequest) -> Offers:
         """List the members who have volunteered to lead activities about a topic."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return Offers(items=leaders.list_offers(session, body.topic))
+            return Offers(items=leader_offers.list_offers(session, body.topic))
 
     @internal_rpc(GET_LEADER_SHEET, "person:export")
     def internal_get_leader_sheet(self, body: SheetRequest) -> Sheet:
         """Get the attendance sheet on which an activity's leader ticks off who came."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return use_cases.get_sheet(session, body)
+            return sheets.get_sheet(session, body)
 
     def _member_id_under_merge_lock(self, session: Session) -> UUID:
         lock_merges(session)

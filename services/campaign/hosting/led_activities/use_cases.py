@@ -1,11 +1,8 @@
-"""Lets a member accept or decline to lead an activity, and record who attended it.
+"""Lets a member list the activities that they are asked to lead, and accept or decline each.
 
 An activity's `leader_id` is set as soon as a member is asked, and `leader_answer` says whether they
 have accepted. If the activity `is_hosted`, the leader offered to arrange it, and can cancel it.
-
-The leader records the attendance on a *sheet*, which lists the leader and those who signed up. Its
-`guests` are the non-members who came and are not listed, whereas `Activity.guests` counts all
-non-members. If two listed prospects and three strangers come, the sheet has 3 and the activity 5.
+The leader records the attendance on a *sheet* of the participants' names (see `sheets.py`).
 """
 
 from dataclasses import dataclass
@@ -13,29 +10,24 @@ from datetime import datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow.validate import Length
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.leaders import Sheet, SheetEntry, SheetRequest
 from infra.contracts.occasions import Mode, public_path_of
-from infra.core.errors import Conflict, Forbidden, NotFound, invalid
+from infra.core.errors import Forbidden, NotFound
 from infra.database.attempts import count_own_action
 from infra.database.paging import Page, page
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.validation.fields import ChoiceField, NoticeVersion, StrictInt, Text
+from infra.validation.fields import ChoiceField, NoticeVersion, Text
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
-from services.campaign.activities.attendance import get_attendees, record_attendance
-from services.campaign.activities.events import MAX_GUESTS
-from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activity, Signup
+from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activity
 from services.campaign.activities.queries import lock_later_dates, lock_series
-from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
 from services.campaign.activities.signups.use_cases import count_signups
 from services.campaign.activities.use_cases import cancel_activity
-from services.campaign.annual_plans.template_queries import latest_texts
-from services.campaign.annual_plans.template_schemas import VersionRequest
+from services.campaign.annual_plans.templates.queries import latest_texts
+from services.campaign.annual_plans.templates.schemas import VersionRequest
 
 SHEET_PERIOD = timedelta(days=7)
 """How long before an activity's start, and after its end, the leader sees participants' names."""
@@ -49,20 +41,6 @@ class LeaderAnswerRequest:
     is_public: bool = False
     notice_version: NoticeVersion = None
     series: bool = False
-
-
-@dataclass(frozen=True, kw_only=True)
-class SheetReport:
-    """An activity's attendance, as its leader reports it.
-
-    `present` lists the people on the attendance sheet who came, and `guests` counts everyone else
-    who came. To change a recorded attendance, send the activity's current `version`.
-    """
-
-    present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
-    # The limit leaves room for the prospects in `present`, who are added to the activity's guests.
-    guests: Annotated[int, StrictInt(0, MAX_GUESTS - MAX_MEMBERS)]
-    version: Annotated[int, StrictInt(0)] = 0
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -98,14 +76,14 @@ class LedActivity:
     version: int
 
 
-def _select_led(member_id: UUID) -> Select[Activity]:
+def select_led(member_id: UUID) -> Select[Activity]:
     recent_condition = Activity.ends_at > clock.now() - SHEET_PERIOD
     return select(Activity).where(Activity.leader_id == member_id, recent_condition)
 
 
-def _lock_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
+def lock_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
     """Return an activity that the member leads, locking its series. Call `lock_merges` first."""
-    query = _select_led(member_id).filter_by(id=activity_id)
+    query = select_led(member_id).filter_by(id=activity_id)
     activity = session.scalar(query)
     if activity is not None:
         lock_series(session, activity)  # This also reloads `activity`.
@@ -117,21 +95,21 @@ def _lock_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
 
 def get_accepted(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
     """Return an activity that the member has agreed to lead, without locking it."""
-    activity = session.scalar(_select_led(member_id).filter_by(id=activity_id))
+    activity = session.scalar(select_led(member_id).filter_by(id=activity_id))
     if activity is None or activity.leader_answer != "accepted":
         raise NotFound("You lead no such activity. Choose one from your list.")
     return activity
 
 
-def _has_sheet(activity: Activity) -> bool:
-    """Return whether the leader may see the sheet. `_select_led` applies the end of the period."""
+def may_see_sheet(activity: Activity) -> bool:
+    """Return whether the leader may see the sheet. `select_led` applies the end of the period."""
     is_near = activity.starts_at - SHEET_PERIOD <= clock.now()
     return is_near and activity.leader_answer == "accepted" and activity.status != "cancelled"
 
 
 def list_led(session: Session, tree: Tree, member_id: UUID, query: Paging) -> Page[LedActivity]:
     key = (Activity.starts_at, Activity.id)
-    activities = page(session, _select_led(member_id), key, query, ascending=True)
+    activities = page(session, select_led(member_id), key, query, ascending=True)
     items = [describe_led(session, tree, activity) for activity in activities.items]
     return Page(items, activities.next)
 
@@ -146,7 +124,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
         link=activity.link if activity.leader_answer == "accepted" else None,
         signed_up=signups.members + signups.prospects,
         plan=latest_texts(session, template_id) if template_id else None,
-        has_sheet=_has_sheet(activity),
+        has_sheet=may_see_sheet(activity),
         public_path=public_path_of(tree, activity.unit, activity.id) if activity.open else None,
         leader_answer=not_none(activity.leader_answer),
     )
@@ -156,7 +134,7 @@ def answer_request(
     session: Session, member_id: UUID, activity_id: UUID, request: LeaderAnswerRequest
 ) -> Activity:
     """Store whether the member will lead the activity. A host who declines also cancels it."""
-    activity = _lock_led(session, member_id, activity_id)
+    activity = lock_led(session, member_id, activity_id)
     host_declines = activity.is_hosted and not request.accepts
     if host_declines and activity.leader_answer == "declined":
         # The first answer cancelled the activity, but an officer may have restored it since. A
@@ -201,81 +179,8 @@ def _store_answer(activity: Activity, request: LeaderAnswerRequest) -> None:
 
 
 def cancel_hosted(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
-    activity = _lock_led(session, member_id, activity_id)
+    activity = lock_led(session, member_id, activity_id)
     if not (activity.is_hosted and activity.leader_answer == "accepted"):
         raise Forbidden("You are not the activity's host. Ask its organiser to cancel it.")
     cancel_activity(session, activity, "no_leader")
     return activity
-
-
-def get_sheet(session: Session, request: SheetRequest) -> Sheet:
-    """Return the activity's sheet. If the member may not see it now, it has no unit or entries."""
-    activity = session.scalar(_select_led(request.leader_id).filter_by(id=request.activity_id))
-    if activity is None or not _has_sheet(activity):
-        return Sheet(unit=None, entries=[], guests=0)
-    attendees = get_attendees(session, activity)
-    came_ids = {*attendees.member_ids, *attendees.prospect_ids}
-    leader_id = request.leader_id
-    leader = SheetEntry(id=leader_id, is_member=True, is_waiting=False, came=leader_id in came_ids)
-    entries = {leader_id: leader}
-    signups = select(Signup).filter_by(activity_id=activity.id).where(Signup.status != "cancelled")
-    for signup in session.scalars(signups.order_by(Signup.number)):
-        person_id = signup.member_id or signup.prospect_id
-        if person_id and person_id not in entries:
-            entries[person_id] = SheetEntry(
-                id=person_id,
-                is_member=signup.member_id is not None,
-                is_waiting=signup.status == "waiting",
-                came=person_id in came_ids,
-            )
-    listed_prospects = len(entries.keys() & attendees.prospect_ids)
-    unlisted_guests = max(0, activity.guests - listed_prospects)
-    return Sheet(unit=activity.unit, entries=list(entries.values()), guests=unlisted_guests)
-
-
-def report_sheet(
-    session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
-) -> Activity:
-    """Record who on the sheet came or was absent. Attendees who are not on the sheet are kept."""
-    activity = _lock_led(session, member_id, activity_id)
-    if not _has_sheet(activity) or activity.starts_at > clock.now():
-        raise Conflict(
-            "attendance_not_open",
-            "You can tick who came once you have accepted, and the activity has begun.",
-        )
-    sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
-    _check_not_outdated(activity, sheet, report)
-    record_attendance(session, activity, _attendance_of(activity, sheet, report))
-    count_own_action(session, "report_attendance", member_id)  # Raises if over the daily limit.
-    return activity
-
-
-def _check_not_outdated(activity: Activity, sheet: Sheet, report: SheetReport) -> None:
-    """Raise Conflict if the report would overwrite an attendance that the leader has not seen.
-
-    A repeated request also has an old `version`, but it changes nothing, and is accepted.
-    """
-    is_outdated = activity.status == "held" and report.version != activity.version
-    recorded_present = {entry.id for entry in sheet.entries if entry.came}
-    changes_attendance = set(report.present) != recorded_present or report.guests != sheet.guests
-    if is_outdated and changes_attendance:
-        raise Conflict(
-            "attendance_changed",
-            "Somebody has recorded the attendance meanwhile. Read the sheet again.",
-        )
-
-
-def _attendance_of(activity: Activity, sheet: Sheet, report: SheetReport) -> AttendanceRequest:
-    """Turn the leader's report into the request that an officer would send."""
-    present_ids = set(report.present)
-    if not present_ids <= {entry.id for entry in sheet.entries}:
-        raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
-    present = [entry for entry in sheet.entries if entry.id in present_ids]
-    prospect_ids = [entry.id for entry in present if not entry.is_member]
-    return AttendanceRequest(
-        member_ids=[entry.id for entry in present if entry.is_member],
-        prospect_ids=prospect_ids,
-        absent=[entry.id for entry in sheet.entries if entry.id not in present_ids],
-        guests=report.guests + len(prospect_ids),
-        held_on=activity.held_on,
-    )

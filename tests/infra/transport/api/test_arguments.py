@@ -15,7 +15,7 @@ from infra.localisation import clock
 from infra.programme.tree import Node, Tree
 from infra.security.caller import Caller
 from infra.service import Service, http
-from services.campaign.conversations.workplaces import Workplace
+from services.campaign.conversations.workplaces.use_cases import Workplace
 from tests.support.databases import new_database
 
 MILL = new_id()

@@ -1,8 +1,6 @@
 """The workplaces that the party visits. Conversation reports and activities use their names."""
 
-from dataclasses import dataclass, field
-from datetime import date, datetime
-from typing import Annotated
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, String, UniqueConstraint, and_, exists, func, select, update
@@ -10,7 +8,6 @@ from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
-from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
@@ -18,14 +15,17 @@ from infra.database.queries import related_unit_condition, subtree_condition
 from infra.events.versions import next_version_in_sql
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.validation.fields import ChoiceField, NewId, QueryInt, StrictInt, UnitCode
-from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.campaign.activities.models import STATUSES, Activity
+from services.campaign.activities.models import Activity
 from services.campaign.conversations.models import Conversation
-from services.campaign.fields import FIRST_DAY, ImpersonalText
-
-LAST_YEAR = 2100
+from services.campaign.conversations.workplaces.schemas import (
+    ReachedResponse,
+    ReachedWorkplace,
+    WorkplaceActivity,
+    WorkplaceRequest,
+    WorkplaceResponse,
+)
 
 
 class Workplace(Replayable):
@@ -37,55 +37,6 @@ class Workplace(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
     name: Mapped[str] = mapped_column(String(200))
-
-
-@dataclass(frozen=True, kw_only=True)
-class WorkplaceRequest:
-    id: NewId = field(default_factory=new_id)
-    unit: UnitCode
-    name: Annotated[str, ImpersonalText()]
-    """The workplace's unique name, which conversation reports use in their `workplace` field."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class WorkplaceChange:
-    name: Annotated[str, ImpersonalText()]
-
-
-@dataclass(frozen=True, kw_only=True)
-class WorkplaceActivity:
-    id: UUID
-    title: str
-    starts_at: datetime
-    status: Annotated[str, ChoiceField(*STATUSES)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class WorkplaceResponse(WorkplaceRequest):
-    """A workplace. `activities` lists the activities that have it as their place, latest first."""
-
-    activities: list[WorkplaceActivity]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ReachedQuery(UnitQuery):
-    year: Annotated[int | None, QueryInt(FIRST_DAY.year, LAST_YEAR)] = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class ReachedWorkplace:
-    name: str
-    conversations: int
-    last_held_on: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class ReachedResponse:
-    unit: UnitCode
-    year: Annotated[int, StrictInt(FIRST_DAY.year, LAST_YEAR)]
-    workplaces: int
-    conversations: int
-    by_workplace: list[ReachedWorkplace]
 
 
 def add_workplace(session: Session, tree: Tree, request: WorkplaceRequest) -> Created[Workplace]:

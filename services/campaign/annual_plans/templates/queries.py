@@ -18,7 +18,12 @@ from infra.programme.tree import Tree
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
-from services.campaign.annual_plans.template_schemas import (
+from services.campaign.annual_plans.templates.models import (
+    Template,
+    TemplateReview,
+    TemplateVersion,
+)
+from services.campaign.annual_plans.templates.schemas import (
     LinkToMaterial,
     TemplateEdition,
     TemplateListed,
@@ -28,12 +33,7 @@ from services.campaign.annual_plans.template_schemas import (
     Usage,
     VersionRequest,
 )
-from services.campaign.annual_plans.templates import (
-    Template,
-    TemplateReview,
-    TemplateVersion,
-    get_version,
-)
+from services.campaign.annual_plans.templates.use_cases import get_version
 
 UNUSED = Usage(activities=0, participants=0, guests=0)
 

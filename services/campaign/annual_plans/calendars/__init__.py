@@ -1,0 +1,1 @@
+"""The units' calendars, to which calendar apps subscribe."""

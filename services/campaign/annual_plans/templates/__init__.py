@@ -1,0 +1,1 @@
+"""Activity templates, with their versions and reviews."""

@@ -1,0 +1,1 @@
+"""The workplaces that the party visits."""

@@ -82,8 +82,12 @@ def void_merge(
     is_separate_record = duplicate.status in ("member", "left")
     if is_separate_record:
         return Updated(duplicate, has_changed=False)
+    for member in members.values():
+        if member.status == "erased":
+            require_access(member.unit)
+            text = "One of the records has been erased, so there is no merge to undo."
+            raise Conflict("member_erased_or_merged", text)
     merge = session.get(MergeDetails, member_id)
-    # The snapshot is deleted after 30 days, or when either member is erased.
     if into_id is None or merge is None:
         raise Conflict(
             "merge_too_old", "The merge is older than 30 days. Register the person as a new member."

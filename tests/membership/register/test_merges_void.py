@@ -228,8 +228,9 @@ def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault
     with database.transaction() as session:
         erase_member(session, vault, locked(session, Member, bo), lambda _: True)
         assert session.get(MergeDetails, anna) is None
-    with pytest.raises(Conflict):
-        void(database, vault, anna)
+    for member_id in (anna, bo):
+        with pytest.raises(Conflict, match="has been erased"):
+            void(database, vault, member_id)
 
 
 def test_merging_into_former_member_ends_open_roles(database: Database, vault: Vault) -> None:

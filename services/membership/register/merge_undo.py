@@ -8,7 +8,7 @@ The undo removes the phone number from the target, and leaves the new postal add
 In the snapshot's keys, "member" means the duplicate.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any, cast
 from uuid import UUID
@@ -32,7 +32,13 @@ from services.membership.member_details.identities import (
     lock_identities,
     update_identity_indexes,
 )
-from services.membership.member_details.member import NOTHING_PAID, Member, latest, merged_values
+from services.membership.member_details.member import (
+    NOTHING_PAID,
+    Member,
+    latest,
+    mergeable_values,
+    merged_values,
+)
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.addresses import address_of, record_merge
@@ -205,23 +211,55 @@ def _restore_columns(
     duplicate.once_paid_until = target.once_paid_until
     if snapshot["member_own_paid_until"]:
         duplicate.own_paid_until = date.fromisoformat(snapshot["member_own_paid_until"])
-    paid_until_while_merged = target.paid_until
     of_target = _columns_of(snapshot["target"])
     of_duplicate = _columns_of(snapshot["member"])
-    for name, value_after_merge in merged_values(of_target, of_duplicate).items():
-        is_unchanged_since_merge = getattr(target, name) == value_after_merge
-        if is_unchanged_since_merge:
-            # If this lowers `paid_until`, `Member` saves the higher day in `once_paid_until`.
-            setattr(target, name, of_target[name])
-        setattr(duplicate, name, of_duplicate[name])
-    _keep_other_payments(session, vault, duplicate, target, paid_until_while_merged)
+    for name, value in of_duplicate.items():
+        setattr(duplicate, name, value)
+
+    # Other duplicates may remain merged into the target. Their snapshots can have this duplicate's
+    # values as the target's own, so undoing those merges would bring the values back.
+    other_duplicates = []
+    other_merges = select(MergeDetails).filter_by(into_id=target.id)
+    for merge in session.scalars(other_merges.where(MergeDetails.id != duplicate.id)).all():
+        other = vault.decrypt_as(MergeSnapshot, merge.details)
+        saved = _columns_of(other["target"])
+        other["target"]["columns"] = _unmerged_columns(saved, of_target, of_duplicate)
+        merge.details = vault.encrypt(other)
+        other_duplicates.append(_columns_of(other["member"]))
+
+    current = mergeable_values(target)
+    restored = _unmerged_columns(current, of_target, of_duplicate, other_duplicates)
+    for name, value in restored.items():
+        setattr(target, name, value)
+    _keep_other_payments(target, other_duplicates, paid_until_while_merged=current["paid_until"])
+
+
+def _unmerged_columns(
+    current: Mapping[str, Any],
+    before: Mapping[str, Any],
+    duplicate: Mapping[str, Any],
+    other_duplicates: Sequence[Mapping[str, Any]] = (),
+) -> dict[str, Any]:
+    """Return the target's `current` columns, without what the merge took from the duplicate.
+
+    A value that is still as the merge left it goes back to `before`. A list, such as `interests`,
+    loses the words that the merge added, unless one of the `other_duplicates` has them too.
+    """
+    columns = dict(current)
+    for name, value_after_merge in merged_values(before, duplicate).items():
+        if isinstance(value_after_merge, list):
+            added = set(duplicate[name]) - set(before[name])
+            for other in other_duplicates:
+                added -= set(other[name])
+            columns[name] = [word for word in current[name] if word not in added]
+        elif current[name] == value_after_merge:
+            columns[name] = before[name]
+    return columns
 
 
 def _keep_other_payments(
-    session: Session,
-    vault: Vault,
-    duplicate: Member,
     target: Member,
+    other_duplicates: Sequence[Mapping[str, Any]],
     paid_until_while_merged: date | None,
 ) -> None:
     """Raise the target's restored `paid_until` to cover the payments that were not the duplicate's.
@@ -232,10 +270,8 @@ def _keep_other_payments(
     merged, count in the same way. The result is never later than `paid_until_while_merged`.
     """
     paid_without_duplicate = target.own_paid_until or NOTHING_PAID
-    snapshots = select(MergeDetails.details).filter_by(into_id=target.id)
-    for encrypted in session.scalars(snapshots.where(MergeDetails.id != duplicate.id)):
-        other_duplicate = _columns_of(vault.decrypt_as(MergeSnapshot, encrypted)["member"])
-        paid_without_duplicate = latest(paid_without_duplicate, other_duplicate["paid_until"])
+    for other in other_duplicates:
+        paid_without_duplicate = latest(paid_without_duplicate, other["paid_until"])
     restored = target.paid_until or NOTHING_PAID
     if paid_until_while_merged and paid_without_duplicate > restored:
         target.paid_until = min(paid_without_duplicate, paid_until_while_merged)

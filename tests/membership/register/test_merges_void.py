@@ -1,6 +1,7 @@
 """Tests for undoing a mistaken merge of two different people."""
 
 from datetime import date, timedelta
+from itertools import permutations
 from uuid import UUID
 
 import pytest
@@ -217,6 +218,32 @@ def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vaul
 
     assert void(database, vault, bo)
     assert void(database, vault, anna)
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+def test_merges_into_one_member_can_be_voided_in_any_order(
+    database: Database, vault: Vault, order: tuple[int, ...]
+) -> None:
+    def seed(interests: list[str], years_paid: int) -> UUID:
+        member_id = seed_member(database, vault)
+        with database.transaction() as session:
+            member = locked(session, Member, member_id)
+            member.interests = interests
+            member.paid_until = date(clock.today().year + years_paid, 12, 31)
+        return member_id
+
+    target = seed(["own"], 0)
+    duplicates = [seed(["first", "shared"], 2), seed(["shared"], 1), seed(["third", "own"], 3)]
+    before = state(database, vault, target)
+    for duplicate in duplicates:
+        merge(database, vault, duplicate, target)
+
+    for position in order:
+        void(database, vault, duplicates[position])
+
+    after = state(database, vault, target)
+    assert after["interests"] == before["interests"]
+    assert after["paid_until"] == before["paid_until"]
 
 
 def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault: Vault) -> None:

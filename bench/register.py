@@ -17,9 +17,11 @@ from infra.database.bulk import insert_all
 from infra.database.changes import CHANGED
 from infra.localisation import clock
 from infra.security.encryption import Cipher
-from services.membership.member_details.identities import index_names
-from services.membership.member_details.member import Member, personal_values
-from services.membership.member_details.vault import PersonalData, Vault, Vaults
+from services.membership.member_details.index_keys import Vaults
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import personal_values
+from services.membership.member_details.name_index import index_names
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.onboarding import Journey
 from tests.support import process

@@ -12,7 +12,8 @@ from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header
 from samtal.keys.data_key import is_configured
-from services.membership.member_details.vault import BlindKey, PersonalData
+from services.membership.member_details.index_keys import BlindKey
+from services.membership.member_details.vault import PersonalData
 
 
 def read_samples(settings: Config, membership: Connection) -> list[str]:

@@ -50,23 +50,22 @@ from services.membership.joining.petitions.models import Signature
 from services.membership.joining.petitions.signers import withdraw_all_but
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.member_details.erased_people import ErasedIndex
-from services.membership.member_details.member import Member
-from services.membership.member_details.officer_names import keep_officer_name
-from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.vault import (
+from services.membership.member_details.index_keys import (
     LATEST_KEYS,
-    BlindIndex,
     IndexKeys,
-    Vault,
     Vaults,
     blind_index_of_keys,
     read_index_keys,
 )
+from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import merged_ids_of
+from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.permissions import allow_all_units
+from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.index_rotation import advance_indexes
 from services.membership.privacy.pseudonymise import pseudonymise
-from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.notices import without_notice
 
 FILE = "removals"

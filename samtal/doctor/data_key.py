@@ -7,7 +7,8 @@ from infra.config import Config
 from infra.security.encryption import Cipher
 from samtal.doctor.finding import Finding
 from samtal.installation.migrate import open_database
-from services.membership.member_details.vault import BlindKey, WrongDataKey, check_key
+from services.membership.member_details.index_keys import BlindKey, check_key
+from services.membership.member_details.vault import WrongDataKey
 
 NAME = "data key"
 

@@ -14,7 +14,7 @@ from infra.security.encryption import Cipher
 from samtal.client import CALLER
 from samtal.installation.migrate import open_database
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.vault import Vaults
+from services.membership.member_details.index_keys import Vaults
 from services.membership.privacy import affected_people as affected
 
 PURPOSE = "Finding whom to notify after a data breach"

@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Annotated, Any
+from uuid import UUID
 
 from sqlalchemy.orm import Session
 
 from infra.config import Config
+from infra.core.chunks import in_chunks
 from infra.core.errors import Unavailable
 from infra.domain.organisation.units import VersionCache, load_tree
 from infra.programme.current import PROGRAMME
@@ -19,12 +21,14 @@ from infra.transport.http import Route
 from infra.transport.rpc.client import RpcClient
 from infra.transport.workers import Resources
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.identities import Duplicate
+from services.membership.member_details.index_keys import Vaults, check_key
+from services.membership.member_details.matches import Duplicate
 from services.membership.member_details.permissions import PERSONAL_SCOPE
-from services.membership.member_details.vault import Vault, Vaults, check_key
+from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 
 CALL_TIMEOUT_SECONDS = 8.0
+ENTRIES_PER_TRANSACTION = 2000
 
 
 def _build_vaults(resources: Resources) -> Vaults:
@@ -125,3 +129,10 @@ class EntrypointsBase(Service):
             who = self.caller.subject
             with self.database.transaction() as session:
                 log_access(session, who=who, members=ids, purpose=purpose, what="duplicate")
+
+    def log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:
+        """Write to the listed people's access logs, in short transactions that block no writers."""
+        for chunk in in_chunks(ids, ENTRIES_PER_TRANSACTION):
+            with self.database.transaction() as session:
+                who = self.caller.subject
+                log_access(session, who=who, members=chunk, purpose=purpose, what=what)

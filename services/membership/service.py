@@ -17,10 +17,17 @@ from services.membership.panel.entrypoints import PanelEntrypoints
 from services.membership.privacy.entrypoints import PrivacyEntrypoints
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.register.entrypoints import RegisterEntrypoints
+from services.membership.register.fee_system.entrypoints import FeeSystemEntrypoints
+from services.membership.register.fees.entrypoints import FeeEntrypoints
 from services.membership.register.lapses.entrypoints import LapseEntrypoints
+from services.membership.register.leaders.entrypoints import LeaderEntrypoints
 from services.membership.register.lists.entrypoints import ListEntrypoints
-from services.membership.register.own_pages.entrypoints import LeaderEntrypoints, OwnPageEntrypoints
+from services.membership.register.merging.entrypoints import MergingEntrypoints
+from services.membership.register.opt_outs.entrypoints import OptOutEntrypoints
+from services.membership.register.own_pages.entrypoints import OwnPageEntrypoints
 from services.membership.register.segments.entrypoints import SegmentEntrypoints
+from services.membership.register.sign_in.entrypoints import SignInEntrypoints
+from services.membership.register.unions.entrypoints import UnionContactEntrypoints
 from services.membership.roles.entrypoints import RoleEntrypoints
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 
@@ -37,12 +44,18 @@ class MembershipService(
     WelcomeEntrypoints,
     OrganisationEntrypoints,
     RegisterEntrypoints,
+    MergingEntrypoints,
+    UnionContactEntrypoints,
     ListEntrypoints,
+    FeeEntrypoints,
+    FeeSystemEntrypoints,
     LapseEntrypoints,
     SegmentEntrypoints,
     OwnPageEntrypoints,
     LeaderEntrypoints,
     CorrespondenceEntrypoints,
+    SignInEntrypoints,
+    OptOutEntrypoints,
     ImportingEntrypoints,
     PrivacyEntrypoints,
 ):

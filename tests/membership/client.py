@@ -19,7 +19,7 @@ from infra.security.encryption import Cipher
 from services.access.roles.scopes import scopes_of
 from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.access_log import Access
-from services.membership.member_details.vault import Vaults
+from services.membership.member_details.index_keys import Vaults
 from tests.membership.factories.imports import import_values
 from tests.membership.factories.members import Row
 from tests.support import fork_server

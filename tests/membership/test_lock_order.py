@@ -18,7 +18,8 @@ from infra.validation.schema import EmptyRequest
 from services.membership.member_details import identities
 from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.member_details.schemas import RevisedMemberPatch
-from services.membership.register.memberships import DepartureRequest, TransferRequest
+from services.membership.register.departures import DepartureRequest
+from services.membership.register.moves import TransferRequest
 from services.membership.service import MembershipService
 from tests.membership.factories.members import JOINED
 

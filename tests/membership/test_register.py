@@ -46,16 +46,11 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.register import new_memberships
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.departure_undo import void_departure
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    TransferRequest,
-    end_membership,
-    rejoin_member,
-    transfer_member,
-)
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import merge_members
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.moves import TransferRequest, transfer_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.roles.corrections import void_role
 from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole

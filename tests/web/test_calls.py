@@ -13,7 +13,7 @@ from playwright.sync_api import Page, Playwright, Route, expect
 
 from infra.localisation.clock import now, rfc3339, today
 from infra.security.encryption import Cipher
-from services.membership.member_details.vault import Vaults
+from services.membership.member_details.index_keys import Vaults
 from tests.attacks.marks import Person, Search, word
 from tests.conftest import System
 from tests.membership.factories.mail import bounce, choose_calls

@@ -25,7 +25,7 @@ from services.membership.importing.jobs import ImportJob, ImportStopped
 from services.membership.importing.leftovers import delete_leftovers
 from services.membership.importing.models import Import
 from services.membership.importing.reading import RunReader, read_file
-from services.membership.member_details.vault import Vaults
+from services.membership.member_details.index_keys import Vaults
 
 
 @dataclass(frozen=True)

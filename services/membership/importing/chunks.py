@@ -28,7 +28,7 @@ from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import id_of
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.identities import Erased
+from services.membership.member_details.matches import Erased
 from services.membership.member_details.vault import Vault
 
 PURPOSE = "Import of a register"

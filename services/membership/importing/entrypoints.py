@@ -37,7 +37,7 @@ from services.membership.importing.permissions import check_visible, require_reg
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
 from services.membership.member_details.permissions import RequiredPurpose
 from services.membership.member_details.vault import Vault
-from services.membership.register.lists.fees import FEES_SCOPE
+from services.membership.register.fees.fee_lists import FEES_SCOPE
 
 VisibleImport = Annotated[Import, check_visible]
 

@@ -20,13 +20,12 @@ from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     Indexes,
-    NameWord,
-    blind_indexes_of_name,
     caller_unit,
     identifying_indexes,
     identity_indexes_of,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import NameWord, blind_indexes_of_name
 from services.membership.member_details.vault import PersonalData, Vault
 
 ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_index")

@@ -22,7 +22,8 @@ from services.membership.importing.chunks import Chunk
 from services.membership.importing.models import Import
 from services.membership.importing.stopping import fail_import
 from services.membership.member_details.identities import lock_identities
-from services.membership.member_details.vault import Vault, Vaults
+from services.membership.member_details.index_keys import Vaults
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.roles.holders import check_still_holder
 

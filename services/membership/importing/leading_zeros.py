@@ -10,9 +10,10 @@ from sqlalchemy import select
 from infra.database.queries import among_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.member_details.erased_people import ErasedIndex
-from services.membership.member_details.formats import other_paddings, typed_words
+from services.membership.member_details.formats import other_paddings
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
+from services.membership.member_details.name_words import typed_words
 
 ERASED = b""
 """Stands for the details of an erased person, who may be any row's."""

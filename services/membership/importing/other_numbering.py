@@ -14,8 +14,8 @@ from services.membership.importing.findings import Finding, ask
 from services.membership.importing.spreadsheets.tables import Row
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.importing.totals import add_row, id_of
-from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_words import fold_name, typed_words
 from services.membership.register.lists.search import possible_name_conditions
 
 SAMPLE_ROWS = 10

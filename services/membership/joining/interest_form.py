@@ -31,7 +31,7 @@ from services.membership.joining.prospects.mail_list import has_withdrawn_consen
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.joining.prospects.submissions import submissions_of, summarise_submissions
 from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
-from services.membership.member_details.formats import fold_name
+from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
 

@@ -1,6 +1,6 @@
 """Stores the reasons not to contact a member or prospect, which are together called their flags.
 
-- `BouncedAddress`: mail to their e-mail address has bounced.
+- `BouncedAddress`: mail to their e-mail address has bounced (see `bounces.py`).
 - `CallChoice`: they want no calls.
 - `OptOut`: they want no mail. A person has a row for each `channel`, with the latest time for it:
 
@@ -26,16 +26,14 @@ from uuid import UUID
 from sqlalchemy import (
     BigInteger,
     ColumnElement,
-    LargeBinary,
     String,
     delete,
     exists,
     select,
-    update,
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapped_column
 
-from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
+from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.changes import note_changed
 from infra.database.queries import among_condition
 from infra.events import outbox
@@ -44,27 +42,13 @@ from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.schema import UNSET
 from services.membership.events import MembershipEvent
-from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import check_not_erased_or_merged
+from services.membership.member_details.bounces import BouncedAddress
+from services.membership.member_details.member import Member, check_not_erased_or_merged
 
 # The values of `OptOut.channel`, as in the table above.
 RECORDED_CHANNELS = ("mail", "mailings", "calls")
 TURNED_OFF = "turned_off"
 TURNED_ON = "turned_on"
-
-
-class BouncedAddress(Base):
-    """Records that mail to a member's or prospect's e-mail address has bounced.
-
-    The flag stops applying when the person changes their address. A removed flag keeps its row, so
-    that only mail sent after `removed_at` can set it again.
-    """
-
-    __tablename__ = "bounced_address"
-
-    person_id: Mapped[UUID] = mapped_column(primary_key=True)
-    email_index: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    removed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
 
 class CallChoice(Base):
@@ -217,62 +201,6 @@ def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, 
 
 def calls_refused_condition(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
     return exists().where(CallChoice.person_id == person_id, CallChoice.do_not_call)
-
-
-def bounced_condition(
-    person_id: InstrumentedAttribute[UUID], email_index: InstrumentedAttribute[bytes | None]
-) -> ColumnElement[bool]:
-    return exists().where(
-        BouncedAddress.person_id == person_id,
-        BouncedAddress.email_index == email_index,
-        BouncedAddress.removed_at.is_(None),
-    )
-
-
-def is_flagged(session: Session, member: Member) -> bool:
-    """Return whether the member's current e-mail address is flagged as bounced."""
-    query = select(bounced_condition(Member.id, Member.email_index)).where(Member.id == member.id)
-    return bool(session.scalar(query))
-
-
-def remove_bounces(session: Session, person_id: UUID) -> None:
-    flagged = update(BouncedAddress).filter_by(removed_at=None, person_id=person_id)
-    session.execute(flagged.values(removed_at=clock.now()))
-
-
-def remove_bounces_of_address(session: Session, email_index: bytes | None, unit: str) -> None:
-    """Remove the bounce flags of an e-mail address that somebody in `unit` has proved to work.
-
-    Members of other units keep their flags, to prevent this way of spying: an officer in Lund
-    imports an invented member with Eva's e-mail address, marked as bounced. When Eva joins or signs
-    in in Malmö, the flag in Lund would disappear, and the officer would know that she is a member.
-    """
-    elsewhere_condition = exists().where(Member.id == BouncedAddress.person_id, Member.unit != unit)
-    flagged = update(BouncedAddress).filter_by(removed_at=None, email_index=email_index)
-    session.execute(flagged.where(~elsewhere_condition).values(removed_at=clock.now()))
-
-
-def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Copy the records of bounced mail to people's new ids. `new_ids` maps old ids to new.
-
-    "Do not call" is not copied, because the mail service moves that choice and publishes it.
-    """
-    rows = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id.in_(new_ids)))
-    copies = [
-        BouncedAddress(
-            person_id=new_ids[row.person_id], email_index=row.email_index, removed_at=row.removed_at
-        )
-        for row in rows
-    ]
-    insert_ignore(session, BouncedAddress, copies, returning="person_id")
-
-
-def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """When two members are merged, copy the records of bounced mail to the one who remains.
-
-    The originals are kept, in case the merge is undone.
-    """
-    copy_bounces(session, {from_id: into_id})
 
 
 def delete_flags(session: Session, person_ids: Collection[UUID]) -> None:

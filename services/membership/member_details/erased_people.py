@@ -20,12 +20,11 @@ from infra.programme.tree import ROOT, Tree
 from infra.validation.partial_dates import PartialDate, first_day, last_day
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
-    Erased,
     Indexes,
-    blocks_registration,
     caller_unit,
     identifying_indexes,
 )
+from services.membership.member_details.matches import Erased, blocks_registration
 from services.membership.member_details.member import Member
 
 

@@ -1,36 +1,23 @@
-"""Validates and normalises a person's details, so that equal values are stored and found alike.
+"""The field types for a person's details in requests, such as `Email`, `Phone` and `Note`.
 
-The first half has functions for numbers, dates of birth, e-mail addresses and the words of a name.
-The second half has the field types that requests use, such as `Email`, `Phone` and `Note`.
+They validate and normalise each value, so that equal values are stored and found alike.
 """
 
 import re
-import unicodedata
-from collections.abc import Callable, Collection
-from datetime import UTC, date, datetime
+from collections.abc import Callable
+from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Annotated, Any
 
 from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
 
-from infra.core.errors import invalid
 from infra.domain.mailed_codes import clean_address
-from infra.localisation import clock
 from infra.localisation.country.countries import COUNTRIES, HOME_COUNTRY
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
 from infra.localisation.country.phones import normalise_phone
-from infra.localisation.texts.sorting import PLAIN_LETTERS
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import ChoiceField, Text, check_distinct
-from infra.validation.partial_dates import (
-    PartialDate,
-    first_day,
-    includes,
-    last_day,
-    precision_of,
-    with_precision,
-)
 from infra.validation.text_fields import PatternText
 from services.membership.member_details.postal_codes import normalise_postal_code
 from services.membership.member_details.vault import PersonalData
@@ -65,48 +52,6 @@ def other_paddings(number: str) -> list[str]:
     return sorted(paddings - {number})
 
 
-def birth_date_of(birth_date: PartialDate | None, number: str | None) -> PartialDate | None:
-    """Return `birth_date`, or the date in the national id `number` if that is more precise.
-
-    With a number for 3 May 1998, both None and "1998" give that day, whereas "1997" stays "1997".
-    """
-    in_number = PERSONAL_NUMBERS.birth_date(number) if number else None
-    if not birth_date or includes(birth_date, in_number):
-        return in_number
-    # A whole day that was stored as text, such as "1998-05-03", becomes a `date` here.
-    return with_precision(first_day(birth_date), precision_of(birth_date))
-
-
-def is_younger(person: PersonalData, age: int, today: date) -> bool | None:
-    """Return whether the person is younger than `age`, or None if that cannot be determined."""
-    born = birth_date_of(person["birth_date"], person["personal_number"])
-    # Tuples are compared instead of dates, because 29 February may not exist in that year.
-    limit = (today.year - age, today.month, today.day)
-    earliest = first_day(born)
-    latest = last_day(born)
-    if (earliest.year, earliest.month, earliest.day) > limit:
-        return True
-    if (latest.year, latest.month, latest.day) <= limit:
-        return False
-    # The date of birth is unknown, or is a month or a year that includes the limit.
-    return None
-
-
-def check_minimum_age(birth_date: PartialDate) -> None:
-    """Raise Invalid, with the code `too_young`, if the person is certainly below the minimum age.
-
-    Call this only for a date that people enter about themselves. Officers and imports may record a
-    younger member, because a guardian can consent outside Samtal.
-    """
-    age = PROGRAMME.minimum_age
-    person = PersonalData(birth_date=str(birth_date), personal_number=None)
-    if is_younger(person, age, clock.today()):
-        message = f"The minimum age is {age}. Check the date, or ask a guardian to contact us."
-        problem = invalid("birth_date", message)
-        problem.code = "too_young"
-        raise problem
-
-
 def normalise_email(text: str) -> str:
     """Return the address with its domain in lower case. Raises ValueError if invalid."""
     # Check the length first, because the library parses the whole input before rejecting it.
@@ -125,56 +70,12 @@ def normalise_email(text: str) -> str:
     return address
 
 
-def fold_name(name: str) -> str:
-    """Normalise a name for comparison, ignoring case, character width and spacing."""
-    caseless = unicodedata.normalize("NFKC", name).casefold()
-    return " ".join(unicodedata.normalize("NFKC", caseless).split())
-
-
 @lru_cache(1024)
 def _is_normal_domain(text: str) -> bool:
     try:
         return validate_email(f"a@{text}", check_deliverability=False).domain == text
     except EmailNotValidError:
         return False
-
-
-WORD = re.compile(r"[^\W_]+")
-
-OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
-"""Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
-
-PERSIAN_LETTERS = str.maketrans("\u064a\u0649\u0643", "\u06cc\u06cc\u06a9")
-"""Replaces the Arabic yeh and kaf with the Persian letters, which look the same."""
-
-SEARCH_LETTERS = PLAIN_LETTERS | PERSIAN_LETTERS
-
-
-JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
-"""Removes hyphens and apostrophes from names.
-
-This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
-"""
-
-
-def typed_words(text: str) -> set[str]:
-    """Split text into words for searching, ignoring case, accents and punctuation."""
-    decomposed = unicodedata.normalize("NFKD", fold_name(text))
-    letters = "".join(character for character in decomposed if not unicodedata.combining(character))
-    return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
-
-
-def words_of_name(name: str) -> set[str]:
-    """Return the words of a stored name in every spelling that should match it."""
-    spellings = {fold_name(variant) for variant in {name, name.translate(JOINERS)}}
-    others = {spelling.translate(OTHER_SPELLING) for spelling in spellings}
-    return {word for spelling in spellings | others for word in typed_words(spelling)}
-
-
-def matches_name(name: str, typed: Collection[str]) -> bool:
-    """Return whether every typed word is a prefix of some word in the name."""
-    words = words_of_name(name)
-    return all(any(word.startswith(start) for word in words) for start in typed)
 
 
 class NormalisedText(PatternText):

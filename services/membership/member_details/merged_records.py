@@ -2,7 +2,11 @@
 
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, select
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    select,
+)
 from sqlalchemy.orm import Session, aliased
 
 from services.membership.member_details.member import Member
@@ -26,3 +30,11 @@ def select_merge_targets(duplicate_condition: ColumnElement[bool]) -> Select[UUI
     target = aliased(Member)
     further = select(target.merged_into).join(targets, target.id == targets.c.id)
     return select(targets.union(further.where(target.merged_into.is_not(None))).c.id)
+
+
+def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
+    """Return the member's id, and then the ids of all duplicates merged into it, recursively."""
+    known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
+    merged = select(Member.id).join(known, Member.merged_into == known.c.id)
+    ids = session.scalars(select(known.union(merged).c.id)).all()
+    return [member_id, *sorted(merged_id for merged_id in ids if merged_id != member_id)]

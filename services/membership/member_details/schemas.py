@@ -1,4 +1,4 @@
-"""The requests and responses with a member's fields, and the functions that check and fill them.
+"""The requests and responses with a member's fields.
 
 `MemberResponse` is also what other systems copy, so its fields decide which writes publish
 `member_changed`. The call of `announce_changes` below it sets that up.
@@ -6,24 +6,19 @@
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from hashlib import sha256
-from typing import Annotated, Any, cast
+from typing import Annotated, Any
 from uuid import UUID
 
-import orjson
 from marshmallow import ValidationError
 from marshmallow.validate import Length
 
 from infra.contracts.languages import LANGUAGES
-from infra.core.errors import Conflict
-from infra.domain.date_checks import check_not_future
 from infra.events.changed_records import announce_changes
-from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.security import context
 from infra.validation.fields import ChoiceField, Id, Text, UnitCode, check_distinct
-from infra.validation.partial_dates import PartialDate, first_day
+from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.events import DEPARTURE_REASONS, MemberChanged
 from services.membership.member_details.formats import (
@@ -35,17 +30,10 @@ from services.membership.member_details.formats import (
     Phone,
     PostalCode,
     VocabularyWords,
-    normalise_address,
 )
-from services.membership.member_details.member import (
-    COLUMNS,
-    PERSONAL_FIELDS,
-    SIDE_ORGANISATIONS,
-    STATUSES,
-    Member,
-)
+from services.membership.member_details.member import SIDE_ORGANISATIONS, STATUSES, Member
 from services.membership.member_details.permissions import MEMBER_CARE_SCOPES
-from services.membership.member_details.vault import PersonalData, UnionData
+from services.membership.member_details.revisions import Revised, revision_of
 
 Affiliations = Annotated[
     list[Annotated[str, ChoiceField(*SIDE_ORGANISATIONS)]], Length(max=100), check_distinct
@@ -71,12 +59,6 @@ def changed_fields(changes: object) -> dict[str, Any]:
 def check_any_field(changes: object) -> None:
     if not changed_fields(changes):
         raise ValidationError("Send at least one field.")
-
-
-@dataclass(frozen=True, kw_only=True)
-class Revised:
-    revision: Annotated[str | None, Text(max_length=16)] = None
-    """The record's `revision` when you read it. If it has changed since, the response is 409."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -267,69 +249,6 @@ class MemberPatch:
 @dataclass(frozen=True, kw_only=True)
 class RevisedMemberPatch(MemberPatch, Revised):
     """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
-
-
-def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
-    """Return the personal data fields provided in the request, as JSON values."""
-    provided = provided_fields(request)
-    personal = cast(
-        "PersonalData", {name: provided[name] for name in PERSONAL_FIELDS if name in provided}
-    )
-    if request.birth_date:
-        personal["birth_date"] = str(request.birth_date)
-    if request.union:
-        personal["union"] = union_data(request.union)
-    if isinstance(request, MemberRequest):
-        return normalise_address(personal)
-    # A patch may have a postcode but no country. The caller must therefore combine it with the
-    # stored address, and normalise the result.
-    return personal
-
-
-def union_data(union: UnionRequest) -> UnionData:
-    data: UnionData = {
-        "organisation": union.organisation,
-        "official": union.official,
-        "consent_at": clock.rfc3339(union.consent_at),
-    }
-    if isinstance(union, OwnUnion) and union.notice_version:
-        data["notice_version"] = union.notice_version
-    return data
-
-
-def check_personal_dates(request: MemberRequest | MemberPatch) -> None:
-    check_not_future("birth_date", first_day(request.birth_date))
-    if request.union:
-        check_not_future("union.consent_at", clock.day_of(request.union.consent_at))
-
-
-COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
-"""The unencrypted columns that `revision_of` hashes, together with `Member.personal`."""
-
-
-def revision_of(member: Member) -> str:
-    """Return a hash of the member's row, which changes whenever the member does.
-
-    The hash includes the encrypted data, so a caller cannot use it to verify a guess at a hidden
-    value. The column `Member.revision` is something else: it numbers corrections in events.
-    """
-    values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])
-    return sha256(member.personal + values).hexdigest()[:16]
-
-
-def check_not_erased_or_merged(member: Member) -> None:
-    if member.status not in ("member", "left"):
-        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
-
-
-def check_revision(member: Member, revision: str | None) -> None:
-    """Raise Conflict if the member has changed since `revision`. The member must be locked."""
-    if revision not in (None, revision_of(member)):
-        raise Conflict(
-            "stale_revision",
-            "Somebody changed the member after you read it, so nothing was saved. "
-            "Read the member again, and repeat your change.",
-        )
 
 
 def describe_member(member: Member) -> MemberResponse:

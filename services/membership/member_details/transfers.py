@@ -14,7 +14,8 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from infra.validation.schema import not_none
-from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.unit_versions import UnitVersion
 
 OLDEST_FIRST = (Transfer.on, Transfer.id)

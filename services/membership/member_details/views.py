@@ -1,10 +1,6 @@
-"""Builds responses with personal data, logs that access, and looks up officers' names.
+"""Builds responses with a member's personal data, in a `MemberView` that logs each reading."""
 
-Routes show members through a `MemberView`, which logs each reading. The logs themselves show who
-acted through `Names`, which logs nothing.
-"""
-
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
@@ -13,16 +9,14 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import LANGUAGES
-from infra.database.change_log import ActorMixin
-from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, IsoDateTime
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_flags import WithMailOptOut, show_opt_outs
 from services.membership.member_details.formats import Gender
-from services.membership.member_details.member import SIDE_ORGANISATIONS, Member, personal_values
-from services.membership.member_details.officer_names import OfficerName
+from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
+from services.membership.member_details.member_fields import personal_values
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import PersonalData, Vault
@@ -189,83 +183,3 @@ class MemberView:
         """Add to these members' access logs, if the request has an `X-Purpose` header."""
         if self.purpose is not None:
             log_access(self.session, who=self.who, members=ids, purpose=self.purpose, what=what)
-
-
-@dataclass(frozen=True, kw_only=True)
-class OfficerResponse:
-    """A person who performed an action, with the roles that they used and the roles' unit.
-
-    For a year after an officer is renamed, merged or erased, `name` includes their earlier name.
-    After that, an erased person has no name. A person who acted only as a member has no roles or
-    unit.
-    """
-
-    name: str | None
-    roles: list[str]
-    unit: str | None
-    unit_name: str | None
-
-
-class Names:
-    """Looks up members' names by id. A merged duplicate gets the name of the member who remains.
-
-    These lookups are not logged, because people may know which officer acted on their record.
-    A caller that shows other members' names must check access to them, and log it if necessary.
-    """
-
-    def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
-        self._vault = vault
-        self._members = _remaining_members(session, {member_id for member_id in ids if member_id})
-        query = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
-        # The encrypted names that officers had before a recent renaming, merge or erasure.
-        self._earlier_names: dict[UUID | None, bytes] = dict(session.execute(query).all())
-
-    def remaining_id(self, member_id: UUID) -> UUID:
-        """Return the id of the member that this one was merged into, or else the same id."""
-        return self._members[member_id].id if member_id in self._members else member_id
-
-    def unit_of(self, member_id: UUID) -> str:
-        return self._members[member_id].unit
-
-    def of(self, member_id: UUID | None) -> str | None:
-        """Return the name, unless the member is erased."""
-        member = self._members.get(member_id) if member_id else None
-        if member is None:
-            return None
-        return self._vault.decrypt(member.personal).get("name")
-
-    def of_actor(self, member_id: UUID | None) -> str | None:
-        """Return a name for logs. A recently renamed officer is "New Name (Old Name)"."""
-        name = self.of(member_id)
-        earlier_name = self._vault.decrypt(self._earlier_names.get(member_id, b"")).get("name")
-        if not name:
-            return earlier_name
-        if earlier_name and earlier_name != name:
-            return f"{name} ({earlier_name})"
-        return name
-
-    def officer(self, tree: Tree, row: ActorMixin) -> OfficerResponse | None:
-        """Describe the person who acted. Returns None if a system did."""
-        if row.who_roles is None:  # Only a system has None. A person without roles has "".
-            return None
-        unit = tree.get(row.who_unit or "")
-        return OfficerResponse(
-            name=self.of_actor(row.actor_id),
-            roles=row.who_roles.split(),
-            unit=row.who_unit,
-            unit_name=unit.name if unit else None,
-        )
-
-
-def _remaining_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
-    """Return each id's member, or the member who remains if the id is a merged duplicate's."""
-    if not ids:
-        return {}
-    members = session.scalars(select(Member).where(Member.id.in_(ids))).all()
-    targets = _remaining_members(
-        session, {member.merged_into for member in members if member.merged_into}
-    )
-    return {
-        member.id: targets[member.merged_into] if member.merged_into else member
-        for member in members
-    }

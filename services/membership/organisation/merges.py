@@ -20,7 +20,8 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.member_details.events import MemberTransferred
-from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.units import (
     MAX_POPULATION,

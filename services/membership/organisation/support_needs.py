@@ -30,7 +30,8 @@ from infra.domain.organisation.roles import LEADERS
 from infra.domain.organisation.units import Unit
 from infra.programme.tree import Node, Tree
 from infra.validation.fields import ChoiceField, UnitCode
-from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.started_units import with_members_condition
 from services.membership.organisation.activity_counts import (
     ACTIVITY_INDICATORS,

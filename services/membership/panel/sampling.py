@@ -23,7 +23,7 @@ from infra.domain.organisation.apportion import apportion
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
-from services.membership.member_details.contact_flags import bounced_condition
+from services.membership.member_details.bounces import bounced_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import select_merge_targets
 from services.membership.panel.events import PanelSampleDrawn

@@ -24,10 +24,10 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access, AccessLogGap
-from services.membership.member_details.formats import typed_words
+from services.membership.member_details.actor_names import Names
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_words import typed_words
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import Names
 
 DESCRIPTIONS = {
     "read": "opened the record",

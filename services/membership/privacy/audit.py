@@ -26,6 +26,7 @@ from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID, ChoiceField
 from infra.validation.schema import from_attributes
+from services.membership.member_details.actor_names import Names, OfficerResponse
 from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
@@ -34,7 +35,7 @@ from services.membership.member_details.permissions import (
     allow_all_units,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import MemberView, Names, OfficerResponse
+from services.membership.member_details.views import MemberView
 
 KINDS_NAMED_ONLY_IN_OWN_UNITS = (
     "address_changed",

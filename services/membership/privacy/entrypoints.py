@@ -64,6 +64,7 @@ from services.membership.member_details.audit_log import (
 )
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.officer_names import delete_old_names, keep_officer_name
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
@@ -100,9 +101,8 @@ from services.membership.privacy.export_contents import ExportResponse, Prospect
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
-from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.erasure_wait import planned_erasure_day
-from services.membership.register.merges import has_voidable_merge
+from services.membership.register.merging.snapshots import has_voidable_merge
 
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that is logged when members export their own data: "own extract" in Swedish."""

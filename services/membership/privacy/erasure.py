@@ -37,22 +37,24 @@ from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
     erase_identity_indexes,
-    erase_name,
 )
-from services.membership.member_details.member import Member, erase_columns
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import erase_columns
+from services.membership.member_details.merged_records import merged_ids_of
+from services.membership.member_details.name_index import unindex_name
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.schemas import MemberResponse
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
-from services.membership.register.addresses import erase_address_changes
-from services.membership.register.duplicates import EXPELLED, erase_pairs, merged_ids_of
+from services.membership.register.address_retention import erase_address_changes
 from services.membership.register.erasure_wait import earliest_erasure_day
-from services.membership.register.fee_system.changes import erase_changes
+from services.membership.register.fee_system.retention import erase_changes
 from services.membership.register.lapses.endings import erase_ended_lapse
-from services.membership.register.merges import erase_details
-from services.membership.register.union_contacts import erase_union_consent
+from services.membership.register.merging.snapshots import erase_details
+from services.membership.register.merging.stored_pairs import EXPELLED, erase_pairs
+from services.membership.register.unions.union_contacts import erase_union_consent
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.member_changes import erase_roles
 from services.membership.roles.nominee_privacy import erase_nominations, erase_unmatched_nominations
@@ -80,7 +82,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_prospects,  # The member's records from before joining.
     _erase_indexes,
     erase_nominations,
-    erase_name,  # The hashes for searching by name.
+    unindex_name,  # The hashes for searching by name.
     erase_roles,
     erase_mentorships,
     erase_consents,  # Their willingness to take on tasks.

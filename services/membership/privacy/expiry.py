@@ -23,13 +23,14 @@ from services.membership.importing.erasure import in_running_import_condition
 from services.membership.joining.applications.erasure import same_sender_condition
 from services.membership.joining.applications.models import Application
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.identities import is_trusted_in, lock_identities
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_records
 from services.membership.register.erasure_wait import ERASURE_WAIT_START
-from services.membership.register.merges import MergeDetails
+from services.membership.register.merging.snapshots import MergeDetails
 
 MEMBERS_PER_BATCH = 10
 """Batches are small, because every registration waits for the lock that an erasure holds."""

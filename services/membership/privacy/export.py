@@ -26,12 +26,9 @@ from services.membership.joining.prospects.queries import (
     prospect_ids_of,
     without_members,
 )
-from services.membership.member_details.member import (
-    COLUMNS,
-    NOTHING_PAID,
-    Member,
-    personal_values,
-)
+from services.membership.member_details.member import NOTHING_PAID, Member
+from services.membership.member_details.member_fields import COLUMNS, personal_values
+from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export_contents import (
     EXPORTS,
@@ -41,7 +38,6 @@ from services.membership.privacy.export_contents import (
 )
 from services.membership.privacy.readers import is_by_officer
 from services.membership.privacy.references import SECTIONS
-from services.membership.register.duplicates import merged_ids_of
 
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:

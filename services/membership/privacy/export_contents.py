@@ -26,16 +26,19 @@ from services.membership.joining.prospects.models import InterestSubmission
 from services.membership.joining.prospects.retention import export_prospects
 from services.membership.member_details.audit_log import export_audit
 from services.membership.member_details.contact_flags import export_flags
-from services.membership.member_details.member import PastMembership, Transfer
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.officer_names import export_officer_name
 from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.privacy.readers import export_accesses
-from services.membership.register.addresses import export_address_changes, export_address_requests
-from services.membership.register.fee_system.changes import export_changes
+from services.membership.register.address_retention import (
+    export_address_changes,
+    export_address_requests,
+)
+from services.membership.register.fee_system.retention import export_changes
 from services.membership.register.lapses.endings import export_ended_lapse
-from services.membership.register.merges import export_details
-from services.membership.register.union_contacts import export_union_consent
+from services.membership.register.merging.snapshots import export_details
+from services.membership.register.unions.union_contacts import export_union_consent
 from services.membership.roles.member_changes import export_roles
 from services.membership.roles.nominee_privacy import export_nominations
 from services.membership.roles.willingness import export_consents

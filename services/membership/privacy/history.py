@@ -11,9 +11,10 @@ from infra.contracts.privacy import HistoryEntry
 from infra.programme.tree import Tree
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.actor_names import Names
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import Names
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.mentorships import Mentorship

@@ -22,32 +22,23 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.member_details.attempts import FormAttempt
-from services.membership.member_details.contact_flags import BouncedAddress
+from services.membership.member_details.bounces import BouncedAddress
 from services.membership.member_details.erased_people import ErasedIndex
-from services.membership.member_details.identities import (
-    IDENTIFYING_INDEXES,
-    LIKELY_INDEXES,
-    NameWord,
-    ProspectNameWord,
-)
-from services.membership.member_details.member import Member
-from services.membership.member_details.vault import (
-    INDEX_BYTES,
-    BlindIndex,
+from services.membership.member_details.identities import IDENTIFYING_INDEXES, LIKELY_INDEXES
+from services.membership.member_details.index_keys import (
     IndexKeys,
-    Vault,
     blind_index_of_keys,
     fingerprint,
     read_index_keys,
     store_index_keys,
 )
+from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import NameWord, ProspectNameWord
+from services.membership.member_details.vault import INDEX_BYTES, BlindIndex, Vault
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.organisation.support import SupportAgreement
-from services.membership.register.fee_system.changes import (
-    PLAIN_FIELDS,
-    RETIRED_NUMBERS,
-    UnsentChange,
-)
+from services.membership.register.fee_system.changes import PLAIN_FIELDS, UnsentChange
+from services.membership.register.fee_system.retired_numbers import RETIRED_NUMBERS
 from services.membership.roles.nominees import Nomination
 
 INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {

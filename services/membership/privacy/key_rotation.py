@@ -18,14 +18,19 @@ from services.membership.importing.stored_rows import ImportRow
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.index_keys import BlindKey, Vaults
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName
-from services.membership.member_details.vault import BlindKey, Vaults, WrongDataKey
+from services.membership.member_details.vault import WrongDataKey
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.organisation.support import SupportAgreement
-from services.membership.register.addresses import AddressChange, AddressRequest, MembershipNotice
-from services.membership.register.fee_system.changes import RetiredNumber
-from services.membership.register.merges import MergeDetails
+from services.membership.register.address_models import (
+    AddressChange,
+    AddressRequest,
+    MembershipNotice,
+)
+from services.membership.register.fee_system.retired_numbers import RetiredNumber
+from services.membership.register.merging.snapshots import MergeDetails
 from services.membership.roles.nominees import Nomination
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (

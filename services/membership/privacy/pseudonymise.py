@@ -26,14 +26,17 @@ from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.events import MemberTransferred
-from services.membership.member_details.identities import caller_unit, index_names
-from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import Transfer
+from services.membership.member_details.merged_records import merged_ids_of
+from services.membership.member_details.name_index import index_names
 from services.membership.member_details.officer_names import erase_officer_names
-from services.membership.member_details.schemas import MemberRequest, personal_part
+from services.membership.member_details.request_details import personal_part
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_records
-from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.memberships import end_roles_and_mentorships
+from services.membership.register.departures import end_roles_and_mentorships
 from services.membership.roles.holders import APPOINT_SCOPE, HELD_CONDITION, check_may_change
 from services.membership.roles.models import HeldRole
 

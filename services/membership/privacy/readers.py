@@ -15,8 +15,8 @@ from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.member_details.access_log import ACCESS_KINDS, Access
+from services.membership.member_details.actor_names import Names, OfficerResponse
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import Names, OfficerResponse
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -21,7 +21,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
-from services.membership.register.addresses import AddressChange, MembershipNotice
+from services.membership.register.address_models import AddressChange, MembershipNotice
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
 ERASED_CALLER = "forgotten"

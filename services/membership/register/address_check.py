@@ -20,18 +20,13 @@ from infra.programme.tree import ROOT
 from infra.security import context
 from infra.validation.fields import HEX_ID, ChoiceField
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.contact_flags import is_flagged
+from services.membership.member_details.actor_names import Names
+from services.membership.member_details.bounces import is_flagged
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import Names
-from services.membership.register.addresses import (
-    UNSHARED,
-    AddressChange,
-    EmailCause,
-    NoNoticeCause,
-    NumberCause,
-)
-from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.address_models import AddressChange
+from services.membership.register.addresses import UNSHARED, EmailCause, NoNoticeCause, NumberCause
 from services.membership.roles.shared_addresses import is_shared
 
 WARNING_PERIOD = timedelta(days=90)

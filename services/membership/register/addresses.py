@@ -17,23 +17,19 @@ Despite its name, an `AddressChange` is stored for every change that such a chai
     somebody stopped sharing an officer's address      UNSHARED        no
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import date, datetime
-from typing import Annotated, Literal, TypedDict, get_args
-from uuid import UUID, uuid4
+from typing import Annotated, Literal, get_args
+from uuid import UUID
 
-from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, update
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
 
-from infra.contracts.mail_requests import MembershipChange
 from infra.core.ids import new_id
-from infra.database import Base, UtcDateTime, insert_ignore
-from infra.domain.mailed_codes import MailedCode
+from infra.database import insert_ignore
 from infra.events import outbox
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
-from infra.programme.retention import RETENTION
 from infra.programme.tree import ROOT
 from infra.security import context
 from infra.validation.fields import ChoiceField
@@ -41,7 +37,13 @@ from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.member import Member
-from services.membership.member_details.vault import EmailData, PersonalData, Vault
+from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.register.address_models import (
+    AddressChange,
+    AddressRequest,
+    FormerAddressData,
+    MembershipNotice,
+)
 from services.membership.roles.holders import APPOINT_SCOPE, OFFICER_CONDITION
 
 EmailCause = Literal["edit", "import", "merge", "merge_void"]
@@ -55,66 +57,6 @@ AUDIT_KIND_OF_CAUSE = {
     **dict.fromkeys(get_args(NumberCause), "number_changed"),
 }
 """The audit log's name for each cause. It calls an edit or an import `address_changed`."""
-
-
-class FormerAddressData(TypedDict):
-    """A member's former e-mail address, with their language and unit at the time of the change."""
-
-    email: str
-    language: str | None
-    unit: str
-
-
-class AddressChange(Base):
-    """A change of a member's e-mail address, or of the details that say who the member is.
-
-    `who` made the change. `appoints_in` is the unit, if any, in which `who` was allowed to appoint
-    officers. `former` is the old e-mail address, encrypted. It is kept for a while, so that a
-    notice can be mailed to it.
-    """
-
-    __tablename__ = "address_change"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    # None if the member has been erased, and the row is kept only for mailing the notice.
-    member_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
-    at: Mapped[datetime] = mapped_column(UtcDateTime)
-    who: Mapped[str | None] = mapped_column(Text)
-    appoints_in: Mapped[str | None] = mapped_column(String(64))
-    cause: Mapped[str] = mapped_column(String(20))
-    former: Mapped[bytes | None] = mapped_column(LargeBinary)
-
-
-class MembershipNotice(Base):
-    """A mail that tells a member that their membership was ended, moved or restored.
-
-    `notices.py` creates these. `address` is None for the member's current e-mail address. When that
-    is replaced, the old one is stored here, as an encrypted FormerAddressData.
-    """
-
-    __tablename__ = "membership_notice"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
-    member_id: Mapped[UUID] = mapped_column(index=True)
-    at: Mapped[datetime] = mapped_column(UtcDateTime)
-    change: Mapped[MembershipChange] = mapped_column(String(20))
-    from_unit: Mapped[str] = mapped_column(String(64))
-    unit: Mapped[str] = mapped_column(String(64))
-    left_on: Mapped[date | None]
-    address: Mapped[bytes | None] = mapped_column(LargeBinary)
-    is_published: Mapped[bool] = mapped_column(default=False, index=True)
-
-
-class AddressRequest(MailedCode):
-    """A member's request to change e-mail address, pending until they enter the mailed code.
-
-    `wanted` holds the new address, encrypted, until the member's address changes.
-    """
-
-    __tablename__ = "address_request"
-
-    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
-    wanted: Mapped[bytes | None] = mapped_column(LargeBinary)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -226,7 +168,7 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
     )
 
 
-def record_merge(
+def check_and_record_merge(
     session: Session,
     vault: Vault,
     member: Member,
@@ -294,62 +236,3 @@ def _caller_appoints_in() -> str | None:
     if is_system and not is_limited_to_unit:
         return ROOT
     return current.unit if APPOINT_SCOPE in current.scopes else None
-
-
-def delete_old_addresses(session: Session) -> None:
-    """Delete old notices, requests and former e-mail addresses. Who made each change is kept."""
-    oldest = clock.now() - RETENTION.former_addresses
-    session.execute(delete(MembershipNotice).where(MembershipNotice.at < oldest))
-    expired_condition = AddressChange.former.is_not(None) & (AddressChange.at < oldest)
-    # An erased member's row was kept only for its notice, so all of it is deleted.
-    session.execute(delete(AddressChange).where(expired_condition).filter_by(member_id=None))
-    session.execute(update(AddressChange).where(expired_condition).values(former=None))
-    old_condition = AddressRequest.sent_at < clock.now() - RETENTION.forms
-    session.execute(delete(AddressRequest).where(old_condition))
-
-
-def export_address_changes(
-    session: Session, vault: Vault, member_id: UUID
-) -> list[Mapping[str, object]]:
-    query = select(AddressChange).where(AddressChange.member_id == member_id)
-    return [
-        {
-            "at": change.at,
-            "who": change.who,
-            "cause": change.cause,
-            "former": _email_in(vault, change.former),
-        }
-        for change in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
-    ]
-
-
-def export_address_requests(
-    session: Session, vault: Vault, member_id: UUID
-) -> list[Mapping[str, object]]:
-    query = select(AddressRequest).where(AddressRequest.member_id == member_id)
-    return [
-        {
-            "at": request.sent_at,
-            "email": _email_in(vault, request.wanted),
-        }
-        for request in session.scalars(query.order_by(AddressRequest.sent_at, AddressRequest.id))
-    ]
-
-
-def _email_in(vault: Vault, encrypted: bytes | None) -> str | None:
-    return vault.decrypt_as(EmailData, encrypted)["email"] if encrypted else None
-
-
-def erase_address_changes(session: Session, member_id: UUID) -> None:
-    """Erase the member's history of e-mail addresses, and the notices about their membership.
-
-    If somebody else changed the address, the pending notice to the old address is kept, so that
-    pseudonymising a member cannot hide that their account was hijacked.
-    """
-    notice_condition = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
-    notices = update(AddressChange).where(notice_condition).filter_by(member_id=member_id)
-    # Detach these rows from the member, so that the last statement below does not delete them.
-    session.execute(notices.values(member_id=None))
-    session.execute(delete(MembershipNotice).filter_by(member_id=member_id))
-    session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
-    session.execute(delete(AddressChange).where(AddressChange.member_id == member_id))

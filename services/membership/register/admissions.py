@@ -34,20 +34,22 @@ from services.membership.joining.personal_links import find_recruiter
 from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.linking import link_prospects
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.contact_flags import remove_bounces_of_address
-from services.membership.member_details.identities import Erased, caller_unit, lock_identities
-from services.membership.member_details.member import PERSONAL_FIELDS, Member
+from services.membership.member_details.bounces import remove_bounces_of_address
+from services.membership.member_details.identities import caller_unit, lock_identities
+from services.membership.member_details.matches import Erased
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import PERSONAL_FIELDS
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
-from services.membership.register.duplicates import store_matches
-from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.merges import filled_in_fields
+from services.membership.register.merging.merged_fields import filled_in_fields
+from services.membership.register.merging.stored_pairs import store_matches
 from services.membership.register.new_memberships import (
     NewMembershipRules,
     prepare_new_memberships,
     store_new_memberships,
 )
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
 
 

@@ -25,24 +25,26 @@ from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.birth_dates import birth_date_of
 from services.membership.member_details.erased_people import check_not_backdated_into_erasure
 from services.membership.member_details.events import DEPARTURE_REASONS
-from services.membership.member_details.formats import birth_date_of
-from services.membership.member_details.member import HOME_KINDS, Member, Transfer, check_born_first
-from services.membership.member_details.schemas import (
-    Revised,
-    changed_fields,
-    check_any_field,
+from services.membership.member_details.member import (
+    HOME_KINDS,
+    Member,
+    check_born_first,
     check_not_erased_or_merged,
 )
+from services.membership.member_details.member_history import Transfer
+from services.membership.member_details.revisions import Revised
+from services.membership.member_details.schemas import changed_fields, check_any_field
 from services.membership.member_details.transfers import (
     is_unit_merge,
     transfers_since_joining,
     update_moved_on,
 )
 from services.membership.member_details.vault import PersonalData
+from services.membership.register.departures import end_roles_and_mentorships
 from services.membership.register.late_ends import restore_ends
-from services.membership.register.memberships import end_roles_and_mentorships
 from services.membership.register.published_history import republishing_history
 from services.membership.roles.corrections import correcting_role
 from services.membership.roles.held_roles import lock_open_roles

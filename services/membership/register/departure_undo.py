@@ -24,17 +24,11 @@ from infra.core.errors import invalid
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.partial_dates import first_day
-from services.membership.member_details.member import (
-    Member,
-    PastMembership,
-    Transfer,
-)
+from services.membership.member_details.member import Member, check_not_erased_or_merged
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.permissions import RequireUnit
-from services.membership.member_details.schemas import (
-    MemberResponse,
-    Revised,
-    check_not_erased_or_merged,
-)
+from services.membership.member_details.revisions import Revised
+from services.membership.member_details.schemas import MemberResponse
 from services.membership.member_details.transfers import (
     archived_transfers,
     follow_unit_merges,
@@ -44,7 +38,7 @@ from services.membership.register.corrections import (
     resume_roles_and_mentorships,
     update_days_since_joined,
 )
-from services.membership.register.memberships import (
+from services.membership.register.departures import (
     DepartureRequest,
     end_membership,
     end_roles_and_mentorships,

@@ -15,7 +15,8 @@ from infra.core.ids import new_id
 from infra.database.idempotent_create import sent_values
 from infra.database.queries import among_condition, rows_by_id
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import MemberRequest, personal_part
+from services.membership.member_details.request_details import personal_part
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 
 Item = TypeVar("Item")

@@ -1,13 +1,13 @@
-"""The routes that register members, change their memberships and details, and merge duplicates.
+"""The routes that register members, and change their memberships and details.
 
 A route with the parameter `member: Member` gets the member whom the path names, after the caller's
 access has been checked, and locked if the route writes.
 
 `needs_recent_passkey=False` means only that the route as a whole does not ask an officer to confirm
-their identity. Some of its changes, such as a merge or a new e-mail address, still do.
+their identity. Some of its changes, such as a new e-mail address, still do.
 
 A `Duplicate` error reveals that a person is registered, so `EntrypointsBase` writes it to that
-member's access log. It states `self.refusal_purpose` as the purpose, which a route can set.
+member's access log. It states `self.refusal_purpose` as the purpose.
 """
 
 from dataclasses import dataclass
@@ -27,66 +27,51 @@ from infra.programme.tree import Tree
 from infra.service import http, timer
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
-from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details import confirmation
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.identities import Duplicate, lock_identities
-from services.membership.member_details.member import Member, scope_to_update
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.matches import Duplicate
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import scope_to_update
 from services.membership.member_details.permissions import (
-    CONTACTS_SCOPE,
     PERSONAL_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_details.privacy_notice import current_version
-from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.revisions import check_revision
 from services.membership.member_details.schemas import (
     ChangedMemberResponse,
     MemberRequest,
     MemberResponse,
     RevisedMemberPatch,
     changed_fields,
-    check_revision,
     describe_member,
 )
 from services.membership.member_details.vault import Vault
 from services.membership.register import (
     corrections,
     departure_undo,
-    duplicates,
-    memberships,
-    merge_undo,
-    merges,
+    departures,
     movers,
-    union_contacts,
+    moves,
+    rejoining,
 )
 from services.membership.register.address_check import AddressResponse, read_address
-from services.membership.register.addresses import delete_old_addresses
+from services.membership.register.address_retention import delete_old_addresses
 from services.membership.register.corrections import CorrectionRequest
 from services.membership.register.departure_undo import (
     EndedResponse,
     RestoredMemberResponse,
     VoidDepartureRequest,
 )
-from services.membership.register.duplicates import DifferentRequest, PairsQuery, PairsResponse
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    TransferRequest,
-)
-from services.membership.register.merges import MergeRequest, delete_old_details
+from services.membership.register.departures import DepartureRequest
+from services.membership.register.moves import TransferRequest
 from services.membership.register.new_memberships import check_joined_recently, join, join_all
-from services.membership.register.union_contacts import (
-    UnionChoice,
-    UnionConsent,
-    UnionContactsResponse,
-)
+from services.membership.register.rejoining import RejoinRequest
 from services.membership.register.updates import changes_personal_data, update_member
-
-COMPARISON_PURPOSE = "Looking for duplicates"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -189,7 +174,7 @@ class RegisterEntrypoints(EntrypointsBase):
         transferred afterwards, the record stays in the new `unit`.
         """
         check_revision(member, body.revision)
-        memberships.end_membership(session, member, body)
+        departures.end_membership(session, member, body)
         return describe_member(member)
 
     @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
@@ -247,7 +232,7 @@ class RegisterEntrypoints(EntrypointsBase):
         To undo a transfer, move the member back with the same day.
         """
         check_revision(member, body.revision)
-        memberships.transfer_member(session, tree, member, body)
+        moves.transfer_member(session, tree, member, body)
         return describe_member(member)
 
     @http("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
@@ -278,7 +263,7 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Start a new membership for a former member."""
         check_revision(member, body.revision)
-        memberships.rejoin_member(session, tree, member, body)
+        rejoining.rejoin_member(session, tree, member, body)
         return describe_member(member)
 
     @http(
@@ -334,174 +319,9 @@ class RegisterEntrypoints(EntrypointsBase):
         """
         return read_address(session, vault, member, self.caller.subject)
 
-    @http("GET", "/duplicates", PERSONAL_SCOPE)
-    def list_duplicates(
-        self, tree: Tree, vault: Vault, query: PairsQuery, headers: OptionalPurpose
-    ) -> PairsResponse:
-        """List possible duplicate members in a unit and its descendants.
-
-        The response reveals which details each pair shares, so the request is recorded in the
-        members' access logs.
-        """
-        # The search reads the whole unit, so it runs read-only in order not to block writers.
-        with self.database.read_only() as session:
-            page = duplicates.list_duplicates(session, tree, query)
-            if query.cursor:
-                total = None  # Only the first page has the total.
-            elif page.next:
-                total = duplicates.count_duplicates(session, tree, query)
-            else:
-                total = len(page.items)
-            vault_for_names = vault if headers.purpose else None
-            pairs = duplicates.describe_pairs(session, vault_for_names, query, page.items)
-        with self.database.transaction() as session:
-            # This writes the access logs, but hides an entry that would reveal the other record.
-            duplicates.log_comparison(
-                session,
-                who=self.caller.subject,
-                members={member_id for pair in pairs for member_id in (pair.first, pair.second)},
-                pairs=pairs,
-                unit=query.unit,
-                purpose=headers.purpose or COMPARISON_PURPOSE,
-                # Names count towards the daily limit for reading, as those in any list do.
-                what="list" if headers.purpose else "duplicate",
-            )
-        return PairsResponse(items=pairs, next=page.next, total=total)
-
-    @http(
-        "POST",
-        "/duplicates/dismiss",
-        "membership:write",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
-        """Record that two members are different people, so they are not listed as duplicates."""
-        require_access = partial(self.caller.require_access, self.unit_tree(session))
-        duplicates.dismiss_duplicate(session, body, require_access)
-        return body
-
-    @http(
-        "POST",
-        "/duplicates/dismiss/void",
-        "membership:write",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
-        """Undo the decision that two members are different, so they are listed as duplicates."""
-        require_access = partial(self.caller.require_access, self.unit_tree(session))
-        duplicates.void_dismissal(session, body, require_access)
-        return body
-
-    @http(
-        "POST",
-        "/members/<uuid:member_id>/merge",
-        "membership:write",
-        handler_authorises=("member_id",),
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def merge_member(
-        self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
-    ) -> MemberResponse:
-        """Merge the duplicate `member_id` into the member `into`, and return the duplicate.
-
-        Personal data that `into` lacks is copied from the duplicate. The caller needs the scope
-        `membership:personal`, and an officer must confirm with their passkey. The merge is recorded
-        in the audit log, and the member is notified by e-mail.
-        """
-        self.caller.require(PERSONAL_SCOPE)
-        self.refusal_purpose = "Merging members"
-        tree = self.unit_tree(session, lock=body.rejoins)
-        require_access = partial(self.caller.require_access, tree)
-        if body.rejoins:
-            # `into` is a former member who has come back under a new record, and now rejoins.
-            member = merges.merge_as_rejoin(session, tree, vault, member_id, body, require_access)
-        else:
-            revisions = (body.revision, body.into_revision)
-            member = merges.merge_members(
-                session, vault, member_id, body.into, require_access, revisions=revisions
-            ).value
-        return describe_member(member)
-
-    @http(
-        "POST",
-        "/members/<uuid:member_id>/merge/void",
-        "membership:write",
-        handler_authorises=("member_id",),
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def void_merge(
-        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EmptyRequest
-    ) -> MemberResponse:
-        """Undo a mistaken merge within 30 days. This needs the same permissions as a merge."""
-        self.caller.require(PERSONAL_SCOPE)
-        self.refusal_purpose = "Voiding a merge"
-        require_access = partial(self.caller.require_access, tree)
-        member = merge_undo.void_merge(session, tree, vault, member_id, require_access).value
-        return describe_member(member)
-
-    @http("GET", "/union-contacts", "membership:union")
-    def list_union_contacts(
-        self,
-        session: Session,
-        tree: Tree,
-        vault: Vault,
-        query: UnitPageQuery,
-        headers: RequiredPurpose,
-    ) -> UnionContactsResponse:
-        """List the members who agreed to be contacted about union work, latest first."""
-        page = union_contacts.list_union_contacts(session, vault, tree, query)
-        ids = [contact.member_id for contact in page.items]
-        who = self.caller.subject
-        log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
-        return page
-
-    @http(
-        "PUT",
-        "/members/<uuid:member_id>/union-contact",
-        "membership:union",
-        needs_recent_passkey=False,
-        change_log_retention=None,
-    )
-    def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
-        """Record that a member agreed to be contacted about union work, or no longer does.
-
-        Consent reveals the member's contact details, so recording it needs `membership:contacts`.
-        """
-        if body.agreed:
-            self.caller.require(CONTACTS_SCOPE)
-        union_contacts.set_union_consent(session, member, agreed=body.agreed)
-        return body
-
-    @http("GET", "/me/union-contact", "me")
-    def get_my_union_contact(self, session: Session) -> UnionChoice:
-        """Show whether the member who has signed in agreed to be contacted about union work."""
-        member = get_own_member(session)
-        return UnionChoice(agreed=session.get(UnionConsent, member.id) is not None)
-
-    @http("PUT", "/me/union-contact", "me")
-    def set_my_union_contact(self, session: Session, body: UnionChoice) -> UnionChoice:
-        """Agree to be contacted about union work, or withdraw that consent."""
-        member = get_own_member(session, lock=True)
-        version = current_version(session)
-        union_contacts.set_union_consent(
-            session, member, agreed=body.agreed, notice_version=version
-        )
-        return body
-
     @timer(interval=3600, eager=True)
     def delete_former_addresses(self) -> bool:
         """Delete members' replaced and unconfirmed e-mail addresses when they are old enough."""
         with self.database.transaction() as session:
             delete_old_addresses(session)
-        return False
-
-    @timer(interval=3600, eager=True)
-    def delete_merge_details(self) -> bool:
-        """Delete the data that is kept for undoing member merges, once it is 30 days old."""
-        with self.database.transaction() as session:
-            delete_old_details(session)
         return False

@@ -14,7 +14,7 @@ from infra.programme.retention import RETENTION
 from services.membership.member_details.member import (
     Member,
 )
-from services.membership.register.merges import MergeDetails
+from services.membership.register.merging.snapshots import MergeDetails
 
 ERASURE_WAIT_START = func.coalesce(
     select(func.max(MergeDetails.merged_on))

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import Unit
 from infra.programme.tree import Tree
-from services.membership.member_details.member import Transfer
+from services.membership.member_details.member_history import Transfer
 from services.membership.roles.corrections import correcting_role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import (

@@ -37,35 +37,30 @@ from services.membership.joining.prospects.linking import (
     mark_joined,
 )
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.birth_dates import birth_date_of
 from services.membership.member_details.erased_people import ErasedPeople
 from services.membership.member_details.events import MemberJoined
-from services.membership.member_details.fee_status import check_paid_until
-from services.membership.member_details.formats import birth_date_of
+from services.membership.member_details.fee_payments import check_paid_until
 from services.membership.member_details.identities import (
-    Duplicate,
-    Erased,
     Indexes,
-    Matches,
     caller_unit,
     identifying_indexes,
     identity_indexes_of,
-    index_names,
     lock_identities,
 )
+from services.membership.member_details.matches import Duplicate, Erased, Matches
 from services.membership.member_details.member import (
     HOME_KINDS,
-    UPDATABLE_COLUMNS,
     Member,
     check_born_first,
     check_departure_not_future,
 )
+from services.membership.member_details.member_fields import UPDATABLE_COLUMNS
+from services.membership.member_details.name_index import index_names
 from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
 from services.membership.member_details.recruiters import check_recruiter, find_possible_recruiters
-from services.membership.member_details.schemas import (
-    MemberRequest,
-    check_personal_dates,
-    personal_part,
-)
+from services.membership.member_details.request_details import check_personal_dates, personal_part
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
 from services.membership.register.addresses import record_change_without_notice

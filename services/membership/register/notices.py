@@ -27,7 +27,7 @@ from infra.security import context
 from services.membership.events import MailRequested
 from services.membership.member_details.fee_status import last_paid_day
 from services.membership.member_details.member import Member
-from services.membership.register.addresses import AddressChange, MembershipNotice
+from services.membership.register.address_models import AddressChange, MembershipNotice
 from services.membership.register.fee_system.changes import UnsentChange
 
 OLD_LAPSE_MONTHS = 24

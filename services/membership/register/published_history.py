@@ -34,7 +34,8 @@ from services.membership.member_details.events import (
     MemberTransferred,
     UndoneTransfer,
 )
-from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.transfers import OLDEST_FIRST, find_unit_on
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.notices import with_notice
@@ -49,7 +50,8 @@ def republishing_history(session: Session, member: Member) -> Iterator[None]:
     system, and are mailed to the member.
     """
     member.revision = next_version(session, member.revision)
-    _void_memberships(session, _describe_with_prospect_origin(session, member))
+    voided_events = _describe_with_prospect_origin(session, member)
+    outbox.append(session, *voided_events)
     with (
         publish_welcomes(session, member),
         note_membership(session, member),
@@ -70,12 +72,8 @@ def republish_if_outdated(session: Session, member: Member) -> None:
     if may_be_outdated(session, member.revision):
         member.revision = next_version(session, member.revision)
         memberships = _describe_with_prospect_origin(session, member)
-        _void_memberships(session, memberships)
+        outbox.append(session, *memberships)  # These are the `membership_voided` events.
         publish_memberships(session, member, memberships)
-
-
-def _void_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
-    outbox.append(session, *memberships)
 
 
 def publish_memberships(

@@ -4,7 +4,8 @@ from datetime import date
 
 from sqlalchemy import Date, Select, extract, func, or_, select, union_all
 
-from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
 
 
 def select_members() -> Select[str, int]:

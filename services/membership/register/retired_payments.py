@@ -5,10 +5,14 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from services.membership.member_details.fee_status import record_payment
+from services.membership.member_details.fee_payments import record_payment
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.merges import MemberSnapshot, MergeDetails, MergeSnapshot
+from services.membership.register.merging.snapshots import (
+    MemberSnapshot,
+    MergeDetails,
+    MergeSnapshot,
+)
 
 
 def record_retired_payment(

@@ -14,29 +14,27 @@ from infra.database.change_log import record_effects
 from infra.security import context
 from infra.validation.partial_dates import last_day, updated
 from infra.validation.schema import provided_fields
-from services.membership.member_details.fee_status import record_payment
-from services.membership.member_details.formats import birth_date_of, normalise_address
-from services.membership.member_details.identities import (
-    caller_unit,
-    replace_name,
-    update_identity_indexes,
-)
+from services.membership.member_details.birth_dates import birth_date_of
+from services.membership.member_details.fee_payments import record_payment
+from services.membership.member_details.formats import normalise_address
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.identity_changes import update_identity_indexes
 from services.membership.member_details.member import (
+    Member,
+    check_born_first,
+    check_not_erased_or_merged,
+)
+from services.membership.member_details.member_fields import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
-    Member,
-    PastMembership,
-    check_born_first,
     personal_values,
 )
+from services.membership.member_details.member_history import PastMembership
+from services.membership.member_details.name_index import reindex_name
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.recruiters import check_recruiter, find_possible_recruiters
-from services.membership.member_details.schemas import (
-    MemberPatch,
-    check_not_erased_or_merged,
-    check_personal_dates,
-    personal_part,
-)
+from services.membership.member_details.request_details import check_personal_dates, personal_part
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
 from services.membership.register.addresses import (
@@ -160,7 +158,7 @@ def _store_personal(
         keep_officer_name(session, vault, member)
         record_effects(session, [(str(member.id), "member_renamed", member.unit)])
     update_identity_indexes(session, vault, member.id, personal, visible_unit)
-    replace_name(session, vault, member.id, personal["name"])
+    reindex_name(session, vault, member.id, personal["name"])
     member.personal = vault.encrypt(personal)
 
 

@@ -25,7 +25,7 @@ from infra.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
 from infra.security import context
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.text_fields import Label
-from services.membership.member_details.contact_flags import is_flagged
+from services.membership.member_details.bounces import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.roles.endings import end_roles
 from services.membership.roles.events import SPHERES

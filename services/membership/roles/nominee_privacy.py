@@ -20,12 +20,10 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import load_tree
-from services.membership.member_details.formats import typed_words, words_of_name
-from services.membership.member_details.identities import (
-    NameWord,
-    is_trusted_in,
-)
+from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import NameWord
+from services.membership.member_details.name_words import typed_words, words_of_name
 from services.membership.member_details.vault import Vault
 from services.membership.roles.nominees import Nomination, NominationContent
 

@@ -39,10 +39,8 @@ from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.attempts import count_attempt
-from services.membership.member_details.identities import (
-    blind_index_of_prefix,
-)
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import blind_index_of_prefix
 from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault

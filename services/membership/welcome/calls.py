@@ -50,7 +50,8 @@ from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import current_actor_columns
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import Vault
 

@@ -22,13 +22,12 @@ from services.membership.joining.prospects.asks import latest_asks
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.schemas import Wish
 from services.membership.joining.prospects.submissions import wishes_of
-from services.membership.member_details.contact_flags import (
-    bounced_condition,
-    calls_refused_condition,
-)
+from services.membership.member_details.actor_names import Names
+from services.membership.member_details.bounces import bounced_condition
+from services.membership.member_details.contact_flags import calls_refused_condition
 from services.membership.member_details.fee_status import last_paid_day, overdue_condition
 from services.membership.member_details.member import Member
-from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
+from services.membership.member_details.views import ContactResponse, MemberView, contact_of
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_conditions import awaiting_welcome_condition
 from services.membership.welcome.calls import ANSWERS, WELCOME_WITHIN, latest_calls

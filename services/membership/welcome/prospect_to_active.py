@@ -32,7 +32,8 @@ from infra.programme.tree import ROOT, Tree
 from infra.validation.fields import QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
-from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 from services.membership.welcome.onboarding import ACTIVITY, CompletedTraining

@@ -22,7 +22,7 @@ from services.membership.importing.applying import next_rows
 from services.membership.importing.comparison import count_absent
 from services.membership.importing.models import Import
 from services.membership.privacy.large_reads import check_readings
-from services.membership.register.lapses.endings import advance_endings
+from services.membership.register.lapses.ending_job import advance_endings
 from tests.servers import PostgresServer
 from tests.support.databases import clone_database
 from tests.support.query_cost import rows_processed, rows_read

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from services.membership.member_details.member import Member
 from services.membership.register.address_check import AddressResponse, read_address
-from services.membership.register.correspondence.recipients import get_former_address
+from services.membership.register.correspondence.notice_recipients import get_former_address
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import Row, published_events
 

@@ -13,14 +13,15 @@ from infra.domain.organisation.units import load_tree
 from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.schemas import MemberPatch, RevisedMemberPatch, revision_of
+from services.membership.member_details.revisions import revision_of
+from services.membership.member_details.schemas import MemberPatch, RevisedMemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.departure_undo import void_departure
-from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.imports import import_values

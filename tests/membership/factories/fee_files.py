@@ -8,7 +8,7 @@ from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing.schemas import ImportResponse
 from services.membership.register.fee_system import outgoing
-from services.membership.register.lists import fees
+from services.membership.register.fees import fee_lists
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.uploads import OPERATOR, Upload
 
@@ -42,8 +42,8 @@ def missing_in_fee_system(
         )
 
 
-def read_fee_list(do: Changes, fee_list: fees.FeeList) -> list[str]:
+def read_fee_list(do: Changes, fee_list: fee_lists.FeeList) -> list[str]:
     with do.database.read_only() as session:
-        query = fees.FeesQuery(unit="SE", fee_list=fee_list, limit=500)
-        page = fees.list_fees(session, load_tree(session), do.vault, query)
+        query = fee_lists.FeesQuery(unit="SE", fee_list=fee_list, limit=500)
+        page = fee_lists.list_fees(session, load_tree(session), do.vault, query)
     return sorted(listed_fee.name for listed_fee in page.items)

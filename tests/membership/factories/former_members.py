@@ -7,7 +7,7 @@ from infra.database import Database
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, register_member
 

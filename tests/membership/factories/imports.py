@@ -14,7 +14,7 @@ from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, published_events
 

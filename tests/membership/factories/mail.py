@@ -14,15 +14,16 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.security.encryption import Cipher
-from services.membership.member_details.vault import Vault, Vaults
+from services.membership.member_details.index_keys import Vaults
+from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.audience import list_audience
-from services.membership.register.correspondence.contact_updates import (
+from services.membership.register.correspondence.recipients import get_recipients
+from services.membership.register.opt_outs.contact_updates import (
     BounceData,
     CallChoiceData,
     apply_bounces,
     apply_call_choices,
 )
-from services.membership.register.correspondence.recipients import get_recipients
 from tests.conftest import System
 from tests.support.answer_links import database_of
 from tests.support.process import DATA_KEY

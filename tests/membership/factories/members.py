@@ -24,12 +24,8 @@ from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitRequest, lock_tree
-from services.membership.register.memberships import (
-    DepartureRequest,
-    TransferRequest,
-    end_membership,
-    transfer_member,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.moves import TransferRequest, transfer_member
 from services.membership.register.new_memberships import join, join_all
 from tests.membership.concurrency import locked
 from tests.support import people

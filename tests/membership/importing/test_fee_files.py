@@ -13,7 +13,7 @@ from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.importing import comparison, settling
 from services.membership.member_details.vault import Vault
-from services.membership.register.fee_system.changes import read_retired_numbers
+from services.membership.register.fee_system.retired_numbers import read_retired_numbers
 from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.fee_files import (
     import_rows,

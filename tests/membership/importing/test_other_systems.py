@@ -10,14 +10,13 @@ from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
+from services.membership.member_details.bounces import BouncedAddress, remove_bounces
 from services.membership.member_details.contact_flags import (
-    BouncedAddress,
     CallChoice,
     OptOut,
     OptOutRequest,
     opt_out,
     record_opt_outs,
-    remove_bounces,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -20,7 +20,7 @@ from services.membership.importing import sample
 from services.membership.importing.schemas import FilePartRequest, ImportRequest
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
-from services.membership.register.lists.fees import FEES_SCOPE
+from services.membership.register.fees.fee_lists import FEES_SCOPE
 from services.membership.service import MembershipService
 from tests.membership.client import Client
 from tests.membership.importing.spreadsheets.spreadsheets import SAVED

@@ -26,8 +26,8 @@ from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details import attempts
+from services.membership.member_details.bounces import BouncedAddress, is_flagged
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.contact_flags import BouncedAddress, is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault

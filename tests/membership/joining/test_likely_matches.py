@@ -30,27 +30,15 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.register import duplicates
 from services.membership.register.correspondence.weeks import count_people
-from services.membership.register.duplicates import (
-    DifferentRequest,
-    LikelyMatch,
-    PairResponse,
-    PairsQuery,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.fee_system.changes import blind_index_of, read_replaced
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    end_membership,
-    rejoin_member,
-)
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import (
-    MergeRequest,
-    merge_as_rejoin,
-    merge_members,
-)
+from services.membership.register.merging import comparison_log, duplicates, stored_pairs
+from services.membership.register.merging.duplicates import PairResponse, PairsQuery
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import MergeRequest, merge_as_rejoin, merge_members
+from services.membership.register.merging.stored_pairs import DifferentRequest, LikelyMatch
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import start_role
 from services.membership.roles.schemas import RoleRequest
@@ -165,18 +153,18 @@ def test_branch_and_joiner_see_the_same_with_and_without_a_match_elsewhere(
         assert member.confirmed_at is not None
         for pair in listed(session):
             ids = {"first": pair.first, "second": pair.second}
-            duplicates.log_comparison(
+            comparison_log.log_comparison(
                 session, who="office", members=[*ids.values()], unit="SE", purpose="x", what="list"
             )
             if has_match:
-                duplicates.dismiss_duplicate(session, DifferentRequest(**ids), anywhere)
+                stored_pairs.dismiss_duplicate(session, DifferentRequest(**ids), anywhere)
         events = select(OutboxRow.name).where(OutboxRow.id.not_in(before)).order_by(OutboxRow.id)
         export: Any = export_member(session, vault, member.id, is_own=True)
         sizes = {name: len(rows) for name, rows in export.items() if isinstance(rows, list)}
         log = accesses_to_member(session, [member.id], Paging()).items
         seen.append((status, hints, week.like_expelled, session.scalars(events).all(), sizes, log))
         if has_match:
-            duplicates.void_dismissal(session, DifferentRequest(**ids), anywhere)
+            stored_pairs.void_dismissal(session, DifferentRequest(**ids), anywhere)
     assert seen[0] == seen[1]
 
 
@@ -273,7 +261,7 @@ def test_log_shows_a_comparison_only_from_a_confirmed_members_own_unit(
     member = join_anew(session, vault)
     if is_confirmed:
         confirm_member(session, member)
-    duplicates.log_comparison(
+    comparison_log.log_comparison(
         session, who="registrar", members=[member.id], unit=unit, purpose="x", what="list"
     )
     assert len(accesses_to_member(session, [member.id], Paging()).items) == is_shown
@@ -422,7 +410,7 @@ def test_only_an_expelled_member_is_matched_after_erasure(
 def test_erasing_an_expelled_member_keeps_a_dismissal(session: Session, vault: Vault) -> None:
     earlier = register(session, vault, birth_date=BORN)
     expel(session, earlier)
-    duplicates.mark_different(session, earlier.id, join_anew(session, vault).id)
+    stored_pairs.mark_different(session, earlier.id, join_anew(session, vault).id)
     erase_member(session, vault, earlier, lambda _: True)
     assert listed(session) == []
 

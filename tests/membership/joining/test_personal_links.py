@@ -20,7 +20,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member, export_prospect
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from tests.membership.joining.applicants import (
     ASA,
     Form,

@@ -17,9 +17,9 @@ from services.membership.member_details.access_log import (
     log_access,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.readers import export_accesses
-from services.membership.register.duplicates import merged_ids_of
 from tests.membership.client import Client, token_of
 from tests.membership.factories.members import create_member
 from tests.membership.factories.personal_data import (

@@ -17,7 +17,7 @@ from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.key_rotation import rotate_rows
 from services.membership.privacy.pseudonymise import pseudonymise
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from services.membership.register.updates import update_member
 from tests.membership.factories.members import leave, seed_member
 from tests.support.changed_records import announced_ids, assert_announces

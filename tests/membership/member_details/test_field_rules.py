@@ -5,11 +5,11 @@ from typing import Any
 
 from sqlalchemy import LargeBinary
 
-from services.membership.member_details.member import (
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import (
     COLUMNS,
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
-    Member,
 )
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, MemberResponse
 from services.membership.member_details.vault import PersonalData

@@ -11,12 +11,9 @@ from stdnum import luhn
 
 from infra.localisation import clock
 from infra.localisation.country.phones import normalise_phone
-from services.membership.member_details.formats import (
-    birth_date_of,
-    fold_name,
-    normalise_email,
-    normalise_personal_number,
-)
+from services.membership.member_details.birth_dates import birth_date_of
+from services.membership.member_details.formats import normalise_email, normalise_personal_number
+from services.membership.member_details.name_words import fold_name
 from tests.membership.factories.members import personal_number_of
 from tests.support import people
 

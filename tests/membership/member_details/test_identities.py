@@ -20,21 +20,21 @@ from infra.security.encryption import Cipher
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
-    Duplicate,
-    Erased,
     caller_unit,
     erase_identity_indexes,
     identity_indexes_of,
-    update_identity_indexes,
 )
+from services.membership.member_details.identity_changes import update_identity_indexes
+from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.schemas import MemberRequest, personal_part
+from services.membership.member_details.request_details import personal_part
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import BlindIndex, PersonalData, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import new_memberships
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,

@@ -12,7 +12,7 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.membership.member_details.member import Transfer
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree

@@ -15,7 +15,8 @@ from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (

@@ -22,7 +22,7 @@ from services.membership.organisation.units import (
     lock_tree,
     register_unit,
 )
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, role_request

@@ -18,7 +18,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Tally, Wave
 from services.membership.panel.sampling import draw_members, invite_sample
 from services.membership.panel.schemas import InvitationsRequest
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.mail import bounce

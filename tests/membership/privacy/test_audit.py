@@ -14,6 +14,7 @@ from infra.events.event import Event
 from infra.localisation import clock
 from infra.security import context
 from infra.security.caller import Caller
+from services.membership.member_details.actor_names import OfficerResponse
 from services.membership.member_details.audit_log import (
     InvitationData,
     PasskeyData,
@@ -23,12 +24,11 @@ from services.membership.member_details.audit_log import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import OfficerResponse
 from services.membership.privacy.audit import AuditResponse, list_audit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
 from services.membership.roles.corrections import void_role
 from services.membership.roles.endings import end_role
 from services.membership.roles.member_changes import resume_roles

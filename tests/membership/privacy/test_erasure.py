@@ -12,23 +12,17 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, NotFound
 from infra.database import Database, Updated
 from infra.database.queries import get_row
-from services.membership.member_details.member import (
-    PERSONAL_FIELDS,
-    Member,
-    Transfer,
-    personal_values,
-)
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import PERSONAL_FIELDS, personal_values
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.memberships import (
-    TransferRequest,
-    end_membership,
-    transfer_member,
-)
-from services.membership.register.merges import merge_members
+from services.membership.register.departures import end_membership
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.moves import TransferRequest, transfer_member
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.former_members import LEFT, create_former_member

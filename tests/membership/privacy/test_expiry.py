@@ -19,7 +19,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault, WrongDataKey
 from services.membership.privacy import expiry, log_expiry
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
-from services.membership.register.lapses import endings
+from services.membership.register.lapses import ending_job, endings
 from services.membership.welcome.calls import MemberCall
 from tests.membership.factories import contact_addresses as contacts
 from tests.membership.factories.calls import call_member, lists
@@ -184,7 +184,7 @@ def test_lapse_from_years_ago_is_erased_90_days_after_it_was_ended(
     with do.database.transaction() as session:
         tree = load_tree(session)
         endings.start_ending(session, tree, endings.EndingRequest(unit="SE", count=1))
-        endings.advance_endings(session, tree)
+        ending_job.advance_endings(session, tree)
     assert stored_member(do.database, member_id).left_on == LEFT
 
     for days, is_erased in ((90, False), (91, True)):

@@ -12,12 +12,14 @@ from infra.core.errors import NotFound
 from infra.database import Database
 from infra.formats import json
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.member import PERSONAL_FIELDS, Member, PastMembership
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import PERSONAL_FIELDS
+from services.membership.member_details.member_history import PastMembership
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.export import export_member
 from services.membership.privacy.export_contents import EXPORTS
-from services.membership.register.memberships import TransferRequest, transfer_member
+from services.membership.register.moves import TransferRequest, transfer_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member
 from tests.membership.factories.personal_data import (

@@ -18,19 +18,18 @@ from services.membership.importing import row_lists, schemas
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.joining import personal_links
 from services.membership.joining.prospects.mail_list import has_withdrawn_consent
-from services.membership.member_details.identities import Erased, NameWord
+from services.membership.member_details.index_keys import BlindKey, Vaults
+from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import NameWord
 from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.vault import BlindKey, Vault, Vaults
+from services.membership.member_details.vault import Vault
 from services.membership.panel.tokens import new_token, signed_unit
 from services.membership.privacy import index_rotation
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.correspondence.contact_updates import (
-    WithdrawalData,
-    apply_withdrawals,
-)
 from services.membership.register.correspondence.recipients import address_id
 from services.membership.register.fee_system import changes
+from services.membership.register.opt_outs.contact_updates import WithdrawalData, apply_withdrawals
 from tests.membership.factories.members import (
     JOINED,
     count_members,

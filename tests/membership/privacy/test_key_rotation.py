@@ -14,19 +14,11 @@ from sqlalchemy import LargeBinary, Table, delete, update
 from infra.database import Base, Database
 from infra.database.queries import get_row
 from infra.security.encryption import Cipher
-from services.membership.member_details.identities import (
-    Erased,
-)
+from services.membership.member_details.index_keys import BlindKey, Vaults, check_key
+from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.vault import (
-    BlindIndex,
-    BlindKey,
-    Vault,
-    Vaults,
-    WrongDataKey,
-    check_key,
-)
+from services.membership.member_details.vault import BlindIndex, Vault, WrongDataKey
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.index_rotation import INDEXED_COLUMNS, INDEXED_PRIMARY_KEYS

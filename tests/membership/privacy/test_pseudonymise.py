@@ -8,7 +8,7 @@ from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.membership.member_details.identities import Erased
+from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names
 from services.membership.member_details.vault import Vault

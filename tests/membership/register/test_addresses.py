@@ -13,11 +13,12 @@ from infra.database import Database
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from services.membership.member_details.access_log import Access
-from services.membership.member_details.contact_flags import BouncedAddress
+from services.membership.member_details.bounces import BouncedAddress
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.address_check import WARNING_PERIOD
-from services.membership.register.addresses import AddressChange, delete_old_addresses
+from services.membership.register.address_models import AddressChange
+from services.membership.register.address_retention import delete_old_addresses
 from tests.membership.factories.addresses import address, former_address, published_address_changes
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.officers import acting_as, as_system

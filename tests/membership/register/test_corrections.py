@@ -10,13 +10,13 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.localisation import clock
-from services.membership.member_details.identities import Erased
+from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.departure_undo import void_departure
-from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.concurrency import locked

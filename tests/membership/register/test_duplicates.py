@@ -14,14 +14,9 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.duplicates import (
-    REASONS,
-    DifferentRequest,
-    PairsQuery,
-    dismiss_duplicate,
-    list_duplicates,
-)
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.duplicates import REASONS, PairsQuery, list_duplicates
+from services.membership.register.merging.stored_pairs import DifferentRequest, dismiss_duplicate
 from services.membership.register.new_memberships import join_all
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, personal_number_of

@@ -6,7 +6,8 @@ from sqlalchemy import select
 from infra.database import Database
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.vault import Vault
-from services.membership.register.duplicates import PairResponse, log_comparison
+from services.membership.register.merging.comparison_log import log_comparison
+from services.membership.register.merging.duplicates import PairResponse
 from tests.membership.factories.changes import Changes
 
 

@@ -15,9 +15,9 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
 from services.membership.register.lapses.counts import publish_lapses
-from services.membership.register.lapses.endings import preview_lapses
+from services.membership.register.lapses.preview import preview_lapses
 from services.membership.register.lists.voting_roll import RollQuery, read_roll
-from services.membership.register.merges import MergeRequest, merge_as_rejoin
+from services.membership.register.merging.merges import MergeRequest, merge_as_rejoin
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from tests.membership.factories.changes import LATER, LEFT, Changes

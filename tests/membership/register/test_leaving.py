@@ -16,12 +16,8 @@ from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.memberships import (
-    DepartureRequest,
-    TransferRequest,
-    end_membership,
-    transfer_member,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.moves import TransferRequest, transfer_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     clear_published,

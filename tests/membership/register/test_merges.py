@@ -12,19 +12,18 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.validation.schema import schema_of
-from services.membership.member_details.identities import LIKELY_INDEXES, Duplicate
-from services.membership.member_details.member import Member, PastMembership
-from services.membership.member_details.schemas import UnionRequest, revision_of
+from services.membership.member_details.identities import LIKELY_INDEXES
+from services.membership.member_details.matches import Duplicate
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
+from services.membership.member_details.revisions import revision_of
+from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import new_memberships
-from services.membership.register.memberships import (
-    DepartureRequest,
-    TransferRequest,
-    end_membership,
-    transfer_member,
-)
-from services.membership.register.merges import MergeRequest, merge_members
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.merges import MergeRequest, merge_members
+from services.membership.register.moves import TransferRequest, transfer_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, join_request, published_events
 
@@ -372,7 +371,7 @@ def test_reassignment_hooks_are_called_once_per_merge(
     def follow(_: Session, from_id: UUID, into_id: UUID) -> None:
         calls.append((from_id, into_id))
 
-    monkeypatch.setattr("services.membership.register.merges.REASSIGN_FUNCTIONS", (follow,))
+    monkeypatch.setattr("services.membership.register.merging.merges.REASSIGN_FUNCTIONS", (follow,))
     mistake = join_in(session, vault)
     into = join_in(session, vault)
 

@@ -4,10 +4,11 @@ import pytest
 
 from infra.database import Database
 from infra.database.queries import get_row
-from services.membership.member_details.member import Member, personal_values
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import personal_values
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from services.membership.register.new_memberships import join
 from tests.membership.factories.members import join_request
 

@@ -12,21 +12,23 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.membership.member_details.member import Member, Transfer, personal_values
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import personal_values
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.departure_undo import void_rejoin
-from services.membership.register.memberships import RejoinRequest, rejoin_member
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import (
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.merging.snapshots import (
     MergeDetails,
     delete_old_details,
     has_voidable_merge,
-    merge_members,
 )
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.models import HeldRole

@@ -12,9 +12,9 @@ from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.pseudonymise import pseudonymise
-from services.membership.register.addresses import MembershipNotice
-from services.membership.register.correspondence.recipients import read_notice
-from services.membership.register.lapses.endings import preview_lapses
+from services.membership.register.address_models import MembershipNotice
+from services.membership.register.correspondence.notice_recipients import read_notice
+from services.membership.register.lapses.preview import preview_lapses
 from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.members import leave
 from tests.membership.factories.officers import acting_as

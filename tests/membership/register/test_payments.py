@@ -17,10 +17,10 @@ from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.lapses.endings import reinstate
-from services.membership.register.lists import fees
+from services.membership.register.fees import payments
+from services.membership.register.fees.payments import reinstate
 from services.membership.register.lists.named_lists import on_list_condition
-from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.welcome.call_lists import list_statement
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LEFT, Changes
@@ -46,7 +46,7 @@ class Fees(Changes):
         elif way == "put":
             with self.database.transaction() as session:
                 member = locked(session, Member, member_id)
-                fees.set_fee(session, self.vault, member, fees.FeeRequest(paid_until=day))
+                payments.set_fee(session, self.vault, member, payments.FeeRequest(paid_until=day))
         else:
             caller = TREASURER if way == "fee file" else OPERATOR
             upload = preview_rows(self, [{"id": member_id, "paid_until": day}], caller)
@@ -63,7 +63,7 @@ class Fees(Changes):
     def exempt(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
             member = locked(session, Member, member_id)
-            fees.set_exemption(member, fees.Exemption(is_fee_exempt=True))
+            payments.set_exemption(member, payments.Exemption(is_fee_exempt=True))
 
     def read(self, member_id: UUID) -> Member:
         return stored_member(self.database, member_id)

@@ -11,11 +11,9 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid
 from infra.database import Database, Updated
 from infra.domain.organisation.units import load_tree
-from services.membership.member_details.identities import (
-    Duplicate,
-    caller_unit,
-    update_identity_indexes,
-)
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.identity_changes import update_identity_indexes
+from services.membership.member_details.matches import Duplicate
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import WordRequest, add_word
@@ -25,22 +23,13 @@ from services.membership.organisation.units import (
     lock_tree,
 )
 from services.membership.register import new_memberships
-from services.membership.register.duplicates import (
-    DifferentRequest,
-    PairsQuery,
-    dismiss_duplicate,
-    list_duplicates,
-)
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    TransferRequest,
-    end_membership,
-    rejoin_member,
-    transfer_member,
-)
-from services.membership.register.merges import merge_members
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.duplicates import PairsQuery, list_duplicates
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.merging.stored_pairs import DifferentRequest, dismiss_duplicate
+from services.membership.register.moves import TransferRequest, transfer_member
 from services.membership.register.new_memberships import join_all
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.members import (
     apply_units,

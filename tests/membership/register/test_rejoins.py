@@ -15,11 +15,12 @@ from infra.database import Database, Updated
 from infra.database.queries import get_row
 from infra.localisation import clock
 from services.membership.member_details.events import DEPARTURE_REASONS
-from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.new_memberships import join
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,

@@ -11,9 +11,9 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import revision_of
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
-from services.membership.register.lists import fees
+from services.membership.register.fees import fee_lists, payments
 from services.membership.register.lists.search import SearchRequest, search_members
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LEFT, Changes
@@ -46,10 +46,12 @@ class Chain(Changes):
     def read(self, member_id: UUID) -> Member:
         return stored_member(self.database, member_id)
 
-    def put(self, member_id: UUID, day: date, revision: str | None = None) -> fees.RecordedFee:
+    def put(self, member_id: UUID, day: date, revision: str | None = None) -> payments.RecordedFee:
         with self.database.transaction() as session:
-            request = fees.FeeRequest(paid_until=day, revision=revision)
-            return fees.set_fee(session, self.vault, locked(session, Member, member_id), request)
+            request = payments.FeeRequest(paid_until=day, revision=revision)
+            return payments.set_fee(
+                session, self.vault, locked(session, Member, member_id), request
+            )
 
     def search(self, number: str, unit: str) -> list[UUID]:
         with self.database.read_only() as session:
@@ -80,9 +82,9 @@ def test_reissued_number_belongs_to_its_new_holder(chain: Chain) -> None:
 
 
 def test_fee_list_follows_a_retired_id(chain: Chain) -> None:
-    query = fees.FeesQuery(unit="1280", member_id=chain.retired)
+    query = fee_lists.FeesQuery(unit="1280", member_id=chain.retired)
     with chain.database.read_only() as session:
-        page = fees.list_fees(session, load_tree(session), chain.vault, query)
+        page = fee_lists.list_fees(session, load_tree(session), chain.vault, query)
     assert [fee.id for fee in page.items] == [chain.kept]
 
 

@@ -9,7 +9,8 @@ from sqlalchemy import select
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.localisation import clock
-from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.register.new_memberships import join

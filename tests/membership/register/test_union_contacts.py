@@ -4,7 +4,10 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.vault import Vault
-from services.membership.register.union_contacts import list_union_contacts, set_union_consent
+from services.membership.register.unions.union_contacts import (
+    list_union_contacts,
+    set_union_consent,
+)
 from tests.membership.factories.mail import choose_calls
 from tests.membership.factories.members import create_member
 

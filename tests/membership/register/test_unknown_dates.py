@@ -19,7 +19,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.privacy.history import membership_history
 from services.membership.register.corrections import CorrectionRequest, correct_membership
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from services.membership.register.updates import update_member
 from services.membership.welcome.call_conditions import awaiting_welcome_condition
 from services.metrics.counting import goal_rules, schemas

@@ -13,17 +13,14 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.validation.schema import load
-from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import PERSONAL_FIELDS, UPDATABLE_COLUMNS
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    end_membership,
-    rejoin_member,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.new_memberships import join
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import changes_personal_data, update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (

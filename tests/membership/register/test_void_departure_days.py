@@ -6,13 +6,9 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.departure_undo import void_departure
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    end_membership,
-    rejoin_member,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.new_memberships import join
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.roles.held_roles import start_role
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import role_request

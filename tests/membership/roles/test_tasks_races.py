@@ -12,7 +12,7 @@ from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.roles.held_roles import start_role
 from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.mentorships import MentorshipRequest, start_mentorship

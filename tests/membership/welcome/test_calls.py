@@ -9,9 +9,9 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.memberships import DepartureRequest, end_membership
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import merge_members
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
 from services.membership.welcome.calls import (
     erase_calls,
     export_calls,

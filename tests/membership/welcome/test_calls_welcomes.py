@@ -17,14 +17,10 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    end_membership,
-    rejoin_member,
-)
-from services.membership.register.merge_undo import void_merge
-from services.membership.register.merges import merge_members
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.welcome.calls import publish_welcomes, void_call
 from services.membership.welcome.journeys import WelcomeCall, describe_journey
 from services.membership.welcome.people_to_call import describe_people

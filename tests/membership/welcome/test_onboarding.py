@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.database.queries import get_row
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from services.membership.welcome.journeys import describe_journey, export_journey, journey_steps
 from services.membership.welcome.onboarding import Journey, OwedTraining, erase_journey
 from services.membership.welcome.onboarding_events import (

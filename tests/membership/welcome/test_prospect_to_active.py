@@ -14,7 +14,7 @@ from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.onboarding import CompletedTraining

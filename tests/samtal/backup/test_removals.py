@@ -31,7 +31,7 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_flags import OptOut, find_opted_out, record_opt_outs
-from services.membership.member_details.identities import Erased
+from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindIndex, Vault
@@ -39,8 +39,8 @@ from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.admissions import approve
-from services.membership.register.memberships import DepartureRequest, end_membership
-from services.membership.register.merges import merge_members
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.merges import merge_members
 from services.membership.register.new_memberships import join
 from tests.membership.factories.members import apply_units, join_request
 from tests.membership.factories.officers import acting_as

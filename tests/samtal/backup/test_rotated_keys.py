@@ -11,10 +11,10 @@ from infra.config import SERVICES
 from infra.database import Database
 from infra.security.encryption import Cipher
 from samtal.backup import restore
-from services.membership.member_details.identities import Duplicate, Erased
+from services.membership.member_details.index_keys import Vaults
+from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.vault import Vaults
 from services.membership.privacy.erasure import erase_member
 from tests.membership.factories.members import apply_units, create_member
 from tests.samtal.backup.installation import CIPHER, Installation

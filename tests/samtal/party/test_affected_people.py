@@ -15,9 +15,10 @@ from infra.database import Database
 from infra.localisation import clock
 from services.membership.joining.petitions.models import Signature
 from services.membership.member_details.access_log import ACCESS_KINDS, Access, log_access
-from services.membership.member_details.vault import PersonalData, Vaults
+from services.membership.member_details.index_keys import Vaults
+from services.membership.member_details.vault import PersonalData
 from services.membership.privacy.affected_people import DESCRIPTIONS
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from tests.membership.factories.members import apply_units, create_member
 from tests.membership.factories.officers import acting_as
 from tests.membership.factories.prospects import create_prospect

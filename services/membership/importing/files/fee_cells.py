@@ -36,7 +36,7 @@ from services.membership.importing.files.fee_texts import (
 )
 from services.membership.importing.files.spellings import WORDS, fold_header
 from services.membership.importing.findings import SKIP, Finding
-from services.membership.member_details.fee_status import MAX_YEARS_PAID, check_paid_until
+from services.membership.member_details.fee_payments import MAX_YEARS_PAID, check_paid_until
 
 DATE_READINGS = ("until", "year_end", "twelve_months")
 """What a date can mean: the last day that is paid, or the day of a payment that covers either the

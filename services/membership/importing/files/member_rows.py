@@ -35,7 +35,7 @@ from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.register_row import DATE_FIELDS, DEPARTURE_FIELDS, MEMBER_KEYS
 from services.membership.importing.spreadsheets.tables import HAS_MORE_CELLS, Row, Table
 from services.membership.importing.spreadsheets.workbooks import HIDDEN_ROW
-from services.membership.member_details.formats import fold_name
+from services.membership.member_details.name_words import fold_name
 
 MAX_DITTO_CHARACTERS = 6
 

@@ -16,7 +16,7 @@ from infra.validation.partial_dates import PartialDate, agree
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.register_row import MEMBER_KEYS
-from services.membership.member_details.formats import fold_name
+from services.membership.member_details.name_words import fold_name
 
 CONTACT_FIELDS = ("email", "phone")
 

@@ -21,28 +21,21 @@ from services.membership.importing.rows.first_chair import (
     mark_first_chair_matched,
 )
 from services.membership.importing.rows.working_row import Run
-from services.membership.member_details.formats import fold_name
-from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
-from services.membership.member_details.schemas import (
-    MemberPatch,
-    UnionRequest,
-    personal_part,
-    revision_of,
-)
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import PERSONAL_FIELDS, UPDATABLE_COLUMNS
+from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.request_details import personal_part
+from services.membership.member_details.revisions import revision_of
+from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import PersonalData
 from services.membership.register.corrections import (
     START_FIELDS,
     CorrectionRequest,
     correct_membership,
 )
-from services.membership.register.memberships import (
-    DepartureRequest,
-    RejoinRequest,
-    TransferRequest,
-    end_membership,
-    rejoin_member,
-    transfer_member,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.moves import TransferRequest, transfer_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
 
 

@@ -15,9 +15,9 @@ from infra.validation.schema import UNSET
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.working_row import Run, WorkingRow
-from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
+from services.membership.member_details.name_words import fold_name, typed_words
 from services.membership.register.lists.search import possible_name_conditions
 
 

@@ -12,9 +12,9 @@ from sqlalchemy.orm import Session
 from infra.database.queries import among_condition
 from infra.security import context
 from services.membership.importing.register_row import RegisterRow
-from services.membership.member_details.formats import typed_words
 from services.membership.member_details.identities import Indexes
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_words import typed_words
 from services.membership.member_details.vault import Vault
 
 SETUP = "samtal-setup"

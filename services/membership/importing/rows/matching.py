@@ -32,20 +32,23 @@ from services.membership.importing.rows.first_chair import (
     is_same_name,
 )
 from services.membership.importing.rows.working_row import Run, WorkingRow
-from services.membership.member_details.formats import birth_date_of, fold_name, typed_words
+from services.membership.member_details.birth_dates import birth_date_of
 from services.membership.member_details.identities import (
-    ERROR_TEXTS,
     NUMBER_INDEXES,
     Indexes,
-    Match,
-    Matches,
-    blocks_registration,
     caller_unit,
     identity_indexes_of,
 )
+from services.membership.member_details.matches import (
+    ERROR_TEXTS,
+    Match,
+    Matches,
+    blocks_registration,
+)
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
-from services.membership.member_details.schemas import personal_part
+from services.membership.member_details.name_words import fold_name, typed_words
+from services.membership.member_details.request_details import personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.register.derived_ids import find_earlier_ids
 from services.membership.register.fee_system.changes import UnsentChange

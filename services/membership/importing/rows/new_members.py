@@ -8,9 +8,10 @@ from infra.localisation import clock
 from services.membership.importing.findings import SKIP, Finding, Rejected
 from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
 from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
-from services.membership.member_details.identities import Matches, caller_unit, identity_indexes_of
+from services.membership.member_details.identities import caller_unit, identity_indexes_of
+from services.membership.member_details.matches import Matches
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import personal_part
+from services.membership.member_details.request_details import personal_part
 from services.membership.register.new_memberships import (
     NewMembershipRules,
     prepare_new_memberships,

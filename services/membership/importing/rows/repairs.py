@@ -10,7 +10,7 @@ from services.membership.importing.findings import SKIP, Finding, Rejected
 from services.membership.importing.register_row import DEPARTURE_FIELDS
 from services.membership.importing.rows.changes import is_rejoin
 from services.membership.importing.rows.working_row import Run, WorkingRow
-from services.membership.member_details.identities import Duplicate, Erased
+from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
 
 GUESSED_REASONS = ("own_request", "unpaid")

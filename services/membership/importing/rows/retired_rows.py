@@ -12,9 +12,9 @@ from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.rows.stale_cells import drop_stale_fee
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.formats import fold_name
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
+from services.membership.member_details.name_words import fold_name
 from services.membership.register.fee_system.changes import read_replaced
 from services.membership.register.retired_payments import record_retired_payment
 

@@ -23,7 +23,7 @@ from services.membership.importing.rows.repairs import complete_departure, drop_
 from services.membership.importing.rows.stale_cells import drop_stale_cells
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.fee_status import record_payment
+from services.membership.member_details.fee_payments import record_payment
 from services.membership.member_details.member import Member
 from services.membership.register.fee_system.changes import (
     PLAIN_FIELDS,

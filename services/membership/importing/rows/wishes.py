@@ -9,14 +9,10 @@ from infra.database import insert_ignore
 from infra.database.queries import among_condition
 from services.membership.importing.findings import SKIP, Finding
 from services.membership.importing.rows.working_row import Run, WorkingRow
-from services.membership.member_details.contact_flags import (
-    BouncedAddress,
-    OptOut,
-    find_opted_out,
-    record_opt_outs,
-)
+from services.membership.member_details.bounces import BouncedAddress
+from services.membership.member_details.contact_flags import OptOut, find_opted_out, record_opt_outs
 from services.membership.member_details.member import Member
-from services.membership.register.lists.fees import Exemption, set_exemption
+from services.membership.register.fees.payments import Exemption, set_exemption
 
 
 def grant_exemption(run: Run, row: WorkingRow) -> None:

@@ -10,7 +10,8 @@ from infra.core.errors import Problem
 from infra.programme.tree import Tree
 from services.membership.importing.findings import Finding, Rejected, ask_and_record
 from services.membership.importing.register_row import RegisterRow, RowStatus
-from services.membership.member_details.identities import Duplicate, Erased, Indexes
+from services.membership.member_details.identities import Indexes
+from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import Vault

@@ -45,7 +45,7 @@ from services.membership.member_details.attempts import delete_expired_attempts
 from services.membership.member_details.permissions import PERSONAL_SCOPE, OptionalPurpose
 from services.membership.member_details.vault import Vault
 from services.membership.register import admissions
-from services.membership.register.duplicates import log_comparison
+from services.membership.register.merging.comparison_log import log_comparison
 from services.membership.roles.oversight import nearest_chairs
 
 

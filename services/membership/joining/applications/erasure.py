@@ -13,11 +13,9 @@ from services.membership.joining.applications.models import (
 )
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.identities import (
-    blind_index_of_first_name,
-    caller_unit,
-)
+from services.membership.member_details.identities import caller_unit
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import blind_index_of_first_name
 from services.membership.member_details.vault import Vault
 
 

@@ -29,11 +29,9 @@ from services.membership.joining.applications.schemas import (
     JoiningRequest,
 )
 from services.membership.member_details.attempts import count_public_form, mailbox_of
-from services.membership.member_details.formats import check_minimum_age
-from services.membership.member_details.identities import (
-    blind_index_of_first_name,
-)
+from services.membership.member_details.birth_dates import check_minimum_age
 from services.membership.member_details.member import HOME_KINDS
+from services.membership.member_details.name_index import blind_index_of_first_name
 from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
 

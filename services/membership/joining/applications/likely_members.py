@@ -19,14 +19,11 @@ from infra.programme.tree import ROOT, Tree
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import Application, Details, details_of
 from services.membership.joining.applications.schemas import Reason
-from services.membership.member_details.formats import birth_date_of, typed_words, words_of_name
-from services.membership.member_details.identities import (
-    LONG_PREFIX,
-    MAX_SHARING,
-    NameWord,
-    caller_unit,
-)
+from services.membership.member_details.birth_dates import birth_date_of
+from services.membership.member_details.identities import MAX_SHARING, caller_unit
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import LONG_PREFIX, NameWord
+from services.membership.member_details.name_words import typed_words, words_of_name
 from services.membership.member_details.postal_codes import normalise_postal_code
 from services.membership.member_details.vault import PersonalData, Vault
 

@@ -17,9 +17,9 @@ from services.membership.joining.applications.models import (
 from services.membership.joining.applications.schemas import KnownMember
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.joining.prospects.queries import without_members
-from services.membership.member_details.formats import fold_name
-from services.membership.member_details.identities import blocks_registration
+from services.membership.member_details.matches import blocks_registration
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.vault import Vault
 
 

@@ -30,7 +30,8 @@ from services.membership.joining.petitions.schemas import ListedSignature, OwnSi
 from services.membership.joining.petitions.signing.confirming import count_signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
-from services.membership.member_details.identities import caller_unit, is_trusted_in
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 

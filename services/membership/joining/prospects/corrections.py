@@ -13,7 +13,7 @@ from services.membership.events import MailRequested
 from services.membership.joining.prospects.models import InterestSubmission, Prospect, ProspectData
 from services.membership.joining.prospects.schemas import ProspectPatch
 from services.membership.joining.prospects.use_cases import decrypt_personal, set_personal
-from services.membership.member_details.identities import replace_prospect_name
+from services.membership.member_details.name_index import replace_prospect_name
 from services.membership.member_details.schemas import changed_fields
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words

@@ -22,9 +22,9 @@ from infra.core.errors import invalid
 from infra.events import outbox
 from services.membership.joining.prospects.events import ProspectLinked
 from services.membership.joining.prospects.models import WITHDRAWN, InterestSubmission, Prospect
-from services.membership.member_details.contact_flags import copy_bounces
-from services.membership.member_details.identities import ProspectNameWord
+from services.membership.member_details.bounces import copy_bounces
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import ProspectNameWord
 from services.membership.member_details.permissions import UnitAccessCheck
 
 ClaimedProspects = dict[UUID, UUID | None]

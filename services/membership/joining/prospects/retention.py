@@ -24,8 +24,8 @@ from services.membership.joining.prospects.queries import (
     without_members,
 )
 from services.membership.member_details.contact_flags import delete_flags
-from services.membership.member_details.identities import erase_prospect_names
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import erase_prospect_names
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.vault import Vault
 

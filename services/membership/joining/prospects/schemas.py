@@ -13,7 +13,8 @@ from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISH
 from services.membership.member_details.contact_flags import WithMailOptOut
 from services.membership.member_details.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.member_details.queries import UnionQuery
-from services.membership.member_details.schemas import Revised, UnionRequest, check_any_field
+from services.membership.member_details.revisions import Revised
+from services.membership.member_details.schemas import UnionRequest, check_any_field
 from services.membership.member_details.views import ContactResponse
 from services.membership.member_details.vocabulary import InterestQuery
 

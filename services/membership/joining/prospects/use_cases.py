@@ -29,9 +29,9 @@ from services.membership.joining.prospects.models import (
 )
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
-from services.membership.member_details.formats import fold_name
-from services.membership.member_details.identities import replace_prospect_name
-from services.membership.member_details.schemas import union_data
+from services.membership.member_details.name_index import replace_prospect_name
+from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.request_details import union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
 

@@ -1,1 +1,1 @@
-"""Looks up recipients and their e-mail addresses for the mail and access services."""
+"""Looks up recipients and their e-mail addresses for the mail service."""

@@ -26,8 +26,9 @@ from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import ELECTED_OFFICE
 from services.membership.joining.prospects.mail_list import mail_list_condition
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.contact_flags import bounced_condition
-from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.bounces import bounced_condition
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.panel.models import SampledMember
 from services.membership.register.lists.named_lists import (

@@ -1,14 +1,9 @@
-"""Answers the mail service's questions about recipients, and the access service's about sign-ins.
-
-The routes and event handlers at the end keep people's bounce flags and opt-outs current.
+"""Answers the mail service's questions about whom to mail, and about each unit's weekly list.
 
 `self.authorise_unit` refuses a caller who lacks access to the unit, and returns the unit tree.
 """
 
 from functools import cache, partial
-from typing import Annotated
-
-from sqlalchemy.orm import Session
 
 from infra.contracts.mail_requests import GET_SPECIAL_MAILS, SpecialMails, SpecialMailsRequest
 from infra.contracts.recipients import (
@@ -29,17 +24,6 @@ from infra.contracts.recipients import (
     Senders,
     SendersRequest,
 )
-from infra.contracts.sign_in import (
-    FIND_ADDRESS_OWNERS,
-    FIND_SINGLE_SIGN_ON_MEMBER,
-    GET_IDENTITIES,
-    AddressOwners,
-    AddressRequest,
-    Identities,
-    IdentitiesRequest,
-    SingleSignOnMember,
-    SingleSignOnMemberRequest,
-)
 from infra.contracts.weeks import (
     GET_MEMBERSHIP_WEEK,
     LIST_OFFICERS,
@@ -48,15 +32,9 @@ from infra.contracts.weeks import (
     PeopleOfUnits,
     WeekRequest,
 )
-from infra.events.event import Event
 from infra.programme.tree import ROOT
-from infra.service import event_handler, http, internal_rpc, timer
-from infra.validation.schema import EmptyRequest
+from infra.service import internal_rpc, timer
 from services.membership.dependencies import EntrypointsBase
-from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.queries import check_prospect
-from services.membership.member_details.contact_flags import OptOutRequest, opt_out, remove_bounces
-from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import (
     add_reply_addresses,
     describe_contacts,
@@ -68,32 +46,14 @@ from services.membership.register.correspondence.audience import (
     list_audience,
     list_senders,
 )
-from services.membership.register.correspondence.contact_updates import (
-    BounceData,
-    CallChoiceData,
-    ConfirmedAddress,
-    MailingChoiceData,
-    WithdrawalData,
-    apply_bounces,
-    apply_call_choices,
-    apply_mailing_choices,
-    apply_withdrawals,
-    clear_confirmed_bounces,
-)
 from services.membership.register.correspondence.debtors import list_debtors
 from services.membership.register.correspondence.recipients import get_recipients
-from services.membership.register.correspondence.sign_in import find_owners, get_identities
 from services.membership.register.correspondence.special_mails import (
     LOGGED_RECORD_TYPES,
     UnitContacts,
     read_special_mails,
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
-from services.membership.register.single_sign_on import (
-    SingleSignOnMatching,
-    describe_matching,
-    find_single_sign_on_member,
-)
 from services.membership.roles.oversight import has_authority, nearest_chairs
 
 
@@ -177,97 +137,3 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return list_officers(session, tree, body.unit)
-
-    @internal_rpc(FIND_ADDRESS_OWNERS, "membership:identify")
-    def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
-        """Find the members whose e-mail address is the given one. This decrypts nothing."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return find_owners(session, vault, body.email)
-
-    @internal_rpc(GET_IDENTITIES, "membership:identify")
-    def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
-        """Return which of the ids belong to current members, with their names if requested."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return get_identities(session, vault, body)
-
-    @internal_rpc(FIND_SINGLE_SIGN_ON_MEMBER, "membership:identify")
-    def internal_find_single_sign_on_member(
-        self, body: SingleSignOnMemberRequest
-    ) -> SingleSignOnMember:
-        """Find the member who owns a single sign-on account. This decrypts nothing."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return find_single_sign_on_member(session, vault, body.claim)
-
-    @http("GET", "/single-sign-on-matching", "ops")
-    def get_single_sign_on_matching(self, session: Session) -> SingleSignOnMatching:
-        """Show which member field single sign-on uses, and how many members lack a unique value."""
-        self.authorise_unit(session, ROOT)
-        return describe_matching(session, self.settings.single_sign_on_field)
-
-    @http(
-        "POST",
-        "/members/<uuid:member_id>/bounce/remove",
-        "membership:welcome",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def remove_member_bounce(
-        self, session: Session, member: Member, body: EmptyRequest
-    ) -> EmptyRequest:
-        """Remove a member's bounce flag, so that they get mail again."""
-        remove_bounces(session, person_id=member.id)
-        return body
-
-    @http(
-        "POST",
-        "/members/<uuid:member_id>/opt-out",
-        "membership:welcome",
-        in_stable_api=True,
-        needs_recent_passkey=False,
-    )
-    def record_member_opt_out(
-        self, session: Session, member: Member, body: OptOutRequest
-    ) -> OptOutRequest:
-        """Record that a member has asked for no mail or no calls. Only they can take it back."""
-        opt_out(session, member, body)
-        return body
-
-    @http(
-        "POST",
-        "/prospects/<uuid:prospect_id>/bounce/remove",
-        "membership:welcome",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def remove_prospect_bounce(
-        self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest
-    ) -> EmptyRequest:
-        """Remove a prospect's bounce flag, so that they get mail again."""
-        remove_bounces(session, person_id=prospect.id)
-        return body
-
-    @event_handler("mail", "address_bounced")
-    def follow_bounces(self, session: Session, events: list[Event[BounceData]]) -> None:
-        apply_bounces(session, (event.data for event in events))
-
-    @event_handler("access", "address_confirmed")
-    def follow_confirmations(self, session: Session, events: list[Event[ConfirmedAddress]]) -> None:
-        clear_confirmed_bounces(session, (event.data for event in events))
-
-    @event_handler("mail", "consent_withdrawn")
-    def follow_withdrawals(self, session: Session, events: list[Event[WithdrawalData]]) -> None:
-        apply_withdrawals(session, self.vaults.open_in(session), (event.data for event in events))
-
-    @event_handler("mail", "call_choice_changed")
-    def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:
-        apply_call_choices(session, (event.data for event in events))
-
-    @event_handler("mail", "mailing_choice_changed")
-    def follow_mail_choices(self, session: Session, events: list[Event[MailingChoiceData]]) -> None:
-        apply_mailing_choices(session, (event.data for event in events))

@@ -3,13 +3,10 @@
 The mail service stores only ids, and calls `get_recipients` when it sends a message. A prospect may
 have joined since the message was written. The mail then goes to the member, but the response still
 uses the prospect's id, which is the id that the mail service asked for.
-
-Notices about a changed e-mail address or membership may have to go to a former address, so they are
-looked up by their own ids, with `get_former_address` and `read_notice`.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
@@ -20,7 +17,6 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
-from infra.contracts.mail_requests import SpecialMail
 from infra.contracts.recipients import (
     Fee,
     Obstacle,
@@ -29,26 +25,15 @@ from infra.contracts.recipients import (
     RecipientsResponse,
     Unreachable,
 )
-from infra.core.errors import NotFound
 from services.membership.joining.applications.settings import get_fee
 from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.contact_flags import (
-    bounced_condition,
-    mail_opt_out_times,
-)
+from services.membership.member_details.bounces import bounced_condition
+from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.fee_status import asked_to_pay_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.addresses import (
-    AddressChange,
-    FormerAddressData,
-    MembershipNotice,
-)
-
-ADDRESS_CHANGE_PURPOSE = "Reporting a change of address"
-NOTICE_PURPOSE = "Sending mail: membership_changed"
 
 NOTHING_TO_PAY = Fee()
 """Has no text about the fee and no payment link, so that the mail does not ask for a payment."""
@@ -227,61 +212,3 @@ def first_name(name: str) -> str | None:
     before_comma, _, after_comma = name.partition(",")
     words = after_comma.split() or before_comma.split()
     return words[0] if words else None
-
-
-def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> Recipient:
-    """Return the e-mail address that a member had before a change, or raise NotFound.
-
-    The result has the change's id instead of the member's, so that the notice to the old address is
-    still sent if the member is merged or erased.
-    """
-    change = session.get(AddressChange, change_id)
-    if change is None or change.former is None:
-        raise NotFound("There is no such former address.")
-    former = vault.decrypt_as(FormerAddressData, change.former)
-    members = [change.member_id] if change.member_id else []
-    log_access(session, who=who, members=members, purpose=ADDRESS_CHANGE_PURPOSE, what="mail")
-    return Recipient(
-        person_id=change.id,
-        unit=former["unit"],
-        first_name=None,
-        email=former["email"],
-        address_id=change.id,
-        language=known_language(former["language"]),
-    )
-
-
-def read_notice(
-    session: Session, vault: Vault, notice_id: UUID, contacts_of: Callable[[str], str], who: str
-) -> SpecialMail | None:
-    """Return the mail about a changed membership, or None if it has expired or has no recipient.
-
-    As in `get_former_address`, the recipient has the notice's id instead of the member's.
-    """
-    query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
-    row = session.execute(query.join(Member, Member.id == MembershipNotice.member_id)).first()
-    if row is None:
-        return None
-    notice, current_details = row
-    # The notice has its own `address` if the member's e-mail address has changed since. That has
-    # the same keys `email` and `language` as a member's details, but no name.
-    personal = vault.decrypt(notice.address or current_details)
-    if not (email := personal.get("email")):
-        return None
-    log_access(session, who=who, members=[notice.member_id], purpose=NOTICE_PURPOSE, what="mail")
-    recipient = Recipient(
-        person_id=notice.id,
-        unit=notice.unit,
-        first_name=first_name(personal.get("name", "")),
-        email=email,
-        address_id=notice.id,
-        fee=get_fee(session),
-        language=known_language(personal.get("language")),
-    )
-    return SpecialMail(
-        recipient=recipient,
-        change=notice.change,
-        changed_at=notice.at,
-        left_on=notice.left_on,
-        contacts=contacts_of(notice.from_unit),
-    )

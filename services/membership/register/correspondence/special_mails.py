@@ -14,7 +14,10 @@ from infra.programme.tree import Tree
 from services.membership.joining.applications.queries import mail_to
 from services.membership.joining.petitions.signing.mails import mails_to
 from services.membership.member_details.vault import Vault
-from services.membership.register.correspondence.recipients import get_former_address, read_notice
+from services.membership.register.correspondence.notice_recipients import (
+    get_former_address,
+    read_notice,
+)
 from services.membership.register.own_pages.new_address import get_address_code
 
 LOGGED_RECORD_TYPES = ("address_change", "membership_notice")

@@ -8,20 +8,18 @@ The mail service builds that list, and asks for the facts in one of three ways:
 - For an overview of what is overdue in each unit below, it has `children`. The response then
   describes each child unit too, but leaves out the work that has no due date.
 
-A "chore" is a kind of work that people wait for, such as `call_newcomers`. It is counted as a
-`Group`: how many people wait, and since when the first has waited.
+A "chore" is a kind of work that people wait for, such as `call_newcomers`. `waiting_people.py`
+counts each as a `Group`: how many people wait, and since when the first has waited.
 """
 
 from collections.abc import Collection, Iterable, Mapping
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, case, func, or_, select
+from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.weeks import (
-    SCOPES_OF_ACTIONS,
-    Group,
     Officer,
     Officers,
     PeopleFacts,
@@ -30,30 +28,29 @@ from infra.contracts.weeks import (
     year_turn_ends_on,
 )
 from infra.database.queries import subtree_condition
-from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
-from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
-from services.membership.joining.applications.models import Application
-from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.fee_status import (
     fees_recorded_on,
-    lapsed_condition,
-    overdue_condition,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import with_members_condition
-from services.membership.register.duplicates import PairsQuery, count_duplicates
-from services.membership.register.lists.fees import select_to_reinstate
-from services.membership.roles.holders import HELD_CONDITION
+from services.membership.register.correspondence.waiting_people import (
+    GroupQuery,
+    GroupsByUnit,
+    count_chores,
+    count_members,
+    read_groups,
+    sum_chores,
+    sum_over,
+)
+from services.membership.register.merging.duplicates import PairsQuery, count_duplicates
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.nominees import Nomination, select_nominations
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
-from services.membership.welcome.call_lists import ListName, list_statement
-from services.membership.welcome.onboarding import OwedTraining
 
 PARTY_ROLE_CONDITION = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
 """SQL condition: the role has not ended, and is no public office, whose term the voters decide."""
@@ -63,15 +60,10 @@ JUST_STARTED = timedelta(days=7)
 
 NOMINATION_IS_NEW_FOR = timedelta(days=30)
 
-GroupQuery = Select[str, int, Any]
-"""A query with one row for each unit: its code, a number of people, and their earliest date."""
-
-GroupsByUnit = dict[str, Group]
-
 
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
     """Return what needs an officer's attention in the request's unit, and perhaps its children."""
-    chores = _count_chores(session, tree, request)
+    chores = count_chores(session, tree, request)
     items = _describe_units(session, tree, request, chores)
 
     # From January to April, the list also has yearly steps: ending lapsed memberships, and entering
@@ -106,7 +98,7 @@ def _describe_units(
     """Describe the requested units. Each fact is read once for all of them, and then shared out."""
     units = request.units(tree)
     vacancies = vacancies_of_units(session, units)
-    volunteers = _read_groups(session, _volunteers(tree, request.unit)) if vacancies else {}
+    volunteers = read_groups(session, _volunteers(tree, request.unit)) if vacancies else {}
     role_ends = _latest_role_ends(session, vacancies)
 
     with_members = _units_with_members(session, tree, request.unit)
@@ -114,8 +106,8 @@ def _describe_units(
     established = _units_with_members(session, tree, request.unit, before=week_ago)
     just_started = with_members - established
 
-    like_expelled = _count_matches_with_expelled(session, tree, request)
-    expired_terms = _read_groups(session, _expired_terms(tree, request.unit))
+    matches_with_expelled = _count_matches_with_expelled(session, tree, request)
+    expired_terms = read_groups(session, _expired_terms(tree, request.unit))
 
     items = []
     for unit in units:
@@ -123,9 +115,9 @@ def _describe_units(
         vacant_roles = vacancies.get(unit, [])
         facts = PeopleFacts(
             unit=unit,
-            chores=_sum_chores(chores, subtree),
-            willing=_sum_over(volunteers, subtree),
-            like_expelled=like_expelled,
+            chores=sum_chores(chores, subtree),
+            willing=sum_over(volunteers, subtree),
+            like_expelled=matches_with_expelled,
             vacancies=vacant_roles,
             vacated_on=_vacated_on(role_ends, unit, vacant_roles),
             expired_terms=expired_terms.get(unit),
@@ -135,35 +127,6 @@ def _describe_units(
         )
         items.append(facts)
     return items
-
-
-def _count_chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, GroupsByUnit]:
-    """Count the people who wait, by kind of chore and by the people's own unit."""
-    queries = _chores_with_due_dates(tree, request.unit)
-    if not request.children:
-        queries |= _chores_without_due_dates(tree, request.unit)
-    if request.skip_branch_work:
-        queries = _without_staffed_units(session, tree, request.unit, queries)
-    return {kind: _read_groups(session, query) for kind, query in queries.items()}
-
-
-def _without_staffed_units(
-    session: Session, tree: Tree, top_unit: str, queries: Mapping[str, GroupQuery]
-) -> dict[str, GroupQuery]:
-    """Limit each chore to the units in which no officer below `top_unit` is allowed to do it.
-
-    For example, a district is told to call Malmö's newcomers only if none of Malmö's officers may.
-    """
-    roles = select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION).distinct()
-    held_roles = session.execute(roles).all()
-    limited = {}
-    for kind, query in queries.items():
-        scope = SCOPES_OF_ACTIONS[kind]
-        staffed = {unit for unit, role in held_roles if scope in SCOPES_OF_ROLES[role]}
-        unstaffed = tree.subtree(top_unit, without=staffed)
-        unit_column = query.selected_columns[0]
-        limited[kind] = query.where(unit_column.in_(unstaffed))
-    return limited
 
 
 def _latest_role_ends(session: Session, units: Collection[str]) -> dict[tuple[str, str], Any]:
@@ -254,103 +217,11 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
     )
 
 
-def _chores_with_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
-    """Return the queries for the chores that can be overdue, each with the date that decides it."""
-    newcomers = _count_members(tree, unit, Member.joined_on).where(
-        _on_call_list_condition(tree, unit, "newcomers")
-    )
-    return {
-        "call_newcomers": newcomers,
-        "call_prospects": _prospects_to_call(tree, unit),
-        "offer_course": _members_owed_education(tree, unit),
-    }
-
-
-def _prospects_to_call(tree: Tree, unit: str) -> GroupQuery:
-    # `heard_on` is the day on which the prospect last showed interest. One who has been contacted
-    # since then is only due for a repeat call, and counts as waiting from today.
-    unanswered_condition = or_(
-        Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
-    )
-    waiting_since = case((unanswered_condition, Prospect.heard_on), else_=clock.today())
-    return _count_by_unit(list_statement(tree, unit, "prospects"), Prospect.unit, waiting_since)
-
-
-def _members_owed_education(tree: Tree, unit: str) -> GroupQuery:
-    owed_condition = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
-    return (
-        _count_members(tree, unit, OwedTraining.due_on)
-        .join(OwedTraining, OwedTraining.member_id == Member.id)
-        .where(OwedTraining.kind == "member_education", owed_condition)
-        .where(OwedTraining.kind.in_(PROGRAMME.obligations))
-        # This redundant filter lets SQLite start with the few members who are owed training.
-        .where(Member.id.in_(select(OwedTraining.member_id).where(owed_condition).correlate(None)))
-    )
-
-
-def _chores_without_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
-    """Return the queries for the chores that are never overdue, and so are all dated today."""
-    today = clock.today()
-    applications = select(Application).where(subtree_condition(Application.unit, tree, unit))
-    applications = applications.where(Application.status == "waiting")
-    members = _count_members(tree, unit, today)
-    # These two call lists have the members to call about a course, and about an unpaid fee.
-    course_call_condition = _on_call_list_condition(tree, unit, "offers")
-    fee_call_condition = _on_call_list_condition(tree, unit, "fees")
-    return {
-        "decide_applications": _count_by_unit(applications, Application.unit, today),
-        "reinstate_members": _count_by_unit(select_to_reinstate(tree, unit), Member.unit, today),
-        "call_members": members.where(course_call_condition | fee_call_condition),
-        "remind_of_fee": members.where(overdue_condition()),
-        "end_lapses": members.where(lapsed_condition()),
-    }
-
-
-def _on_call_list_condition(tree: Tree, unit: str, name: ListName) -> ColumnElement[bool]:
-    return Member.id.in_(select(list_statement(tree, unit, name).subquery().c.id))
-
-
 def _volunteers(tree: Tree, unit: str) -> GroupQuery:
     """Count the members who have agreed to be asked about tasks. They might fill a vacant role."""
     agreed = select(TaskConsent.member_id).where(TaskConsent.tasks)
     return (
-        _count_members(tree, unit, TaskConsent.consent_at)
+        count_members(tree, unit, TaskConsent.consent_at)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
         .where(Member.id.in_(agreed))
     )
-
-
-def _count_members(tree: Tree, unit: str, waiting_since: Any) -> GroupQuery:
-    members = select().select_from(Member).where(subtree_condition(Member.unit, tree, unit))
-    return _count_by_unit(members.where(Member.current_condition()), Member.unit, waiting_since)
-
-
-def _count_by_unit(
-    query: Select[*tuple[Any, ...]], unit_column: Any, waiting_since: Any
-) -> GroupQuery:
-    """Count a query's rows for each unit. `waiting_since` is a date column, or one date for all."""
-    columns = (unit_column, func.count(), func.min(waiting_since))
-    return query.with_only_columns(*columns).group_by(unit_column)
-
-
-def _read_groups(session: Session, query: GroupQuery) -> GroupsByUnit:
-    rows = session.execute(query)
-    return {unit: Group(count=count, first_on=_day(first)) for unit, count, first in rows}
-
-
-def _day(when: date) -> date:
-    return clock.day_of(when) if isinstance(when, datetime) else when
-
-
-def _sum_chores(chores: Mapping[str, GroupsByUnit], units: Collection[str]) -> dict[str, Group]:
-    """Add up each kind of chore over the units, and leave out the kinds for which nobody waits."""
-    sums = {kind: _sum_over(by_unit, units) for kind, by_unit in chores.items()}
-    return {kind: group for kind, group in sums.items() if group}
-
-
-def _sum_over(by_unit: GroupsByUnit, units: Iterable[str]) -> Group | None:
-    groups = [by_unit[unit] for unit in units if unit in by_unit]
-    if not groups:
-        return None
-    count = sum(group.count for group in groups)
-    return Group(count=count, first_on=min(group.first_on for group in groups))

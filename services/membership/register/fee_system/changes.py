@@ -9,28 +9,25 @@ and keeps Malmö. The row's `status` follows the change:
 3. When a later file says Malmö, the row is deleted. If the file has Eva but no column for the city,
    nothing can be checked, and the status becomes `assumed`. It is then no longer listed.
 
-Two values of `UnsentChange.field` are not fields of a member: FORMER_IDENTITY and RETIRED_NUMBERS.
+Two kinds of row are not about one field: see FORMER_IDENTITY, and `retired_numbers.py`.
 """
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
-from typing import Any, TypedDict, cast
+from typing import Any, cast
 from uuid import UUID
 
 import orjson
-from sqlalchemy import ForeignKey, LargeBinary, String, delete, select
+from sqlalchemy import ForeignKey, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.localisation import clock
 from services.membership.member_details.identities import identity_indexes_of
-from services.membership.member_details.member import (
-    UPDATABLE_COLUMNS,
-    Member,
-    personal_values,
-)
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import UPDATABLE_COLUMNS, personal_values
 from services.membership.member_details.vault import PersonalData, Vault
 
 PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
@@ -41,13 +38,6 @@ FORMER_IDENTITY = "name_email_index"
 
 An import finds a member who has no member number by those two details. This row lets it find the
 member while the fee system's file still has the old ones.
-"""
-
-RETIRED_NUMBERS = "retired_numbers"
-"""The `UnsentChange.field` for a member number that went out of use in a merge.
-
-The row belongs to the member who remains. Its `former` is the duplicate's id, which is the key of
-the `RetiredNumber` that holds the number.
 """
 
 Replaced = Mapping[str, Collection[str]]
@@ -67,19 +57,6 @@ class UnsentChange(Base):
     former: Mapped[str] = mapped_column(String(64), primary_key=True)
     changed_on: Mapped[date]
     status: Mapped[str] = mapped_column(String(10))
-
-
-class RetiredNumberContent(TypedDict):
-    member_number: str
-
-
-class RetiredNumber(Base):
-    """A member number, encrypted, that went out of use when its record was merged into another."""
-
-    __tablename__ = "retired_number"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    content: Mapped[bytes] = mapped_column(LargeBinary)
 
 
 def blind_index_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
@@ -128,7 +105,7 @@ def note_details(
         blind_index = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
         if blind_index:
             formers[FORMER_IDENTITY] = blind_index.hex()
-    _store(session, member_id, formers)
+    store_unsent(session, member_id, formers)
 
 
 @contextmanager
@@ -143,47 +120,10 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
         # The fee system's files no longer have the member, so it needs no word of the departure. If
         # a later file has the member again, that is news, and not an outdated value.
         formers.pop("left_on", None)
-    _store(session, member.id, formers)
+    store_unsent(session, member.id, formers)
 
 
-def note_merge(
-    session: Session, vault: Vault, member_id: UUID, into_id: UUID, retired_number: str | None
-) -> None:
-    """Record that the duplicate's member number, if it has one, is now out of use.
-
-    If A was merged into B, and B is now merged into C, then C gets the numbers of both A and B.
-    """
-    duplicate_ids = _earlier_duplicate_ids(session, member_id)
-    if retired_number:
-        content = vault.encrypt(RetiredNumberContent(member_number=retired_number))
-        session.add(RetiredNumber(id=member_id, content=content))
-        duplicate_ids.append(str(member_id))
-    for duplicate_id in duplicate_ids:
-        _store(session, into_id, {RETIRED_NUMBERS: duplicate_id})
-
-
-def void_retired_number(session: Session, member_id: UUID, into_id: UUID) -> None:
-    duplicate_ids = [str(member_id), *_earlier_duplicate_ids(session, member_id)]
-    of_target = delete(UnsentChange).filter_by(member_id=into_id, field=RETIRED_NUMBERS)
-    session.execute(of_target.where(UnsentChange.former.in_(duplicate_ids)))
-    session.execute(delete(RetiredNumber).filter_by(id=member_id))
-
-
-def _earlier_duplicate_ids(session: Session, member_id: UUID) -> list[str]:
-    """Return the duplicates merged into this member whose numbers the fee system may still use."""
-    query = select(UnsentChange.former).filter_by(member_id=member_id, field=RETIRED_NUMBERS)
-    return list(session.scalars(query.where(UnsentChange.status != "assumed")))
-
-
-def read_retired_numbers(session: Session, vault: Vault, member_id: UUID) -> list[str]:
-    """Return the member number that went out of use when this duplicate was merged, if any."""
-    contents = session.scalars(select(RetiredNumber.content).filter_by(id=member_id))
-    return [
-        vault.decrypt_as(RetiredNumberContent, content)["member_number"] for content in contents
-    ]
-
-
-def _store(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:
+def store_unsent(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:
     for field, former in formers.items():
         key = {"member_id": member_id, "field": field, "former": former}
         session.merge(UnsentChange(**key, changed_on=clock.today(), status="new"))
@@ -203,16 +143,3 @@ def read_replaced(session: Session, member_ids: Collection[UUID]) -> dict[UUID, 
 def delete_changes(session: Session, member_id: UUID, fields: Collection[str]) -> None:
     of_member = delete(UnsentChange).filter_by(member_id=member_id)
     session.execute(of_member.where(UnsentChange.field.in_(fields)))
-
-
-def erase_changes(session: Session, member_id: UUID) -> None:
-    session.execute(delete(UnsentChange).filter_by(member_id=member_id))
-    session.execute(delete(RetiredNumber).filter_by(id=member_id))
-
-
-def export_changes(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    query = select(UnsentChange.changed_on, UnsentChange.field).filter_by(member_id=member_id)
-    query = query.where(UnsentChange.field != FORMER_IDENTITY)
-    rows = [row._asdict() for row in session.execute(query.order_by(*query.selected_columns))]
-    numbers = read_retired_numbers(session, vault, member_id)
-    return [*rows, *({"member_number": number} for number in numbers)]

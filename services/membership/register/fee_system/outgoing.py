@@ -18,34 +18,29 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, select, true, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid
 from infra.database.paging import Page, page
 from infra.database.queries import subtree_condition
-from infra.localisation.texts import TEXTS
-from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from services.membership.member_details.contact_flags import WithMailOptOut, show_opt_outs
 from services.membership.member_details.events import DEPARTURE_REASONS
-from services.membership.member_details.member import Member, personal_values
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import personal_values
 from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.register.fee_system.changes import (
+from services.membership.register.fee_system.changes import UnsentChange
+from services.membership.register.fee_system.retired_numbers import (
     RETIRED_NUMBERS,
-    UnsentChange,
     read_retired_numbers,
 )
-from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, reason_in_words
 
 TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until", RETIRED_NUMBERS)
 """The fields that a treasurer gets when downloading changes for the party's fee system."""
 
 CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city", "country")
 ALL_FIELDS = (*TREASURERS_FIELDS, *CONTACT_FIELDS, "birth_date", "personal_number", "left_on")
-
-HEADINGS = TEXTS["member_list"] | TEXTS["fee_system"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -100,7 +95,7 @@ def fields_for(scopes: Collection[str]) -> tuple[str, ...]:
     return ALL_FIELDS if EXPORT_SCOPE in scopes and PERSONAL_SCOPE in scopes else TREASURERS_FIELDS
 
 
-def _shows_departures(fields: Collection[str]) -> bool:
+def shows_departures(fields: Collection[str]) -> bool:
     return "left_on" in fields
 
 
@@ -122,7 +117,7 @@ def _lacking_condition(
     tree: Tree, query: FeeSystemQuery, fields: Collection[str]
 ) -> ColumnElement[bool]:
     """SQL condition: the fee system lacks the member, or lacks a change of their details."""
-    statuses = ("member", "left") if _shows_departures(fields) else ("member",)
+    statuses = ("member", "left") if shows_departures(fields) else ("member",)
     new_member_condition = joiner_condition() & (Member.status == "member")
     changed = select(UnsentChange.member_id).where(_pending_change_condition(fields, query.since))
     # `missing_since` is set if the fee system has dropped the member, and so has nothing to update.
@@ -141,13 +136,6 @@ def count_unsent_changes(session: Session, tree: Tree, unit: str, scopes: Collec
     return session.scalars(select(func.count()).select_from(Member).where(lacking_condition)).one()
 
 
-def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> None:
-    """Raise Invalid if the download of changes for the fee system would have too many members."""
-    if count_unsent_changes(session, tree, unit, scopes) > MAX_EXPORTED_MEMBERS:
-        remedy = "Import the fee system's file first, or choose a smaller unit."
-        raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
-
-
 def send_changes(
     session: Session, tree: Tree, vault: Vault, query: FeeSystemQuery, scopes: Collection[str]
 ) -> Page[FeeSystemChange]:
@@ -163,31 +151,38 @@ def send_changes(
     to_send_condition = UnsentChange.member_id.in_(ids) & _pending_change_condition(
         fields, query.since
     )
-    changed_fields = defaultdict(set)
-    retired_numbers: dict[UUID, list[str]] = defaultdict(list)
-    for change in session.scalars(select(UnsentChange).where(to_send_condition)):
-        changed_fields[change.member_id].add(change.field)
-        if change.field == RETIRED_NUMBERS:
-            # For this field, `former` is the id of the merged duplicate that had the number.
-            duplicate_id = UUID(change.former)
-            retired_numbers[change.member_id] += read_retired_numbers(session, vault, duplicate_id)
+    unsent = session.scalars(select(UnsentChange).where(to_send_condition)).all()
+    changed = {(change.member_id, change.field) for change in unsent}
+    retired_numbers = _retired_numbers_by_member(session, vault, unsent)
     session.execute(update(UnsentChange).where(to_send_condition).values(status="sent"))
     opt_outs = show_opt_outs(session, ids)
     items = []
     for member in members.items:
         personal = vault.decrypt(member.personal)
-        values = _current_values(member, personal, retired_numbers[member.id])
+        values = _current_values(member, personal, retired_numbers.get(member.id, ()))
         change_of_member = FeeSystemChange(
             id=member.id,
             member_number=personal.get("member_number"),
             mail_opted_out=opt_outs[member.id],
             is_new=member.id in joiners and member.status == "member",
-            changed=[name for name in fields if name in changed_fields[member.id]],
-            reason=member.departure_reason if _shows_departures(fields) else None,
+            changed=[name for name in fields if (member.id, name) in changed],
+            reason=member.departure_reason if shows_departures(fields) else None,
             **{name: values[name] for name in fields},
         )
         items.append(change_of_member)
     return Page(items, members.next)
+
+
+def _retired_numbers_by_member(
+    session: Session, vault: Vault, changes: Sequence[UnsentChange]
+) -> dict[UUID, list[str]]:
+    """Return the member numbers that went out of use when duplicates were merged into members."""
+    numbers: dict[UUID, list[str]] = defaultdict(list)
+    for change in changes:
+        if change.field == RETIRED_NUMBERS:
+            duplicate_id = UUID(change.former)  # This kind of change stores an id, and no value.
+            numbers[change.member_id] += read_retired_numbers(session, vault, duplicate_id)
+    return numbers
 
 
 def _current_values(
@@ -201,29 +196,3 @@ def _current_values(
         "paid_until": member.paid_until,
         RETIRED_NUMBERS: sorted(retired_numbers),
     }
-
-
-def columns_of(fields: Sequence[str]) -> list[str]:
-    """Return the columns of the Excel file of changes for the fee system."""
-    columns = ["change", "member_number", *fields]
-    if _shows_departures(fields):
-        columns.append("reason")
-    columns.insert(columns.index("unit"), "unit_name")
-    uses_personal_numbers = PROGRAMME.country.personal_number is not None
-    if not uses_personal_numbers and "personal_number" in columns:
-        columns.remove("personal_number")
-    return [*columns, "id"]
-
-
-def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[Any]:
-    """Return a change's cells in the Excel file, with codes and lists written out as text."""
-    changed = ", ".join(HEADINGS[name] for name in change.changed)
-    words = {
-        "change": HEADINGS["joiner"] if change.is_new else changed,
-        "unit_name": tree.check_known(change.unit).name,
-        "reason": reason_in_words(change.reason),
-        RETIRED_NUMBERS: ", ".join(change.retired_numbers),
-        "id": str(change.id),
-    }
-    cells = vars(change) | words
-    return [cells[name] for name in columns]

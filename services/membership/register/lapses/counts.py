@@ -24,7 +24,8 @@ from services.membership.member_details.fee_status import (
     last_paid_day,
     unpaid_for_condition,
 )
-from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.transfers import unit_on
 
 Change = Annotated[int, StrictInt(-1_000_000, 1_000_000)]

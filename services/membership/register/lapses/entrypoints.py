@@ -11,10 +11,11 @@ from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
-from services.membership.register.lapses import endings
+from services.membership.register.fees import payments
+from services.membership.register.fees.fee_lists import FEES_SCOPE, Fee
+from services.membership.register.lapses import ending_job, endings, preview
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndingResponse, LapseEnding
-from services.membership.register.lists.fees import FEES_SCOPE, Fee
 
 PAUSE_SECONDS = 0.05
 """The pause after each batch of memberships, which lets the process serve requests."""
@@ -24,9 +25,9 @@ class LapseEntrypoints(EntrypointsBase):
     @http("GET", "/lapses", "membership:write")
     def preview_lapses(
         self, session: Session, tree: Tree, query: UnitQuery
-    ) -> endings.LapsesPreview:
+    ) -> preview.LapsesPreview:
         """Preview ending the memberships whose fee is unpaid after the programme's lapse period."""
-        return endings.preview_lapses(session, tree, query.unit)
+        return preview.preview_lapses(session, tree, query.unit)
 
     @http(
         "POST",
@@ -65,17 +66,17 @@ class LapseEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, member: Member, body: EmptyRequest
     ) -> Fee:
         """Void the departure of somebody who was ended as unpaid, and whose fee covers today."""
-        endings.reinstate(session, tree, member)
+        payments.reinstate(session, tree, member)
         return Fee(paid_until=member.paid_until)
 
     @timer(interval=2, eager=True)
     def advance_lapse_endings(self) -> bool:
         """End or restore the next batch of lapsed memberships, if an officer has asked for that."""
         with self.database.read_only() as session:
-            if endings.find_running(session) is None:
+            if ending_job.find_running(session) is None:
                 return False
         with self.database.transaction() as session:
-            if not endings.advance_endings(session, self.unit_tree(session, lock=True)):
+            if not ending_job.advance_endings(session, self.unit_tree(session, lock=True)):
                 publish_lapses(session)
         time.sleep(PAUSE_SECONDS)
         return True

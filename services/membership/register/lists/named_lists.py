@@ -1,22 +1,16 @@
-"""Predefined lists of members, such as `new` and `unpaid`, with their counts, order and export.
+"""Predefined lists of members, such as `new` and `unpaid`, with their counts and their pages.
 
-Screens, exports and mailings all use these lists. Exports omit personal numbers and unions.
+Screens, exports and mailings all use these lists.
 """
 
-from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import date
-from typing import Annotated, Any, Final, Literal, get_args
+from typing import Annotated, Literal, get_args
 from uuid import UUID
 
 from sqlalchemy import (
-    Case,
     ColumnElement,
-    SQLColumnExpression,
-    case,
     exists,
     func,
-    null,
     select,
     true,
 )
@@ -28,23 +22,12 @@ from infra.core.errors import invalid
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
-from infra.localisation.texts import TEXTS
 from infra.localisation.texts.sorting import name_key
-from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
-from infra.validation.fields import HEX_ID, ChoiceField, UnitCode
-from infra.validation.partial_dates import PartialDate
+from infra.validation.fields import HEX_ID, ChoiceField
 from infra.validation.query_strings import Paging, UnitQuery
-from infra.validation.schema import from_attributes
-from services.membership.member_details.contact_flags import (
-    bounced_condition,
-    calls_refused_condition,
-    mailings_refused_condition,
-)
-from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.fee_status import overdue_condition
 from services.membership.member_details.member import HOME_KINDS, Member
-from services.membership.member_details.permissions import MEMBER_CARE_SCOPES
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import (
     InterestQuery,
@@ -53,10 +36,8 @@ from services.membership.member_details.vocabulary import (
 )
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import TaskConsent
-from services.membership.welcome.calls import talked_condition
 from services.membership.welcome.onboarding import (
     NEW_MEMBER_MONTHS,
-    OWED_MONTHS,
     Journey,
     unknown_past_condition,
 )
@@ -65,35 +46,7 @@ LISTS = (*get_args(MemberList), "unconfirmed", "no_email", "left")
 """The names of all predefined member lists. A mailing can go to any except the last three."""
 
 
-STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "first_task", "done")
-
 NAMES_PER_CHUNK = 1000
-
-MAX_EXPORTED_MEMBERS = 20_000
-"""The most members in one export. With more, the browser would time out."""
-
-
-PERSONAL_COLUMNS: Final = (
-    "name",
-    "member_number",
-    "email",
-    "phone",
-    "street",
-    "postal_code",
-    "city",
-    "country",
-)
-OTHER_COLUMNS: dict[str, SQLColumnExpression[Any]] = {
-    "unit": Member.unit,
-    "joined_on": Member.joined_text(),
-    "paid_until": Member.paid_until,
-    "left_on": Member.left_on,
-    "interests": Member.interests,
-    "competences": Member.competences,
-    "refuses_calls": calls_refused_condition(Member.id),
-    "refuses_mail": mailings_refused_condition(Member.id),
-}
-EXPORT_COLUMNS = (*PERSONAL_COLUMNS, "unit_name", *OTHER_COLUMNS)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -132,39 +85,6 @@ class MemberListCounts:
     unconfirmed: int
     no_email: int
     left: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class ListedDetails:
-    """The details of a listed member that need the scope `membership:contacts`."""
-
-    phone: str | None
-    email: str | None
-    email_bounced: bool
-    do_not_call: bool
-    reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ListedMember:
-    """A member in a list. `next_step` is `fee` if unpaid, or else their next onboarding step."""
-
-    id: UUID
-    name: str
-    unit: UnitCode
-    unit_name: str
-    joined_on: PartialDate | None
-    left_on: date | None
-    next_step: Annotated[str | None, ChoiceField(*STEPS)]
-    details: ListedDetails | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class FoundListedMembers:
-    """A search's first 50 members, current before former. `truncated` means that more match."""
-
-    items: list[ListedMember]
-    truncated: bool
 
 
 def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
@@ -293,118 +213,3 @@ def _key_of_cursor(
         if keys:
             return keys[0]
     raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
-
-
-def describe_members(
-    session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
-) -> list[ListedMember]:
-    """Return list entries for `ids`, in order. The caller must authorise and log the access."""
-    flag_conditions = (
-        bounced_condition(Member.id, Member.email_index),
-        calls_refused_condition(Member.id),
-    )
-    query = select(Member, _next_step(), *flag_conditions).outerjoin(
-        Journey, Journey.member_id == Member.id
-    )
-    query = query.where(Member.id.in_(ids))
-    described = {}
-    for member, next_step, email_bounced, do_not_call in session.execute(query):
-        personal = vault.decrypt(member.personal)
-        details = ListedDetails(
-            phone=personal.get("phone"),
-            email=personal.get("email"),
-            email_bounced=email_bounced,
-            do_not_call=do_not_call,
-            reason=member.departure_reason,
-        )
-        described[member.id] = from_attributes(
-            ListedMember,
-            member,
-            joined_on=member.joined,
-            name=personal.get("name") or "",
-            unit_name=tree.check_known(member.unit).name,
-            next_step=next_step,
-            details=details if with_details else None,
-        )
-    return [described[member_id] for member_id in ids if member_id in described]
-
-
-def _next_step() -> Case[str | None]:
-    """Build SQL for a member's next step: paying the fee, or else an onboarding step.
-
-    The first case that applies gives the step. NULL means that no step is shown.
-    """
-    # For each obligation that a programme can have: (the step is still to do, the step's name).
-    owed = {
-        "welcome_call": ((Member.joined_precision == "day") & ~talked_condition(), "welcome_call"),
-        "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),
-        "member_education": (Journey.education_completed_on.is_(None), "education"),
-    }
-    return case(
-        (Member.status != "member", null()),
-        (on_list_condition("unpaid"), "fee"),
-        (Member.has_code_name | unknown_past_condition(), null()),
-        # The steps below are only for members who joined in the last OWED_MONTHS.
-        (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
-        *(step for obligation, step in owed.items() if obligation in PROGRAMME.obligations),
-        (Journey.first_activity_on.is_(None), "first_activity"),
-        (exists().where(HeldRole.member_id == Member.id, ~HeldRole.voided), "done"),
-        else_="first_task",
-    )
-
-
-def export_columns(member_list: str, scopes: Collection[str]) -> tuple[str, ...]:
-    """Return the columns of an exported list, for a reader with `scopes`.
-
-    Former members have their reason for leaving, if the reader may see it on a member's page too.
-    """
-    may_see_reason = not MEMBER_CARE_SCOPES.isdisjoint(scopes)
-    if member_list == "left" and may_see_reason:
-        return (*EXPORT_COLUMNS, "reason")
-    return EXPORT_COLUMNS
-
-
-def export_header(columns: Sequence[str]) -> list[str]:
-    return [TEXTS["member_list"][column] for column in columns]
-
-
-def reason_in_words(reason: str | None) -> str | None:
-    """Return a reason for leaving as a file spells it, such as "avliden" for `death`."""
-    if reason is None:
-        return None
-    spellings: list[str] = TEXTS["departure_reasons"][reason].split(",")
-    return spellings[0]
-
-
-def export_rows(
-    session: Session,
-    tree: Tree,
-    vault: Vault,
-    selection: MemberListSelection,
-    columns: Sequence[str] = EXPORT_COLUMNS,
-) -> dict[UUID, list[Any]]:
-    """Return a list's export rows by member id, sorted by name. Raises Invalid for too many."""
-    unencrypted: list[ColumnElement[Any]] = [
-        column.label(name) for name, column in OTHER_COLUMNS.items()
-    ]
-    query = select(Member.id, Member.personal, Member.departure_reason, *unencrypted).where(
-        filters_condition(session, tree, selection), on_list_condition(selection.member_list)
-    )
-    members = session.execute(query.limit(MAX_EXPORTED_MEMBERS + 1)).all()
-    if len(members) > MAX_EXPORTED_MEMBERS:
-        remedy = "Choose a smaller unit, or add a filter."
-        raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
-    rows = []
-    for chunk in in_chunks(members, NAMES_PER_CHUNK):
-        for member in chunk:
-            personal = vault.decrypt(member.personal)
-            values = {
-                **personal,
-                **member._asdict(),
-                "unit_name": tree.check_known(member.unit).name,
-                "reason": reason_in_words(member.departure_reason),
-            }
-            row = [values.get(column) for column in columns]
-            rows.append((name_key(personal["name"]), member.id, row))
-    in_name_order = sorted(rows)
-    return {member_id: row for _, member_id, row in in_name_order}

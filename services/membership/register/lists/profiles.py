@@ -33,7 +33,7 @@ from services.membership.member_details.permissions import (
     UnitAccessCheck,
     allow_all_units,
 )
-from services.membership.member_details.schemas import revision_of
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
 from services.membership.register.erasure_wait import planned_erasure_day

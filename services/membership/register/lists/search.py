@@ -21,22 +21,16 @@ from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.formats import (
-    Email,
-    PersonalNumber,
-    Phone,
-    matches_name,
-    other_paddings,
-    typed_words,
-)
-from services.membership.member_details.identities import (
+from services.membership.member_details.formats import Email, PersonalNumber, Phone, other_paddings
+from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import remaining_record
+from services.membership.member_details.name_index import (
     LONG_PREFIX,
     SHORT_PREFIX,
     NameWord,
     ProspectNameWord,
 )
-from services.membership.member_details.member import Member
-from services.membership.member_details.merged_records import remaining_record
+from services.membership.member_details.name_words import matches_name, typed_words
 from services.membership.member_details.queries import shown_to_caller_condition
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, ShownMemberResponse

@@ -34,11 +34,13 @@ from infra.localisation.texts.sorting import name_key
 from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitQuery
-from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership, Transfer
 from services.membership.member_details.permissions import UnitAccessCheck
 from services.membership.member_details.transfers import archived_transfers, unit_on
 from services.membership.member_details.vault import Vault
-from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
+from services.membership.register.lists.list_export import MAX_EXPORTED_MEMBERS
+from services.membership.register.lists.named_lists import NAMES_PER_CHUNK
 
 MAX_MONTHS_AWAY = 12
 

@@ -15,7 +15,8 @@ from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.joining.applications.settings import get_fee
-from services.membership.member_details.contact_flags import is_flagged
+from services.membership.member_details.birth_dates import check_minimum_age
+from services.membership.member_details.bounces import is_flagged
 from services.membership.member_details.fee_status import asked_to_pay_condition, fee_owed_condition
 from services.membership.member_details.formats import (
     Country,
@@ -23,7 +24,6 @@ from services.membership.member_details.formats import (
     Phone,
     PostalCode,
     VocabularyWords,
-    check_minimum_age,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.privacy_notice import current_version

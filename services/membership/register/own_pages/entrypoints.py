@@ -1,48 +1,33 @@
-"""The routes of a member's own pages (`/me`), and those that name the leaders of activities.
+"""The routes of a member's own pages (`/me`).
 
-`get_own_member` returns the member who has signed in, and refuses a system or a former member. The
-campaign service knows who leads an activity, but only by id, so `LeaderEntrypoints` adds the names.
+`get_own_member` returns the member who has signed in, and refuses a system or a former member.
 """
 
-from functools import partial
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.contracts.leaders import (
-    GET_BYLINE,
-    GET_LEADER_SHEET,
-    LIST_LEADER_OFFERS,
-    LIST_LEADERS,
-    Byline,
-    BylineRequest,
-    LeadersRequest,
-    OffersRequest,
-    SheetRequest,
-)
-from infra.core.errors import Conflict, NotFound
+from infra.core.errors import Conflict
 from infra.database.paging import Page
 from infra.domain.mailed_codes import wrong_code
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
-from infra.programme.tree import ROOT, Tree
-from infra.service import http, internal_rpc
+from infra.programme.tree import Tree
+from infra.service import http
 from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
-from services.membership.member_details.permissions import NAMES_SCOPE
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import MemberView
 from services.membership.member_details.vocabulary import (
     VocabularyQuery,
     VocabularyWord,
     WordResponse,
     list_words,
 )
-from services.membership.register.memberships import DepartureRequest, end_membership
-from services.membership.register.own_pages import details, leaders, new_address, tasks
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.own_pages import details, new_address, tasks
 from services.membership.register.own_pages.details import describe_self
 from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.welcome import contacts
@@ -187,70 +172,3 @@ class OwnPageEntrypoints(EntrypointsBase):
             )
         end_membership(session, member, request, who_unit=member.unit)
         return details.LeftResponse(left_on=request.left_on)
-
-
-class LeaderEntrypoints(EntrypointsBase):
-    @internal_rpc(GET_BYLINE, "membership:mail")
-    def internal_get_byline(self, body: BylineRequest) -> Byline:
-        """Get an activity leader's name and titles. The calling service checks their consent."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            self.authorise_unit(session, ROOT)
-            return leaders.get_byline(session, vault, body.member_id)
-
-    @http("POST", "/me/activity-leaders/search", "me", writes=False)
-    def find_leaders(
-        self, tree: Tree, vault: Vault, body: leaders.LeadersSearch
-    ) -> Page[leaders.NamedLeader]:
-        """List the names of the leaders of activities that the caller organises or may attend."""
-        request = LeadersRequest(
-            activity_ids=body.activity_ids,
-            reader_id=self._own_id(),
-            officer_unit=self.caller.unit if "campaign:calendar" in self.caller.scopes else None,
-        )
-        items = self.rpc.ask(LIST_LEADERS, request).items
-        # Only the name of a leader who has not accepted yet is written to the access log.
-        is_logged = not all(leader.has_accepted for leader in items)
-        begin = self.database.transaction if is_logged else self.database.read_only
-        with begin() as session:
-            view = self._view(session, vault, leaders.FINDING)
-            can_access = partial(self.caller.can_access, tree)
-            return Page(leaders.name_leaders(view, vault, can_access, items), None)
-
-    @http("GET", "/leader-offers", NAMES_SCOPE)
-    def list_leader_offers(
-        self, tree: Tree, vault: Vault, query: leaders.OffersQuery
-    ) -> Page[leaders.NamedOffer]:
-        """List the elected representatives of any unit who offer to lead activities."""
-        tree.check_known(query.district, "district")
-        offers = self.rpc.ask(LIST_LEADER_OFFERS, OffersRequest(topic=query.topic))
-        with self.database.transaction() as session:
-            view = self._view(session, vault, leaders.FINDING)
-            return leaders.name_offers(view, tree, offers.items, query)
-
-    @http(
-        "GET",
-        "/me/led-activities/<uuid:activity_id>/sheet",
-        "me",
-        handler_authorises=("activity_id",),
-    )
-    def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
-        """List who signed up for an activity that the caller leads, within a week of its date.
-
-        The access log records each name.
-        """
-        request = SheetRequest(activity_id=activity_id, leader_id=self._own_id())
-        sheet = self.rpc.ask(GET_LEADER_SHEET, request)
-        if sheet.unit is None:
-            raise NotFound("You lead no such activity within a week. Choose one from your list.")
-        with self.database.transaction() as session:
-            view = self._view(session, vault, leaders.LEADING)
-            return leaders.name_sheet(view, vault, set(tree.subtree(sheet.unit)), sheet)
-
-    def _own_id(self) -> UUID:
-        with self.database.read_only() as session:
-            return get_own_member(session).id
-
-    def _view(self, session: Session, vault: Vault, purpose: str) -> MemberView:
-        """Return a view that shows names, and logs each reading with the route's fixed purpose."""
-        return MemberView(session, self.caller.subject, purpose, vault, whole=False)

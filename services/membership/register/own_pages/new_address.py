@@ -21,12 +21,13 @@ from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from services.membership.events import MailRequested
 from services.membership.member_details.attempts import count_attempt, mailbox_of
-from services.membership.member_details.contact_flags import is_flagged, remove_bounces_of_address
+from services.membership.member_details.bounces import is_flagged, remove_bounces_of_address
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import EmailData, Vault
-from services.membership.register.addresses import AddressRequest, address_of
+from services.membership.register.address_models import AddressRequest
+from services.membership.register.addresses import address_of
 from services.membership.register.updates import update_own_member
 from services.membership.roles.holders import check_may_change
 

@@ -18,7 +18,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.cell_suppression import Numbers
 from infra.programme.tree import Tree
-from services.membership.member_details.formats import is_younger
+from services.membership.member_details.birth_dates import is_younger
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.segments.published_numbers import (

@@ -8,7 +8,7 @@ from infra.localisation.country.countries import find_country
 from infra.localisation.country.personal_numbers import rules_of
 from infra.localisation.country.phones import describe_formats, normalise_phone
 from infra.validation.fields import Text
-from services.membership.member_details.formats import matches_name, typed_words
+from services.membership.member_details.name_words import matches_name, typed_words
 
 
 @pytest.mark.parametrize("start", ["0", "+46 ", "+46 0", "0046", "", "+45"])

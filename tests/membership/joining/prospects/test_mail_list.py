@@ -21,11 +21,8 @@ from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_prospect
-from services.membership.register.correspondence.contact_updates import (
-    WithdrawalData,
-    apply_withdrawals,
-)
 from services.membership.register.correspondence.recipients import address_id
+from services.membership.register.opt_outs.contact_updates import WithdrawalData, apply_withdrawals
 from tests.membership.factories.prospects import prospect_request
 from tests.membership.joining.applicants import ASA, Form, register, requested_mails, show_interest
 from tests.membership.joining.prospects.mail_list import listed, recipients

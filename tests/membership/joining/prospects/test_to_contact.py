@@ -18,7 +18,7 @@ from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
-from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, unit_request

@@ -24,15 +24,16 @@ from services.membership.member_details.contact_flags import (
     record_opt_outs,
 )
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import revision_of
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.membership.register.correspondence.contact_updates import (
+from services.membership.register.correspondence.recipients import get_recipients
+from services.membership.register.lists.list_export import export_rows
+from services.membership.register.lists.named_lists import MemberListSelection
+from services.membership.register.opt_outs.contact_updates import (
     MailingChoiceData,
     apply_mailing_choices,
 )
-from services.membership.register.correspondence.recipients import get_recipients
-from services.membership.register.lists.named_lists import MemberListSelection, export_rows
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import clear_outbox, leave, seed_member
 from tests.membership.factories.prospects import create_prospect

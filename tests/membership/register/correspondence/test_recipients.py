@@ -15,7 +15,7 @@ from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.merges import merge_members
+from services.membership.register.merging.merges import merge_members
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (

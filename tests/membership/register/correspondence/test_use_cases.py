@@ -13,22 +13,20 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from services.membership.joining.prospects.retention import withdraw_prospect
-from services.membership.member_details.contact_flags import (
-    BouncedAddress,
-    CallChoice,
-    remove_bounces,
-)
-from services.membership.member_details.identities import caller_unit, update_identity_indexes
+from services.membership.member_details.bounces import BouncedAddress, remove_bounces
+from services.membership.member_details.contact_flags import CallChoice
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.identity_changes import update_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.register.correspondence.contact_updates import (
+from services.membership.register.merging.merges import merge_members
+from services.membership.register.opt_outs.contact_updates import (
     ConfirmedAddress,
     clear_confirmed_bounces,
 )
-from services.membership.register.merges import merge_members
 from services.membership.welcome.people_to_call import describe_people
 from tests.membership.concurrency import locked
 from tests.membership.factories.calls import lists

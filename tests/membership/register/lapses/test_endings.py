@@ -18,10 +18,11 @@ from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.weeks import count_people
-from services.membership.register.lapses import endings
+from services.membership.register.departures import end_membership
+from services.membership.register.lapses import ending_job, endings
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndedLapse, EndingRequest, LapseEnding
-from services.membership.register.memberships import end_membership
+from services.membership.register.lapses.preview import LapsesPreview, preview_lapses
 from tests.membership.factories.changes import LATER, Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import clear_outbox, leave, published_events
@@ -42,9 +43,9 @@ class Register(Changes):
         with self.database.transaction() as session:
             session.execute(update(Member).filter_by(id=member_id).values(values))
 
-    def preview(self, unit: str = "SE") -> endings.LapsesPreview:
+    def preview(self, unit: str = "SE") -> LapsesPreview:
         with self.database.read_only() as session:
-            return endings.preview_lapses(session, load_tree(session), unit)
+            return preview_lapses(session, load_tree(session), unit)
 
     def start(self, request: EndingRequest) -> bool:
         with self.database.transaction() as session:
@@ -52,7 +53,7 @@ class Register(Changes):
 
     def advance(self) -> bool:
         with self.database.transaction() as session:
-            return endings.advance_endings(session, load_tree(session))
+            return ending_job.advance_endings(session, load_tree(session))
 
     def finish(self) -> None:
         while self.advance():
@@ -76,7 +77,7 @@ class Register(Changes):
 @pytest.fixture(autouse=True)
 def _today(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clock, "today", lambda: TODAY)
-    monkeypatch.setattr(endings, "BATCH_MEMBERS", 2)
+    monkeypatch.setattr(ending_job, "BATCH_MEMBERS", 2)
 
 
 @pytest.fixture
@@ -300,7 +301,7 @@ def test_bad_member_keeps_ending_open_but_stops_nobody_else(
     do = Register(any_database, vault)
     bad, *others = (do.add(LAST_PAID) for _ in range(4))
     do.start(EndingRequest(unit="SE", count=4))
-    monkeypatch.setattr(endings, "end_membership", end_unless_bad)
+    monkeypatch.setattr(ending_job, "end_membership", end_unless_bad)
 
     assert run_job(do.advance) == [KeyError]
     assert set(do.departures()) == set(others)
@@ -308,7 +309,7 @@ def test_bad_member_keeps_ending_open_but_stops_nobody_else(
     assert progress.status == "ending"
     assert progress.ended == 3
     assert progress.restored == 0
-    monkeypatch.setattr(endings, "end_membership", end_membership)
+    monkeypatch.setattr(ending_job, "end_membership", end_membership)
     assert run_job(do.advance) == []
     progress = do.progress()
     assert progress.status == "ended"

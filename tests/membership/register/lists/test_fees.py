@@ -10,9 +10,9 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import revision_of
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
-from services.membership.register.lists import fees
+from services.membership.register.fees import fee_lists, payments
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 
@@ -27,8 +27,8 @@ def do(database: Database, vault: Vault) -> Changes:
 def pay(do: Changes, member_id: UUID, day: date | None) -> None:
     with do.database.transaction() as session:
         member = locked(session, Member, member_id)
-        fee = fees.FeeRequest(paid_until=day, revision=revision_of(member))
-        fees.set_fee(session, do.vault, member, fee)
+        fee = payments.FeeRequest(paid_until=day, revision=revision_of(member))
+        payments.set_fee(session, do.vault, member, fee)
 
 
 def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None:
@@ -48,10 +48,12 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
     with do.database.read_only() as session:
         tree = load_tree(session)
         lists = [
-            fees.list_fees(session, tree, do.vault, fees.FeesQuery(unit="1280", fee_list=name))
+            fee_lists.list_fees(
+                session, tree, do.vault, fee_lists.FeesQuery(unit="1280", fee_list=name)
+            )
             for name in ("unpaid", "due", "never_paid", "unknown", "paid", "missing")
         ]
-        assert fees.count_fees(session, tree, "SE", ()) == fees.FeeCounts(
+        assert fee_lists.count_fees(session, tree, "SE", ()) == fee_lists.FeeCounts(
             unpaid=2,
             due=2,
             lapsed=1,

@@ -18,13 +18,12 @@ from infra.localisation.texts.sorting import name_key
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.audience import count_audience, list_audience
+from services.membership.register.lists.list_export import export_columns, export_rows
+from services.membership.register.lists.listed_members import describe_members
 from services.membership.register.lists.named_lists import (
     MemberFilters,
     MemberListQuery,
     count_lists,
-    describe_members,
-    export_columns,
-    export_rows,
     list_ids,
 )
 from services.membership.roles.models import HeldRole
@@ -162,7 +161,7 @@ def test_name_order_refuses_large_unit_and_unknown_cursor(
 def test_export_refuses_too_many_members(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.membership.register.lists.named_lists.MAX_EXPORTED_MEMBERS", 1)
+    monkeypatch.setattr("services.membership.register.lists.list_export.MAX_EXPORTED_MEMBERS", 1)
     for unit in (BRANCH, "1281"):
         seed_member(database, vault, unit=unit)
 

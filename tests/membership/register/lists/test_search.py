@@ -9,7 +9,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.membership.joining.prospects.retention import delete_old_prospects
-from services.membership.member_details.identities import ProspectNameWord
+from services.membership.member_details.name_index import ProspectNameWord
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.search import (
     SearchRequest,

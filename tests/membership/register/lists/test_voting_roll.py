@@ -15,7 +15,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.voting_roll import RollQuery, VotingRoll, read_roll
-from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from tests.membership.client import Client, token_of_role
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes

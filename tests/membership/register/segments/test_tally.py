@@ -17,12 +17,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.memberships import (
-    DepartureRequest,
-    TransferRequest,
-    end_membership,
-    transfer_member,
-)
+from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.moves import TransferRequest, transfer_member
 from services.membership.register.new_memberships import join_all
 from services.membership.register.segments import published_numbers
 from services.membership.register.segments.counting import Tally, holders_of_offices, next_members

@@ -25,8 +25,9 @@ from services.membership.joining.petitions.signing.confirming import confirm_for
 from services.membership.joining.petitions.signing.mails import mail_code_or_receipt
 from services.membership.joining.proofs import is_valid_proof
 from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
-from services.membership.member_details.formats import fold_name
-from services.membership.member_details.identities import blind_index_of_first_name, lock_identities
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.name_index import blind_index_of_first_name
+from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
 

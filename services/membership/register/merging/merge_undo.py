@@ -1,19 +1,15 @@
-"""Undoes a merge of two members, with the snapshot that `merges.py` stored.
+"""Undoes the merge of a duplicate into a target member, with the snapshot that the merge stored.
 
-The duplicate gets back what it had before the merge. The target, into which it was merged, loses
-what it got from the duplicate, but keeps what has changed since. For example, the target got its
-phone number and postal address from the duplicate, and has since been given a new postal address.
-The undo removes the phone number from the target, and leaves the new postal address.
+The duplicate becomes a member of its own again, and gets back its details, roles, calls and
+consents. What was added after the merge stays with the target.
 
 In the snapshot's keys, "member" means the duplicate.
 """
 
-from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any, cast
 from uuid import UUID
 
-from sqlalchemy import Date, Uuid, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
@@ -25,43 +21,25 @@ from infra.programme.tree import Tree
 from infra.validation.schema import not_none
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.events import MergeVoided
-from services.membership.member_details.identities import (
-    caller_unit,
-    erase_identity_indexes,
-    index_names,
-    lock_identities,
-    update_identity_indexes,
-)
-from services.membership.member_details.member import (
-    NOTHING_PAID,
-    Member,
-    latest,
-    mergeable_values,
-    merged_values,
-)
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.permissions import RequireUnit
-from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.register.addresses import address_of, record_merge
+from services.membership.member_details.vault import Vault
 from services.membership.register.corrections import update_days_since_joined
 from services.membership.register.departure_undo import void_rejoin
-from services.membership.register.duplicates import mark_different, merged_ids_of
-from services.membership.register.fee_system.changes import note_update, void_retired_number
-from services.membership.register.merges import (
-    MERGEABLE_STATUSES,
-    POSTAL_ADDRESS,
+from services.membership.register.fee_system.changes import note_update
+from services.membership.register.fee_system.retired_numbers import void_retired_number
+from services.membership.register.merging.merges import MERGEABLE_STATUSES, lock_members
+from services.membership.register.merging.snapshots import (
     REFERENCES,
-    MemberSnapshot,
     MergeDetails,
     MergeSnapshot,
-    combine_field,
-    lock_members,
 )
+from services.membership.register.merging.stored_pairs import mark_different
+from services.membership.register.merging.unmerged_fields import restore_columns, restore_personal
 from services.membership.register.notices import without_notice
 from services.membership.register.published_history import describe_memberships, publish_memberships
-from services.membership.register.single_sign_on import (
-    check_holder_keeps_number,
-    record_number_change,
-)
 from services.membership.roles.corrections import correcting_role, flag_first_role
 from services.membership.roles.holders import check_chair_remains, check_may_change
 from services.membership.roles.member_changes import resume_roles
@@ -106,8 +84,8 @@ def void_merge(
     # First make the duplicate a member of its own again, with its details and memberships.
     # `note_update` stores the target's replaced values, so that a fee file cannot bring them back.
     with note_update(session, vault, target):
-        _restore_personal(session, vault, duplicate, target, snapshot)
-        _restore_columns(session, vault, duplicate, target, snapshot)
+        restore_personal(session, vault, duplicate, target, snapshot)
+        restore_columns(session, vault, duplicate, target, snapshot)
     session.delete(merge)
     _separate_records(session, duplicate, target)
     _publish_void(session, duplicate, target)
@@ -123,7 +101,7 @@ def void_merge(
     resume_mentorships(session, member_id, merged_on)
     _correct_roles(session, tree, duplicate, target)
     if _has_rejoined_by_merge(target, snapshot):
-        with without_notice(target):  # `_restore_personal` has already caused a mail.
+        with without_notice(target):  # `restore_personal` has already caused a mail.
             void_rejoin(session, target)
     mark_different(session, member_id, into_id)  # Don't suggest the two as duplicates again.
     return Updated(duplicate, has_changed=True)
@@ -143,150 +121,6 @@ def _check_voidable(
     # The undo moves roles, so the caller must be allowed to appoint to both members' roles.
     for member in (duplicate, target):
         check_may_change(session, member, moves_roles=True)
-
-
-def _restore_personal(
-    session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
-) -> None:
-    """Restore both members' encrypted details, and the blind indexes that are made from them."""
-    of_duplicate = snapshot["member"]["personal"]
-    current = vault.decrypt(target.personal)
-    restored = _unmerged_personal(current, snapshot["target"]["personal"], of_duplicate)
-    # Single sign-on may identify people by a number, so a change of number is guarded and logged.
-    check_holder_keeps_number(session, vault, target, restored)
-    record_number_change(session, vault, target, current, restored)
-
-    update_identity_indexes(session, vault, target.id, restored, caller_unit())
-    # Index the duplicate from scratch, which raises Duplicate if the person has been registered
-    # again since the merge.
-    erase_identity_indexes(session, duplicate.id)
-    update_identity_indexes(
-        session, vault, duplicate.id, of_duplicate, caller_unit(), may_match_id=target.id
-    )
-    index_names(session, vault, {duplicate.id: of_duplicate["name"]})
-
-    target.personal = vault.encrypt(restored)
-    duplicate.personal = vault.encrypt(of_duplicate)
-    # Audit the undo and mail both e-mail addresses, since it affects who can sign in.
-    target_keeps_email = address_of(current) == address_of(restored)
-    record_merge(session, vault, duplicate, target, "merge_void", keeps_address=target_keeps_email)
-
-
-def _unmerged_personal(
-    current: Mapping[str, object], before: Mapping[str, object], duplicate: Mapping[str, object]
-) -> PersonalData:
-    """Return the target's `current` details, without what the merge copied from the duplicate.
-
-    Each such field goes back to its value in `before`, the target's details before the merge.
-    """
-    personal = dict(current)
-    # A postal address is copied whole, so also reset the parts that the duplicate's address lacks.
-    duplicate_address = [duplicate.get(name) for name in POSTAL_ADDRESS]
-    current_address = [current.get(name) for name in POSTAL_ADDRESS]
-    if any(duplicate_address) and current_address == duplicate_address:
-        personal |= {name: before.get(name) for name in POSTAL_ADDRESS}
-    for name, value in duplicate.items():
-        if _came_from_merge(name, personal.get(name), before.get(name), value):
-            personal[name] = before.get(name)
-    return cast("PersonalData", personal)
-
-
-def _came_from_merge(name: str, current: object, before: object, of_duplicate: object) -> bool:
-    """Return whether the target's `current` value of a field is still the one that the merge set.
-
-    An ordinary merge combines the two values, for example by filling in a missing phone number.
-    `merge_as_rejoin` replaces the target's phone number with the duplicate's, even if it had one.
-    """
-    was_combined = current == combine_field(name, before, of_duplicate)
-    was_replaced = of_duplicate is not None and current == of_duplicate
-    return was_combined or was_replaced
-
-
-def _restore_columns(
-    session: Session, vault: Vault, duplicate: Member, target: Member, snapshot: MergeSnapshot
-) -> None:
-    """Restore both members' unencrypted values, except those that changed after the merge."""
-    # The snapshot lacks the duplicate's `once_paid_until`. Use the target's, which cannot be too
-    # early, because the merge gave the target the later of the two.
-    duplicate.once_paid_until = target.once_paid_until
-    if snapshot["member_own_paid_until"]:
-        duplicate.own_paid_until = date.fromisoformat(snapshot["member_own_paid_until"])
-    of_target = _columns_of(snapshot["target"])
-    of_duplicate = _columns_of(snapshot["member"])
-    for name, value in of_duplicate.items():
-        setattr(duplicate, name, value)
-
-    # Other duplicates may remain merged into the target. Their snapshots can have this duplicate's
-    # values as the target's own, so undoing those merges would bring the values back.
-    other_duplicates = []
-    other_merges = select(MergeDetails).filter_by(into_id=target.id)
-    for merge in session.scalars(other_merges.where(MergeDetails.id != duplicate.id)).all():
-        other = vault.decrypt_as(MergeSnapshot, merge.details)
-        saved = _columns_of(other["target"])
-        other["target"]["columns"] = _unmerged_columns(saved, of_target, of_duplicate)
-        merge.details = vault.encrypt(other)
-        other_duplicates.append(_columns_of(other["member"]))
-
-    current = mergeable_values(target)
-    restored = _unmerged_columns(current, of_target, of_duplicate, other_duplicates)
-    for name, value in restored.items():
-        setattr(target, name, value)
-    _keep_other_payments(target, other_duplicates, paid_until_while_merged=current["paid_until"])
-
-
-def _unmerged_columns(
-    current: Mapping[str, Any],
-    before: Mapping[str, Any],
-    duplicate: Mapping[str, Any],
-    other_duplicates: Sequence[Mapping[str, Any]] = (),
-) -> dict[str, Any]:
-    """Return the target's `current` columns, without what the merge took from the duplicate.
-
-    A value that is still as the merge left it goes back to `before`. A list, such as `interests`,
-    loses the words that the merge added, unless one of the `other_duplicates` has them too.
-    """
-    columns = dict(current)
-    for name, value_after_merge in merged_values(before, duplicate).items():
-        if isinstance(value_after_merge, list):
-            added = set(duplicate[name]) - set(before[name])
-            for other in other_duplicates:
-                added -= set(other[name])
-            columns[name] = [word for word in current[name] if word not in added]
-        elif current[name] == value_after_merge:
-            columns[name] = before[name]
-    return columns
-
-
-def _keep_other_payments(
-    target: Member,
-    other_duplicates: Sequence[Mapping[str, Any]],
-    paid_until_while_merged: date | None,
-) -> None:
-    """Raise the target's restored `paid_until` to cover the payments that were not the duplicate's.
-
-    For example, the target had paid for 2025 and the duplicate for 2027, so the merge gave the
-    target 2027. The target then paid for 2026, which only `own_paid_until` shows. The snapshot
-    restores 2025, and this function raises that to 2026. Payments of other duplicates, which remain
-    merged, count in the same way. The result is never later than `paid_until_while_merged`.
-    """
-    paid_without_duplicate = target.own_paid_until or NOTHING_PAID
-    for other in other_duplicates:
-        paid_without_duplicate = latest(paid_without_duplicate, other["paid_until"])
-    restored = target.paid_until or NOTHING_PAID
-    if paid_until_while_merged and paid_without_duplicate > restored:
-        target.paid_until = min(paid_without_duplicate, paid_until_while_merged)
-
-
-def _columns_of(snapshot: MemberSnapshot) -> dict[str, Any]:
-    """Return a snapshot's columns, with ids and dates parsed from their JSON strings."""
-    values = dict(snapshot["columns"])
-    for name, value in values.items():
-        column_type = Member.__table__.columns[name].type
-        if value is not None and isinstance(column_type, Uuid):
-            values[name] = UUID(value)
-        elif value is not None and isinstance(column_type, Date):
-            values[name] = date.fromisoformat(value)
-    return values
 
 
 def _separate_records(session: Session, duplicate: Member, target: Member) -> None:

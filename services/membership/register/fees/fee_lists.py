@@ -1,4 +1,4 @@
-"""Lists members by the state of their fee, and records payments. No contact details are shown.
+"""Lists members by the state of their fee. No contact details are shown.
 
 `FeeCounts` explains each list. Apart from current members, the lists have only the former members
 whose membership was ended as unpaid, because they may still pay and be reinstated.
@@ -12,18 +12,15 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, Select, func, select
-from sqlalchemy.orm import Session, object_session
+from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict
 from infra.database.paging import Page
 from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
-from infra.security.caller import Caller
 from infra.validation.fields import ChoiceField, Text, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import from_attributes, not_none
-from services.membership.member_details.audit_log import record
+from infra.validation.schema import from_attributes
 from services.membership.member_details.fee_status import (
     fee_owed_condition,
     lapsed_condition,
@@ -33,19 +30,11 @@ from services.membership.member_details.fee_status import (
 )
 from services.membership.member_details.formats import PersonalNumber
 from services.membership.member_details.member import HOME_KINDS, Member
-from services.membership.member_details.merged_records import remaining_record, select_merge_targets
-from services.membership.member_details.schemas import (
-    Revised,
-    RevisedMemberPatch,
-    check_revision,
-    revision_of,
-)
+from services.membership.member_details.merged_records import select_merge_targets
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
-from services.membership.register.fee_system.changes import note_update
 from services.membership.register.fee_system.outgoing import count_unsent_changes
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
-from services.membership.register.retired_payments import record_retired_payment
-from services.membership.register.updates import update_member
 from services.membership.roles.holders import ROLE_HOLDER_CONDITION
 
 FEES_SCOPE = "membership:fees"
@@ -107,16 +96,6 @@ class Fee:
 
 
 @dataclass(frozen=True, kw_only=True)
-class FeeRequest(Fee, Revised):
-    """A payment. With `revision` it is a correction, which can also lower or remove the fee."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class Exemption:
-    is_fee_exempt: bool
-
-
-@dataclass(frozen=True, kw_only=True)
 class FeeSearchRequest:
     unit: UnitCode | None = None
     """The unit to search, with its descendants. The default is the token's unit."""
@@ -138,12 +117,6 @@ class FoundFee(Fee):
     """Whether the person is a member or has left."""
     revision: str
     """Send this back only to correct the fee."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class RecordedFee(FoundFee):
-    awaits_reinstatement: bool
-    """Whether the membership was ended as unpaid, although a payment now covers today."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -238,56 +211,3 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
         )
         for member in sorted(members, key=lambda member: ids.index(member.id))
     ]
-
-
-def set_exemption(member: Member, exemption: Exemption) -> None:
-    if member.status != "member":
-        raise Conflict("not_current_member", "Only a current member can be exempt from the fee.")
-    member.check_no_code_name()
-    member.is_fee_exempt = exemption.is_fee_exempt
-
-
-def check_payer(caller: Caller, tree: Tree, member: Member) -> None:
-    """Check access for the route that records a payment, and lock the record that gets it.
-
-    For a merged duplicate, that is the record it was merged into, which may be in another unit.
-    """
-    payer = remaining_record(not_none(object_session(member)), member, lock=True)
-    caller.require_access(tree, payer.unit)
-
-
-def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> RecordedFee:
-    """Record a fee payment, which also confirms a member who joined online. Lock them first.
-
-    A merged duplicate's payment goes to the remaining record, which the result then describes.
-    """
-    payer = remaining_record(session, member, lock=True)
-    if not payer.may_pay:
-        raise Conflict(
-            "not_current_member", "The membership has ended. The person must join again first."
-        )
-    was_confirmed = payer.confirmed_at is not None
-    if payer is member:
-        check_revision(member, fee.revision)
-        update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
-    else:
-        _pay_through_duplicate(session, vault, member, payer, fee)
-    is_confirmed_by_payment = payer.confirmed_at is not None and not was_confirmed
-    if is_confirmed_by_payment:
-        record(session, "member_confirmed", payer.unit, [payer.id])
-    return from_attributes(RecordedFee, payer, revision=revision_of(payer))
-
-
-def _pay_through_duplicate(
-    session: Session, vault: Vault, duplicate: Member, payer: Member, fee: FeeRequest
-) -> None:
-    """Credit `payer` with a payment under a merged duplicate's id. Refuse a correction."""
-    if fee.revision or not fee.paid_until:  # The request corrects or removes the fee.
-        raise Conflict(
-            "member_erased_or_merged",
-            "The member has been merged. To correct the fee, search for the member number, "
-            "and use the id of the record that remains.",
-        )
-    payer.check_no_code_name()
-    with note_update(session, vault, payer):  # The fee system is told of the payer's new fee.
-        record_retired_payment(session, vault, duplicate, payer, fee.paid_until)

@@ -18,14 +18,13 @@ from sqlalchemy.orm import Session
 from infra.validation.fields import Version
 from services.membership.joining.prospects.mail_list import withdraw_consent
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.bounces import BouncedAddress, remove_bounces_of_address
 from services.membership.member_details.contact_flags import (
     TURNED_OFF,
     TURNED_ON,
-    BouncedAddress,
     CallChoice,
     OptOut,
     announce_opt_outs,
-    remove_bounces_of_address,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -15,9 +15,7 @@ from infra.contracts.sign_in import (
     IdentitiesRequest,
     Identity,
 )
-from services.membership.member_details.contact_flags import (
-    bounced_condition,
-)
+from services.membership.member_details.bounces import bounced_condition
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

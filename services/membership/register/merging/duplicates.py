@@ -8,7 +8,7 @@ A pair is listed only for the units that contain both records, and has no other 
 an officer could register an invented member to test who is a member of another unit.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Annotated, Any
 from uuid import UUID
@@ -17,10 +17,8 @@ from sqlalchemy import (
     ColumnElement,
     Row,
     Select,
-    String,
     Subquery,
     and_,
-    delete,
     exists,
     func,
     literal,
@@ -28,23 +26,24 @@ from sqlalchemy import (
     select,
     union_all,
 )
-from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
+from sqlalchemy.orm import Session, aliased
 
-from infra.core.errors import invalid
-from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import rows_by_id, subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import MAX_SHARING
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ShownMemberResponse, describe_personal
+from services.membership.register.merging.stored_pairs import (
+    EXPELLED,
+    DifferentMembers,
+    LikelyMatch,
+)
 
 INDEX_OF_REASON = {
     "personal_number": "personal_number_index",
@@ -56,32 +55,6 @@ INDEX_OF_REASON = {
 
 REASONS = (*INDEX_OF_REASON, "name_and_address", "name_and_branch")
 """The details that two possible duplicates can have in common."""
-
-EXPELLED = "exclusion"
-"""The `Member.departure_reason` of an expelled member."""
-
-
-class LikelyMatch(Base):
-    """Two members with similar names, of whom one joined through the public form.
-
-    Blind indexes find only equal names, so these pairs are found and stored at the joining. `first`
-    is the smaller id, and `reason` is one of REASONS.
-    """
-
-    __tablename__ = "likely_match"
-
-    first: Mapped[UUID] = mapped_column(primary_key=True)
-    second: Mapped[UUID] = mapped_column(primary_key=True, index=True)
-    reason: Mapped[str] = mapped_column(String(20), primary_key=True)
-
-
-class DifferentMembers(Base):
-    """Two members who are known to be different people; `first` is the smaller id."""
-
-    __tablename__ = "different_members"
-
-    first: Mapped[UUID] = mapped_column(primary_key=True)
-    second: Mapped[UUID] = mapped_column(primary_key=True)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,12 +95,6 @@ class PairsResponse:
     items: list[PairResponse]
     next: str | None
     total: int | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class DifferentRequest:
-    first: UUID
-    second: UUID
 
 
 def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row[Any]]:
@@ -201,40 +168,6 @@ def _expelled_id(first: Member, second: Member) -> UUID | None:
         if member.departure_reason == EXPELLED and other.status == "member":
             return member.id
     return None
-
-
-def log_comparison(
-    session: Session,
-    *,
-    who: str,
-    members: Collection[UUID],
-    unit: str,
-    purpose: str,
-    what: str,
-    pairs: Collection[PairResponse] = (),
-) -> None:
-    """Record in these members' access logs that they were listed as possible duplicates in `unit`.
-
-    Members read their own access logs, and the entry reveals that a similar record exists somewhere
-    in `unit`. Somebody could therefore join under Eva's name, and learn from the log whether Eva is
-    a member. So an entry is stored but hidden from the member (`is_withheld`) if the member is
-    unconfirmed, or if the similar record could be outside the member's own unit.
-
-    For example, the district lists a pair. If both are in Malmö, both see the entry. If one is in
-    Malmö and one in Lund, neither does. If Malmö makes the list, its own members always see it.
-    """
-    query = select(Member.id, Member.unit, Member.confirmed_at).where(Member.id.in_(members))
-    rows = {row.id: row for row in session.execute(query)}
-    in_listed_unit = {member_id for member_id, row in rows.items() if row.unit == unit}
-    paired_in_own_unit = set()
-    for pair in pairs:
-        if rows[pair.first].unit == rows[pair.second].unit:
-            paired_in_own_unit |= {pair.first, pair.second}
-    may_be_told = in_listed_unit | paired_in_own_unit
-    told = {member_id for member_id in may_be_told if rows[member_id].confirmed_at}
-    log_access(session, who=who, members=told, purpose=purpose, what=what)
-    others = set(members) - told
-    log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)
 
 
 def _select_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
@@ -315,81 +248,3 @@ def _conditions(
             or_(first.current_condition(), second.current_condition()),
         ]
     return conditions
-
-
-def store_matches(session: Session, member_id: UUID, likely: Mapping[UUID, Iterable[str]]) -> None:
-    """List a member as a possible duplicate of each member in `likely`, for the given reasons."""
-    rows = [
-        {"first": min(member_id, other), "second": max(member_id, other), "reason": reason}
-        for other, reasons in likely.items()
-        for reason in reasons
-    ]
-    insert_ignore(session, LikelyMatch, rows, returning="first")
-
-
-def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Give a merge's target the duplicate's likely matches. The originals are kept for an undo."""
-    for match in session.scalars(
-        select(LikelyMatch).where(_in_pair_condition(LikelyMatch, from_id))
-    ).all():
-        others = {match.first, match.second} - {from_id, into_id}
-        store_matches(session, into_id, {other: [match.reason] for other in others})
-
-
-def erase_pairs(session: Session, member_id: UUID) -> None:
-    session.execute(delete(LikelyMatch).where(_in_pair_condition(LikelyMatch, member_id)))
-    # Erasure keeps an expelled member's blind index of name and date of birth, so that a return is
-    # noticed. Their pairs are therefore still found, and the dismissed ones must stay dismissed.
-    if session.get_one(Member, member_id).departure_reason != EXPELLED:
-        session.execute(
-            delete(DifferentMembers).where(_in_pair_condition(DifferentMembers, member_id))
-        )
-
-
-def _in_pair_condition(
-    model: type[LikelyMatch | DifferentMembers], member_id: UUID
-) -> ColumnElement[bool]:
-    return or_(model.first == member_id, model.second == member_id)
-
-
-def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
-    """Return the member's id, and then the ids of all duplicates merged into it, recursively."""
-    known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
-    merged = select(Member.id).join(known, Member.merged_into == known.c.id)
-    ids = session.scalars(select(known.union(merged).c.id)).all()
-    return [member_id, *sorted(merged_id for merged_id in ids if merged_id != member_id)]
-
-
-def dismiss_duplicate(
-    session: Session, request: DifferentRequest, require_access: RequireUnit
-) -> None:
-    """Record that two members are different people."""
-    _check_pair(session, request, require_access)
-    mark_different(session, request.first, request.second)
-
-
-def mark_different(session: Session, *ids: UUID) -> None:
-    insert_ignore(
-        session,
-        DifferentMembers,
-        [DifferentMembers(first=min(ids), second=max(ids))],
-        returning="first",
-    )
-
-
-def void_dismissal(
-    session: Session, request: DifferentRequest, require_access: RequireUnit
-) -> None:
-    _check_pair(session, request, require_access)
-    first, second = sorted((request.first, request.second))
-    session.execute(delete(DifferentMembers).filter_by(first=first, second=second))
-
-
-def _check_pair(session: Session, request: DifferentRequest, require_access: RequireUnit) -> None:
-    if request.first == request.second:
-        raise invalid("second", "Use the id of another member than `first`.")
-    for field, member_id in vars(request).items():
-        member = session.get(Member, member_id)
-        if member is None:
-            raise invalid(field, "There is no such member.")
-        require_access(member.unit)

@@ -1,0 +1,59 @@
+"""What a payment of the membership fee, or the correction of one, changes in a member's record."""
+
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from infra.core.errors import invalid
+from infra.domain.date_checks import check_not_before
+from infra.localisation import clock
+from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.member import NOTHING_PAID, Member
+
+MAX_YEARS_PAID = 10
+
+
+def check_paid_until(paid_until: date | None) -> None:
+    """Refuse a mistyped year or a placeholder, which would hide every later payment."""
+    if paid_until and paid_until.year > clock.today().year + MAX_YEARS_PAID:
+        text = f"Use a day at most {MAX_YEARS_PAID} years ahead, or exempt the member from the fee."
+        raise invalid("paid_until", text)
+
+
+def record_payment(
+    session: Session, member: Member, paid_until: date | None, *, is_correction: bool = False
+) -> None:
+    """Record that a locked member has paid until a day, which also confirms a current member.
+
+    Payments arrive in any order, so a payment for 2026 changes nothing if 2027 is already paid.
+    Only a correction lowers or removes the day. A request is a correction if it has a `revision`.
+    """
+    if member.paid_until and not paid_until and not is_correction:
+        raise invalid("paid_until", "Only a correction removes a payment. Send `revision` too.")
+    is_later = (paid_until or NOTHING_PAID) > (member.paid_until or NOTHING_PAID)
+    is_corrected = is_correction and paid_until != member.paid_until
+    if is_later or is_corrected:
+        _set_paid_until(member, paid_until)
+    _update_own_paid_until(member, paid_until or NOTHING_PAID, is_correction=is_correction)
+    if paid_until:
+        confirm_member(session, member)
+
+
+def _set_paid_until(member: Member, paid_until: date | None) -> None:
+    check_paid_until(paid_until)
+    # If the member has rejoined, the payment may be for an earlier membership.
+    if not member.previous_left_on:
+        check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
+    member.paid_until = paid_until
+    member.fee_recorded_on = clock.today() if paid_until else None
+
+
+def _update_own_paid_until(member: Member, paid_until: date, *, is_correction: bool) -> None:
+    """If a duplicate was merged into the member, note that this payment is the member's own.
+
+    The member then keeps the payment if the merge is undone.
+    """
+    if member.own_paid_until is None:
+        return
+    if is_correction or paid_until > member.own_paid_until:
+        member.own_paid_until = paid_until

@@ -1,0 +1,51 @@
+"""Normalises names and splits them into words, so that different spellings are found alike."""
+
+import re
+import unicodedata
+from collections.abc import Collection
+
+from infra.localisation.texts.sorting import PLAIN_LETTERS
+
+
+def fold_name(name: str) -> str:
+    """Normalise a name for comparison, ignoring case, character width and spacing."""
+    caseless = unicodedata.normalize("NFKC", name).casefold()
+    return " ".join(unicodedata.normalize("NFKC", caseless).split())
+
+
+WORD = re.compile(r"[^\W_]+")
+
+OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
+"""Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
+
+PERSIAN_LETTERS = str.maketrans("\u064a\u0649\u0643", "\u06cc\u06cc\u06a9")
+"""Replaces the Arabic yeh and kaf with the Persian letters, which look the same."""
+
+SEARCH_LETTERS = PLAIN_LETTERS | PERSIAN_LETTERS
+
+
+JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
+"""Removes hyphens and apostrophes from names.
+
+This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
+"""
+
+
+def typed_words(text: str) -> set[str]:
+    """Split text into words for searching, ignoring case, accents and punctuation."""
+    decomposed = unicodedata.normalize("NFKD", fold_name(text))
+    letters = "".join(character for character in decomposed if not unicodedata.combining(character))
+    return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
+
+
+def words_of_name(name: str) -> set[str]:
+    """Return the words of a stored name in every spelling that should match it."""
+    spellings = {fold_name(variant) for variant in {name, name.translate(JOINERS)}}
+    others = {spelling.translate(OTHER_SPELLING) for spelling in spellings}
+    return {word for spelling in spellings | others for word in typed_words(spelling)}
+
+
+def matches_name(name: str, typed: Collection[str]) -> bool:
+    """Return whether every typed word is a prefix of some word in the name."""
+    words = words_of_name(name)
+    return all(any(word.startswith(start) for word in words) for start in typed)

@@ -1,0 +1,45 @@
+"""Keeps a change from overwriting what somebody else has changed since the caller read the member.
+
+A response has the member's `revision`, and the caller may send it back with a change.
+"""
+
+from dataclasses import dataclass
+from hashlib import sha256
+from typing import Annotated
+
+import orjson
+
+from infra.core.errors import Conflict
+from infra.validation.fields import Text
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import COLUMNS
+
+
+@dataclass(frozen=True, kw_only=True)
+class Revised:
+    revision: Annotated[str | None, Text(max_length=16)] = None
+    """The record's `revision` when you read it. If it has changed since, the response is 409."""
+
+
+COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
+"""The unencrypted columns that `revision_of` hashes, together with `Member.personal`."""
+
+
+def revision_of(member: Member) -> str:
+    """Return a hash of the member's row, which changes whenever the member does.
+
+    The hash includes the encrypted data, so a caller cannot use it to verify a guess at a hidden
+    value. The column `Member.revision` is something else: it numbers corrections in events.
+    """
+    values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])
+    return sha256(member.personal + values).hexdigest()[:16]
+
+
+def check_revision(member: Member, revision: str | None) -> None:
+    """Raise Conflict if the member has changed since `revision`. The member must be locked."""
+    if revision not in (None, revision_of(member)):
+        raise Conflict(
+            "stale_revision",
+            "Somebody changed the member after you read it, so nothing was saved. "
+            "Read the member again, and repeat your change.",
+        )

@@ -1,0 +1,86 @@
+"""Gives the mail service the recipient of a notice about a changed e-mail address or membership.
+
+Such a notice may have to go to a former address, so it is looked up by its own id.
+"""
+
+from collections.abc import Callable
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.contracts.languages import known_language
+from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.recipients import Recipient
+from infra.core.errors import NotFound
+from services.membership.joining.applications.settings import get_fee
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.register.address_models import (
+    AddressChange,
+    FormerAddressData,
+    MembershipNotice,
+)
+from services.membership.register.correspondence.recipients import first_name
+
+ADDRESS_CHANGE_PURPOSE = "Reporting a change of address"
+NOTICE_PURPOSE = "Sending mail: membership_changed"
+
+
+def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> Recipient:
+    """Return the e-mail address that a member had before a change, or raise NotFound.
+
+    The result has the change's id instead of the member's, so that the notice to the old address is
+    still sent if the member is merged or erased.
+    """
+    change = session.get(AddressChange, change_id)
+    if change is None or change.former is None:
+        raise NotFound("There is no such former address.")
+    former = vault.decrypt_as(FormerAddressData, change.former)
+    members = [change.member_id] if change.member_id else []
+    log_access(session, who=who, members=members, purpose=ADDRESS_CHANGE_PURPOSE, what="mail")
+    return Recipient(
+        person_id=change.id,
+        unit=former["unit"],
+        first_name=None,
+        email=former["email"],
+        address_id=change.id,
+        language=known_language(former["language"]),
+    )
+
+
+def read_notice(
+    session: Session, vault: Vault, notice_id: UUID, contacts_of: Callable[[str], str], who: str
+) -> SpecialMail | None:
+    """Return the mail about a changed membership, or None if it has expired or has no recipient.
+
+    As in `get_former_address`, the recipient has the notice's id instead of the member's.
+    """
+    query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
+    row = session.execute(query.join(Member, Member.id == MembershipNotice.member_id)).first()
+    if row is None:
+        return None
+    notice, current_details = row
+    # The notice has its own `address` if the member's e-mail address has changed since. That has
+    # the same keys `email` and `language` as a member's details, but no name.
+    personal = vault.decrypt(notice.address or current_details)
+    if not (email := personal.get("email")):
+        return None
+    log_access(session, who=who, members=[notice.member_id], purpose=NOTICE_PURPOSE, what="mail")
+    recipient = Recipient(
+        person_id=notice.id,
+        unit=notice.unit,
+        first_name=first_name(personal.get("name", "")),
+        email=email,
+        address_id=notice.id,
+        fee=get_fee(session),
+        language=known_language(personal.get("language")),
+    )
+    return SpecialMail(
+        recipient=recipient,
+        change=notice.change,
+        changed_at=notice.at,
+        left_on=notice.left_on,
+        contacts=contacts_of(notice.from_unit),
+    )

@@ -1,0 +1,128 @@
+"""Ends a membership, and with it the member's roles and mentorships.
+
+A departure is normally published as one event. But news can come late, as when a death in December
+is reported after a transfer in January. The change is then made in `republishing_history`, which
+voids the member's events and publishes them again, and also tells the fee system and the member.
+
+`note_membership` remembers the old values for the fee system, and `with_notice` mails the member.
+`republish_if_outdated` does nothing, except after a failover that may have lost a correction.
+"""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import exists, select
+from sqlalchemy.orm import Session
+
+from infra.database import Updated
+from infra.events import outbox
+from infra.validation.fields import ChoiceField
+from services.membership.member_details.events import (
+    DEPARTURE_REASONS,
+    MemberLeft,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
+from services.membership.member_details.revisions import Revised
+from services.membership.member_details.transfers import (
+    transfers_after,
+)
+from services.membership.register.fee_system.changes import note_membership
+from services.membership.register.late_ends import backdate_ends
+from services.membership.register.notices import with_notice
+from services.membership.register.published_history import (
+    republish_if_outdated,
+    republishing_history,
+)
+from services.membership.roles.endings import end_roles
+from services.membership.roles.held_roles import lock_open_roles
+from services.membership.roles.holders import check_may_change
+from services.membership.roles.models import Period
+from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
+from services.membership.welcome.mentorships import end_mentorships
+
+
+@dataclass(frozen=True, kw_only=True)
+class DepartureRequest(Revised):
+    left_on: date
+    """The day on which the member left, which is today or earlier."""
+    reason: Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
+    """Why the member left."""
+
+
+def end_membership(
+    session: Session, member: Member, request: DepartureRequest, *, who_unit: str | None = None
+) -> Updated[Member]:
+    """End a membership, along with the member's roles and mentorships.
+
+    The departure counts for the unit that the member belonged to on its day. `has_changed` is False
+    for a replayed request. The member must be locked.
+
+    The audit log says in which unit the caller acted, which is normally the unit of their token.
+    For a member who leaves on their own pages, pass the member's unit as `who_unit`.
+    """
+    left_on = request.left_on
+    reason = request.reason
+    if _has_ended_earlier_membership(session, member, request):
+        return Updated(member, has_changed=False)
+    if member.status != "member":
+        # Here `leave` changes nothing. It raises Conflict unless the request is a replay.
+        member.leave(left_on, reason)
+        return Updated(member, has_changed=False)
+    check_may_change(session, member)
+    if transfers_after(session, member, left_on):
+        # Subscribers have counted those transfers, and must take them back. The republished history
+        # ends with the MemberLeft event.
+        with republishing_history(session, member):
+            member.leave(left_on, reason)
+    else:
+        republish_if_outdated(session, member)
+        with note_membership(session, member), with_notice(session, member):
+            member.leave(left_on, reason)
+        outbox.append(
+            session,
+            MemberLeft(
+                member_id=member.id,
+                unit=member.unit,
+                left_on=left_on,
+                reason=reason,
+                revision=member.revision,
+            ),
+        )
+    end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
+    return Updated(member, has_changed=True)
+
+
+def _has_ended_earlier_membership(
+    session: Session, member: Member, request: DepartureRequest
+) -> bool:
+    """Return whether the request is a delayed retry from before the member rejoined."""
+    if member.previous_left_on is None or request.left_on > member.previous_left_on:
+        return False
+    replay_condition = exists().where(
+        PastMembership.member_id == member.id,
+        PastMembership.left_on == request.left_on,
+        PastMembership.reason == request.reason,
+    )
+    return bool(session.scalar(select(replay_condition)))
+
+
+def end_roles_and_mentorships(
+    session: Session, member_id: UUID, left_on: date, *, who_unit: str | None = None
+) -> None:
+    """End the open roles and mentorships of a member who leaves the party.
+
+    The date is also stored in `ended_by_departure`, so that they can be reopened if the departure
+    is undone.
+    """
+    held_roles = lock_open_roles(session, member_id)
+    mentorships = lock_open_mentorships(session, member_id)
+    # Roles that a transfer or a unit's closing ended after `left_on` now end on `left_on`.
+    backdate_ends(session, member_id, left_on)
+    end_roles(session, held_roles, left_on, who_unit=who_unit)
+    end_mentorships(session, mentorships, left_on)
+    periods: list[Period] = [*held_roles, *mentorships]
+    for period in periods:
+        period.ended_by_departure = left_on

@@ -1,0 +1,1 @@
+"""Members' fees: who has paid, and recording a payment."""

@@ -1,0 +1,1 @@
+"""The names of activities' leaders, and of the people on their attendance sheets."""

@@ -1,0 +1,1 @@
+"""Duplicate members: finding them, merging them, and undoing a merge."""

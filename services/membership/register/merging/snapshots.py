@@ -1,0 +1,123 @@
+"""The snapshot that a merge takes of both members, so that it can be undone for 30 days.
+
+The duplicate is the record that is emptied, and the target is the record that remains.
+"""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any, TypedDict
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, delete, exists, or_, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base
+from infra.localisation import clock
+from infra.programme.retention import RETENTION
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import mergeable_values
+from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominees import Nomination
+from services.membership.roles.willingness import ConsentSnapshot, snapshot_consent
+from services.membership.welcome.calls import MemberCall
+from services.membership.welcome.mentorships import Mentorship
+
+REFERENCES = {
+    "held_roles": HeldRole.member_id,
+    "mentors": Mentorship.mentor_id,
+    "mentees": Mentorship.mentee_id,
+    "calls": MemberCall.member_id,
+    "nominators": Nomination.nominator_id,
+    "nominees": Nomination.nominee_id,
+    "prospects": Prospect.member_id,
+}
+"""The foreign keys that undoing a merge points back at the duplicate.
+
+The snapshot lists these rows' ids. The merge itself moves them with REASSIGN_FUNCTIONS,
+in `merges.py`.
+"""
+
+
+class MemberSnapshot(TypedDict):
+    """A member's data before a merge. `columns` has the `mergeable_values`, in their JSON form."""
+
+    personal: PersonalData
+    columns: dict[str, Any]
+
+
+class MergeSnapshot(TypedDict):
+    """The data needed to undo a merge. In its keys, "member" means the duplicate."""
+
+    moved_ids: dict[str, list[str]]  # The ids of the duplicate's rows, for each key of REFERENCES.
+    rejoined_after: str | None  # The day on which the target had left, if the merge readmitted it.
+    member_own_paid_until: str | None
+    member: MemberSnapshot
+    target: MemberSnapshot
+    member_consent: ConsentSnapshot  # The consent to be asked about tasks and offices.
+    target_consent: ConsentSnapshot
+
+
+class MergeDetails(Base):
+    """A snapshot of two members, taken before they were merged.
+
+    `id` is the duplicate's member id. `details` holds both members' personal data, encrypted.
+    """
+
+    __tablename__ = "merge_details"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    into_id: Mapped[UUID] = mapped_column(index=True)
+    merged_on: Mapped[date]
+    details: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+def store_snapshot(
+    session: Session, vault: Vault, duplicate: Member, target: Member, rejoined_after: date | None
+) -> None:
+    moved_ids = {}
+    for name, column in REFERENCES.items():
+        ids = session.scalars(select(column.class_.id).where(column == duplicate.id))
+        moved_ids[name] = [str(moved_id) for moved_id in ids]
+    snapshot = MergeSnapshot(
+        moved_ids=moved_ids,
+        rejoined_after=str(rejoined_after) if rejoined_after else None,
+        member_own_paid_until=str(duplicate.own_paid_until) if duplicate.own_paid_until else None,
+        member=_snapshot_of(vault, duplicate),
+        target=_snapshot_of(vault, target),
+        member_consent=snapshot_consent(session, duplicate.id),
+        target_consent=snapshot_consent(session, target.id),
+    )
+    today = clock.today()
+    details = vault.encrypt(snapshot)
+    session.add(MergeDetails(id=duplicate.id, into_id=target.id, merged_on=today, details=details))
+
+
+def _snapshot_of(vault: Vault, member: Member) -> MemberSnapshot:
+    return MemberSnapshot(personal=vault.decrypt(member.personal), columns=mergeable_values(member))
+
+
+def has_voidable_merge(session: Session, into_id: UUID) -> bool:
+    """Return whether a duplicate was merged into this member recently enough to be undone."""
+    return bool(session.scalar(select(exists().where(MergeDetails.into_id == into_id))))
+
+
+def delete_old_details(session: Session) -> None:
+    old_condition = MergeDetails.merged_on < clock.today() - RETENTION.merged_duplicates
+    session.execute(delete(MergeDetails).where(old_condition))
+
+
+def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """Export a duplicate's data from before its merge, without the surviving member's data."""
+    merge = session.get(MergeDetails, member_id)
+    if merge is None:
+        return []
+    details = vault.decrypt_as(MergeSnapshot, merge.details)
+    own = {"personal": details["member"]["personal"], **details["member"]["columns"]}
+    return [{"merged_on": merge.merged_on, **details["member_consent"], **own}]
+
+
+def erase_details(session: Session, member_id: UUID) -> None:
+    own_merge_condition = or_(MergeDetails.id == member_id, MergeDetails.into_id == member_id)
+    session.execute(delete(MergeDetails).where(own_merge_condition))

@@ -1,0 +1,1 @@
+"""Keeps people's opt-outs and bounced e-mail addresses current."""

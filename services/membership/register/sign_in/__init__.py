@@ -1,0 +1,1 @@
+"""Tells the access service who is signing in."""

@@ -1,0 +1,1 @@
+"""The members who agreed to be contacted about trade union work."""

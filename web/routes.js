@@ -10,7 +10,7 @@
  * - `tab`: the label that makes the screen a tab of its place, for the kinds of unit in `levels`, or else for all.
  *   `count` loads the number beside the tab. Screens without a tab are reached by links.
  * - `isOptional`: a chair finds the tab under "More options", unless `count` or `hasContent` finds something in it.
- * - `isAbsent`: this programme does not use the screen, so nobody gets its tab.
+ * - `isAbsent`: this programme does not use the screen, so it has neither a tab nor a URL.
  * - `ownIcon`: puts the screen in the menu of a member's own pages.
  */
 

@@ -38,17 +38,18 @@ const NO_UNIT = { code: "", name: "", kind: "branch" };
 /** Whether the session has an open role, unlike an ordinary member's. @param {Session} session */
 export const isOfficer = (session) => session.unit.code !== NO_UNIT.code;
 
-/** @param {Session} session */
+/** `method` is how the person signed in, which a link reader has not. @param {Session} session */
 export const isLinkReader = (session) => session.method === null;
 
 /** @param {string} code */
 export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
 
 /** Moves the token of `samtal goals --link` out of the address, so that it is not copied with it. */
-function takeToken() {
+function storeLinkToken() {
   const token = new URLSearchParams(location.hash.slice(1)).get("token");
   if (token === null) return;
   history.replaceState(null, "", location.pathname + location.search);
+  // Drop any punctuation that a mail program has taken for a part of the link.
   sessionStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
 }
 
@@ -66,7 +67,8 @@ async function readerSession() {
       method: null,
     };
   } catch (error) {
-    if (!(error instanceof ApiError || error instanceof SyntaxError || error instanceof DOMException)) throw error;
+    const isMalformed = error instanceof SyntaxError || error instanceof DOMException;
+    if (!isMalformed && !(error instanceof ApiError)) throw error;
     sessionStorage.removeItem("token");
     return null;
   }
@@ -98,23 +100,24 @@ export function rememberRole(unit) {
  * Switches to the person's roles in another unit if the screen needs them, and returns the grant that is then in use.
  * For example, Anna acts as treasurer in Malmö, and is also Skåne's secretary. A link to Lund's mailings switches her
  * to Skåne, because that unit contains Lund, and her role there opens the screen.
- * @param {Grant} first The grant for the unit in which the person acted last.
+ * @param {Grant} lastUsed The grant for the unit in which the person acted last.
  * @param {OfficerRoute} route
  * @param {string | null} code The unit that the URL names.
  */
-async function chooseGrant(first, route, code) {
-  const roleUnits = openUnits(first);
-  if (roleUnits.length < 2) return first;
-  const named = code && code !== first.unit ? await getUnit(code).catch(() => null) : null;
+async function chooseGrant(lastUsed, route, code) {
+  const roleUnits = openUnits(lastUsed);
+  if (roleUnits.length < 2) return lastUsed;
+  // If the URL names another unit, only the roles in it or above it are candidates. Otherwise all roles are.
+  const named = code && code !== lastUsed.unit ? await getUnit(code).catch(() => null) : null;
   const candidates = named ? [named.code, ...named.ancestors].filter((unit) => roleUnits.includes(unit)) : roleUnits;
-  const isFirstCandidate = candidates.some((unit) => unit === first.unit);
-  if (isFirstCandidate && canOpen(sessionOf(first), route)) return first;
-  for (const otherUnit of candidates.filter((unit) => unit !== first.unit)) {
+  const isLastUsedCandidate = candidates.some((unit) => unit === lastUsed.unit);
+  if (isLastUsedCandidate && canOpen(sessionOf(lastUsed), route)) return lastUsed;
+  for (const otherUnit of candidates.filter((unit) => unit !== lastUsed.unit)) {
     const grant = await renewGrant(otherUnit);
     if (canOpen(sessionOf(grant), route)) return grant;
   }
   // No role fits. Each attempt has replaced the page's token, so switch back.
-  return renewGrant(first.unit);
+  return renewGrant(lastUsed.unit);
 }
 
 /**
@@ -125,11 +128,11 @@ async function chooseGrant(first, route, code) {
  * @returns {Promise<Session | null>}
  */
 export async function openSession(route, code) {
-  takeToken();
+  storeLinkToken();
   let grant;
   try {
-    const first = await renewGrant(sessionStorage.getItem("role") ?? localStorage.getItem("role"));
-    grant = await chooseGrant(first, route, code);
+    const lastUsed = await renewGrant(sessionStorage.getItem("role") ?? localStorage.getItem("role"));
+    grant = await chooseGrant(lastUsed, route, code);
   } catch (error) {
     if (isAboutSession(error, "unauthorized")) return readerSession();
     throw error;
@@ -165,7 +168,7 @@ export const canOpen = (session, route) =>
   route.scope.split(" ").every((scope) => session.scopes.includes(scope)) &&
   (!route.isPartyWide || session.unit.code === PARTY);
 
-/** A token does not name the scopes that a broader one includes. @type {Record<string, string[]>} */
+/** For a narrow scope, the broader ones that include it. A token names only the broader one. @type {Record<string, string[]>} */
 const INCLUDED_IN = {
   "membership:contacts": ["membership:personal"],
   "membership:welcome": ["membership:write"],

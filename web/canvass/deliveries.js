@@ -31,7 +31,8 @@ const LIMIT_FIELDS = ["outcome", "conversation", "no_answer", "return_later", "d
 export async function sendQueue(onSession, onRefused = () => {}) {
   const send = () => sendAll(onSession, onRefused);
   // Only pages with TLS have locks. Without them two tabs may send the same report, which does no harm.
-  await (navigator.locks?.request("samtal-queue", { ifAvailable: true }, (lock) => lock && send()) ?? send());
+  if (!navigator.locks) return send();
+  await navigator.locks.request("samtal-queue", { ifAvailable: true }, (lock) => lock && send());
 }
 
 /** @type {(entry: Entry) => entry is Queued<Visit>} */
@@ -62,7 +63,7 @@ async function sendAll(onSession, onRefused) {
 function replaceVisits(refused, onRefused) {
   if (refused.some((visit) => visit.problem === DOUBLED_FIELD)) onRefused("doubled");
   const others = refused.filter((visit) => visit.problem !== DOUBLED_FIELD);
-  for (const visit of others) reportRefusal(visit, onRefused);
+  for (const visit of others) tellVolunteer(visit, onRefused);
   return others.flatMap(withoutArea);
 }
 
@@ -96,8 +97,9 @@ async function sendBatches(path, isIncluded, onSession, replace) {
     if (results?.length !== batch.length) throw new Unreachable();
     const answered = batch.map((entry, index) => ({ ...entry, problem: Object.keys(results[index].errors ?? {})[0] }));
     const entries = replace(answered.filter((entry) => entry.problem));
-    const kept = new Set(entries.map((entry) => entry.id));
-    await changeQueue(() => ({ entries, ids: batch.map((entry) => entry.id).filter((id) => !kept.has(id)) }));
+    const keptIds = new Set(entries.map((entry) => entry.id));
+    const deletedIds = batch.map((entry) => entry.id).filter((id) => !keptIds.has(id));
+    await changeQueue(() => ({ entries, ids: deletedIds }));
   }
 }
 
@@ -114,9 +116,10 @@ async function sendTally(entry, onSession, onRefused) {
     await sendSigned(onSession, path, entry.body);
   } catch (error) {
     if (!isRefused(error, path)) throw error;
-    reportRefusal({ ...entry, problem: Object.keys(error.errors)[0] }, onRefused);
+    tellVolunteer({ ...entry, problem: Object.keys(error.errors)[0] }, onRefused);
     entries = withoutArea(entry);
   }
+  // A replacement overwrites the tally, since it has the same id. Without one, the tally is deleted.
   await changeQueue(() => ({ entries, ids: entries.length ? [] : [entry.id] }));
 }
 
@@ -125,7 +128,7 @@ async function sendTally(entry, onSession, onRefused) {
  * @param {Queued<Tally | Visit>} entry
  * @param {OnRefused} onRefused
  */
-function reportRefusal({ body, problem = "" }, onRefused) {
+function tellVolunteer({ body, problem = "" }, onRefused) {
   if (LIMIT_FIELDS.includes(problem)) onRefused("door_limit");
   else onRefused("returned", body.assignment_id);
 }

@@ -122,18 +122,20 @@ function showFailure(error) {
   if (!(error instanceof ApiError)) setTimeout(start, RETRY_MS);
 }
 
+/** The server has pages of its own, but does not know `/START` or `/start.`, so lead there. Anything else is not found. */
+async function openUnknownPath() {
+  const path = cleanPath(location.pathname).toLowerCase();
+  const serverPages = ["/start", addresses.volunteer, addresses.meet, addresses.join, addresses.petition];
+  const isServerPage = serverPages.some((page) => `${path}/`.startsWith(`${page}/`));
+  if (isServerPage && path !== location.pathname) return location.replace(path + location.search + location.hash);
+  await loadFrame();
+  show(publicFrame(notFound));
+}
+
 async function start() {
   const handover = takeHandover();
   const match = findRoute(ROUTES, location.pathname);
-  if (!match) {
-    // The server has pages of its own, but does not know them in capitals or with punctuation at the end.
-    const path = cleanPath(location.pathname).toLowerCase();
-    const pages = ["/start", addresses.volunteer, addresses.meet, addresses.join, addresses.petition];
-    if (path !== location.pathname && pages.some((page) => `${path}/`.startsWith(`${page}/`)))
-      return location.replace(path + location.search + location.hash);
-    await loadFrame();
-    return show(publicFrame(notFound));
-  }
+  if (!match) return openUnknownPath();
   const { route, path } = match;
   const context = { path, query: readQuery() };
   document.title = `${t(route.title)} – Samtal`;
@@ -154,13 +156,19 @@ function ignoreSecondClick(event) {
   event.stopPropagation();
 }
 
+/** Some programs turn a link's `/#k=abc` into `/%23k%3Dabc`. Returns the URL that was meant, or null if it is intact. */
+function withDecodedFragment() {
+  const [path, fragment] = location.pathname.split("%23");
+  if (fragment === undefined) return null;
+  return `${location.origin}${path}#${fragment.replace(/%3D/gi, "=").replace(/%26/g, "&")}`;
+}
+
 setConfirmation(confirmIdentity);
 document.body.replaceChildren();
 addEventListener("click", ignoreSecondClick, { capture: true });
 // After signing out, "Back" must not show names.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
-// Some programs encode the # of a link, which makes its key a part of the path.
-const [path, key] = location.pathname.split(/%23/);
-if (key !== undefined) location.replace(`${location.origin}${path}#${key.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
-else if (path === "/" && START_TOKEN.test(location.hash)) goToStart();
+const repairedUrl = withDecodedFragment();
+if (repairedUrl) location.replace(repairedUrl);
+else if (location.pathname === "/" && START_TOKEN.test(location.hash)) goToStart();
 else await start();

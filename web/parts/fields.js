@@ -56,14 +56,23 @@ export class Fields {
    * @param {Record<string, string[]>} errors
    */
   setApiErrors(errors) {
-    const placed = Object.entries(errors).map(([path, messages]) => {
-      const isNamed = (/** @type {string} */ name) => path === name || path.startsWith(`${name}.`);
-      const [name, field] =
-        [...this.declared].find(([own, { apiNames = [] }]) => [own, ...apiNames].some(isNamed)) ?? [];
+    const entries = Object.entries(errors);
+    let placedCount = 0;
+    for (const [path, messages] of entries) {
+      const name = this.#fieldNameFor(path);
+      if (!name) continue;
       const fallback = html`${t("form.invalid")} <span lang="en">${messages.join(" ")}</span>`;
-      return name && this.errors.set(name, field?.invalid ?? fallback);
-    });
-    return placed.length > 0 && placed.every(Boolean);
+      this.errors.set(name, this.declared.get(name)?.invalid ?? fallback);
+      placedCount += 1;
+    }
+    return placedCount > 0 && placedCount === entries.length;
+  }
+
+  /** @param {string} path The API's name for a value, such as `seats.2.title`. */
+  #fieldNameFor(path) {
+    const isInPath = (/** @type {string} */ name) => path === name || path.startsWith(`${name}.`);
+    for (const [name, { apiNames = [] }] of this.declared) if ([name, ...apiNames].some(isInPath)) return name;
+    return null;
   }
 
   /**
@@ -114,10 +123,10 @@ export class Fields {
     const onChange = (start) => {
       const end = /** @type {HTMLInputElement} */ (document.getElementById(this.idOf(endName)));
       const previousStart = this.#start || String(options.value);
-      const movedMs = msOf(end.value) + msOf(start) - msOf(previousStart);
+      const newEndMs = msOf(end.value) + msOf(start) - msOf(previousStart);
       // The field is empty while a time is half typed.
       this.#start = start || previousStart;
-      if (!Number.isNaN(movedMs)) end.value = new Date(movedMs).toISOString().slice(11, 16);
+      if (!Number.isNaN(newEndMs)) end.value = new Date(newEndMs).toISOString().slice(11, 16);
       options.onChange?.(start);
       endOptions.onChange?.(end.value);
     };

@@ -29,10 +29,11 @@ const SHORT_ROWS = 20;
 export class Table {
   /** The keys of the selected rows. @type {Set<string>} */
   selected = new Set();
-  #length = PAGE_ROWS;
+  /** How many rows of a complete list are shown. "Show more" raises it. */
+  #rowLimit = PAGE_ROWS;
   /** @type {Column<Row> | undefined} */
-  #sorted;
-  #direction = 1;
+  #sortColumn;
+  #isAscending = true;
 
   /**
    * With `selectAs`, rows can be selected. It gives a row's name for its tick box, or null if it has none.
@@ -43,20 +44,22 @@ export class Table {
   }
 
   /**
-   * `more` loads further rows from the server, which has `total` in all. Only a complete list can be sorted.
+   * If the server has further rows, `more` loads them, and `total` is how many it has in all. Every loaded row is then
+   * shown, in the server's order. Without `more` the list is complete, so the table sorts and pages it by itself.
    * @param {Row[]} rows
    * @param {{total?: number | undefined, more?: (() => unknown) | null}} server
    */
   view(rows, { total, more } = {}) {
     const { label, key, columns, empty, selectAs } = this.options;
     if (!rows.length && !more) return html`<div class="no-rows" data-total="0">${empty}</div>`;
-    const shown = more ? rows : this.#sort(rows).slice(0, this.#length);
-    // Once the last page has arrived, `#length` limits the rows. Keep it well ahead, so that no loaded row is hidden then.
-    if (more) this.#length = rows.length + PAGE_ROWS * 4;
+    const shown = more ? rows : this.#sort(rows).slice(0, this.#rowLimit);
+    // Once the last page has arrived, `#rowLimit` limits the rows. Keep it well ahead, so that no loaded row is hidden then.
+    if (more) this.#rowLimit = rows.length + PAGE_ROWS * 4;
+    const totalRows = more ? total : rows.length;
     const sortable = more ? [] : columns.filter((column) => column.sortBy);
     return html`
       ${sortable.length && rows.length > 5 ? this.#sortMenu(sortable) : nothing}
-      <div class="table" data-total=${(more ? total : rows.length) ?? nothing}>
+      <div class="table" data-total=${totalRows ?? nothing}>
         <table class="ds-table" data-color="neutral" aria-label=${label}>
           <thead><tr>
             ${selectAs ? html`<td class="tick">${this.#tickBox(t("table.select_all"), shown)}</td>` : nothing}
@@ -65,35 +68,36 @@ export class Table {
           <tbody>${repeat(shown, key, (row) => this.#row(row))}</tbody>
         </table>
       </div>
-      ${this.#footer(shown.length, more ? total : rows.length, more)}`;
+      ${this.#footer(shown.length, totalRows, more)}`;
   }
 
   /** @param {Row[]} rows */
   #sort(rows) {
-    const sortBy = this.#sorted?.sortBy;
+    const sortBy = this.#sortColumn?.sortBy;
     if (!sortBy) return rows;
     return [...rows].sort((first, second) => {
       const a = sortBy(first) ?? null;
       const b = sortBy(second) ?? null;
       if (a === null || b === null) return Number(a === null) - Number(b === null);
-      return this.#direction * (typeof a === "number" ? a - Number(b) : compareTexts(a, String(b)));
+      const order = typeof a === "number" ? a - Number(b) : compareTexts(a, String(b));
+      return this.#isAscending ? order : -order;
     });
   }
 
   /** @param {Column<Row> | undefined} column */
   #sortOn(column) {
-    this.#direction = column === this.#sorted ? -this.#direction : 1;
-    this.#sorted = column;
+    this.#isAscending = column === this.#sortColumn ? !this.#isAscending : true;
+    this.#sortColumn = column;
     redraw();
   }
 
-  /** Cards have no headers to tap. @param {Column<Row>[]} columns */
+  /** For a phone, whose cards have no headers to tap. The first option is "unsorted". @param {Column<Row>[]} columns */
   #sortMenu(columns) {
     const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
       this.#sortOn(columns[event.target.selectedIndex - 1]);
     return html`<label class="sort-menu">${t("table.sort")}
       <select class="ds-input" @change=${choose}>
-        <option>–</option>${columns.map((column) => html`<option .selected=${column === this.#sorted}>${column.label}</option>`)}
+        <option>–</option>${columns.map((column) => html`<option .selected=${column === this.#sortColumn}>${column.label}</option>`)}
       </select></label>`;
   }
 
@@ -102,7 +106,8 @@ export class Table {
    * @param {boolean} isSortable
    */
   #header(column, isSortable) {
-    const order = column !== this.#sorted ? "none" : this.#direction > 0 ? "ascending" : "descending";
+    const direction = this.#isAscending ? "ascending" : "descending";
+    const order = column === this.#sortColumn ? direction : "none";
     const label = column.label ?? html`<span class="ds-sr-only">${t("table.actions")}</span>`;
     return html`<th scope="col" class=${column.isNumber ? "number" : nothing} aria-sort=${isSortable ? order : nothing}>
       ${isSortable ? html`<button type="button" @click=${() => this.#sortOn(column)}>${label}</button>` : label}</th>`;
@@ -132,7 +137,10 @@ export class Table {
     const keys = rows.filter((row) => this.options.selectAs?.(row) !== null).map(this.options.key);
     const isTicked = keys.length > 0 && keys.every((key) => this.selected.has(key));
     const toggle = () => {
-      for (const key of keys) this.selected[isTicked ? "delete" : "add"](key);
+      for (const key of keys) {
+        if (isTicked) this.selected.delete(key);
+        else this.selected.add(key);
+      }
       redraw();
     };
     return html`<input class="ds-input" data-color="accent" type="checkbox" aria-label=${label} .checked=${isTicked} @change=${toggle}>`;
@@ -146,7 +154,7 @@ export class Table {
   #footer(shown, total, more) {
     const showMore = async (/** @type {MouseEvent} */ event) => {
       const table = /** @type {Element} */ (event.target).closest(".table-foot")?.previousElementSibling;
-      this.#length += PAGE_ROWS;
+      this.#rowLimit += PAGE_ROWS;
       await more?.();
       redraw();
       // The keyboard goes on from the first new row.

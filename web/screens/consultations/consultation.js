@@ -1,23 +1,19 @@
 /** One consultation: its draft, its turnout while it is open, and then its result and the board's answer. */
 
-/** @import { Content, Screen, Unit } from "../../types.js" */
-import { download, get, post } from "../../api/client.js";
+/** @import { Screen, Unit } from "../../types.js" */
+import { get } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { getUnit } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { coverPage } from "../../parts/cover.js";
-import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, page, rows } from "../../parts/layout.js";
+import { card, page, rows } from "../../parts/layout.js";
 import { load, part, reloadAll } from "../../parts/loading.js";
-import { moreMenu } from "../../parts/menus.js";
-import { act, askAndAct } from "../../parts/notice.js";
-import { invite } from "../../subjects/consultations/asking.js";
 import { boardAnswer, fullResult } from "../../subjects/consultations/result.js";
 import { originLine } from "../../subjects/consultations/statements.js";
 import { formatMoment, nameOfUnit, people, resultBars } from "../../subjects/consultations/views.js";
-import { takedownButton } from "../../subjects/takedown.js";
-import { addDays, dayOf, formatDay, formatNumber, formatShare, instantOf, today } from "../../texts/formats.js";
+import { formatDay, formatNumber, formatShare, today } from "../../texts/formats.js";
+import { actionButtons, takedownButtonFor } from "./consultation_actions.js";
 import { draftPage } from "./draft.js";
 import { dueTag } from "./status.js";
 import { t } from "./texts/index.js";
@@ -25,10 +21,10 @@ import { t } from "./texts/index.js";
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
 
 const REFRESH_MS = 20_000;
-const MAX_EXTENSION_DAYS = 30;
 
 /**
- * Returns the consultation, with its result.
+ * Returns the consultation, with its `results` so far. The asker is the unit that puts the question. Only officers who
+ * have it within reach can act on the consultation, and get its `memberCount`, with which the turnout is compared.
  * @param {string} id
  * @param {Unit} top The highest unit that the session reaches.
  */
@@ -36,145 +32,39 @@ async function readConsultation(id, top) {
   const path = { consultation_id: id };
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
-  // Whether the unit that asks is within the officer's reach.
-  const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
+  const isWithinReach = [asker.code, ...asker.ancestors].includes(top.code);
   const [results, counts] = await Promise.all([
     get("/campaign/consultations/{consultation_id}/results", { path }),
-    isOwn ? get("/membership/member-list/counts", { query: { unit: asker.code } }).catch(() => null) : null,
+    isWithinReach ? get("/membership/member-list/counts", { query: { unit: asker.code } }).catch(() => null) : null,
   ]);
   const askerName = nameOfUnit(asker.code, asker.name);
-  return { ...consultation, askerName, results, members: counts?.all, isOwn };
+  return { ...consultation, askerName, results, memberCount: counts?.all, isWithinReach };
 }
 
-/** Whether the invitation, which has the consultation's id, exists. Only "not found" proves that it does not. @param {string} id */
-const wasMailed = (id) =>
-  get("/mail/messages/{message_id}", { path: { message_id: id } }).then(
-    () => true,
-    (error) => (error instanceof ApiError ? error.code !== "not_found" : Promise.reject(error)),
-  );
-
-/** @param {Consultation} consultation */
-function mail({ id, unit, askerName }) {
-  const title = t("consultations.mail");
-  const consequence = t("consultations.mail_about", { unit: askerName });
-  return askAndAct({ title, consequence, action: title, isDestructive: false }, async () => {
-    await invite(id, unit);
-    return { done: t("invite.done") };
-  });
-}
-
-/** @param {Consultation} consultation */
-const withdraw = ({ id }) =>
-  openForm({
-    title: t("consultations.withdraw"),
-    submit: t("consultations.withdraw"),
-    fields: (fields) => html`<p>${t("consultations.withdraw_about")}</p>
-      ${fields.input("reason", t("consultations.reason"), { maxLength: 200, invalid: t("consultations.impersonal") })}`,
-    save: async (values) => {
-      const body = { reason: values.text("reason") };
-      await post("/campaign/consultations/{consultation_id}/withdraw", { path: { consultation_id: id }, body });
-      return { done: t("consultations.withdrawn") };
-    },
-  });
-
-/** @param {Consultation} consultation */
-function extend({ id, closes_at }) {
-  const later = (/** @type {number} */ days) => addDays(dayOf(closes_at), days);
-  const lastDay = { type: "date", value: later(7), min: later(1), max: later(MAX_EXTENSION_DAYS) };
-  return openForm({
-    title: t("consultations.extend"),
-    submit: t("consultations.extend"),
-    fields: (fields) => html`<p>${t("consultations.extend_about", { days: MAX_EXTENSION_DAYS })}</p>
-      ${fields.input("closes_at", t("consultations.last_day"), lastDay)}`,
-    save: async (values) => {
-      const body = { closes_at: instantOf(values.text("closes_at"), "23:59") };
-      await post("/campaign/consultations/{consultation_id}/extend", { path: { consultation_id: id }, body });
-      return { done: t("consultations.extended") };
-    },
-  });
+/**
+ * Whether the members have been invited by mail. The invitation is a message with the consultation's id. Any other
+ * refusal than "not found" counts as mailed, since it does not prove that there is no such message.
+ * @param {string} id
+ */
+async function wasMailed(id) {
+  try {
+    await get("/mail/messages/{message_id}", { path: { message_id: id } });
+    return true;
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return error.code !== "not_found";
+  }
 }
 
 /** @param {Consultation} consultation */
-function closeEarly({ id, closes_at }) {
-  const title = t("consultations.close");
-  const consequence = t("consultations.close_about", { day: formatMoment(closes_at) });
-  return askAndAct({ title, consequence, action: title }, async () => {
-    await post("/campaign/consultations/{consultation_id}/close", { path: { consultation_id: id }, body: {} });
-    return { done: t("consultations.closed") };
-  });
-}
-
-/** @param {Consultation} consultation */
-const answer = ({ id, question }) =>
-  openForm({
-    title: t("result.board_answer"),
-    submit: t("consultations.send_answer"),
-    fields: (fields) => html`<p><b>${question}</b></p>
-      ${fields.textarea("text", t("consultations.your_answer"), { rows: 7, maxLength: 2000, hint: t("consultations.answer_hint"), invalid: t("consultations.impersonal") })}
-      <p class="soft">${t("consultations.answer_about")}</p>`,
-    save: async (values) => {
-      const body = { text: values.text("text") };
-      await post("/campaign/consultations/{consultation_id}/board-answer", { path: { consultation_id: id }, body });
-      return { done: t("consultations.answer_sent") };
-    },
-  });
-
-/** @param {Consultation} consultation */
-function takedown({ id, isOwn, statements, board_answer }) {
-  if (!isOwn) return false;
-  /** @type {[string, string][]} */
-  const parts = [["question", t("takedown.question")]];
-  for (const statement of statements) parts.push([statement.id, statement.text]);
-  if (board_answer) parts.push(["board_answer", t("result.board_answer")]);
-  return takedownButton(t("takedown.consultation"), parts, (body) =>
-    post("/campaign/consultations/{consultation_id}/take-down", { path: { consultation_id: id }, body }),
-  );
-}
-
-/** @param {Consultation} consultation */
-function resultActions(consultation) {
-  const { id, isOwn, answer_due_on, board_answer } = consultation;
-  const options = { path: { consultation_id: id } };
-  const save = () =>
-    download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
-  const isInTime = answer_due_on && answer_due_on >= today();
-  const label = isInTime
-    ? t("consultations.answer_by", { day: formatDay(answer_due_on) })
-    : t("consultations.answer_now");
-  return [
-    button(t("presentation.title"), addressOf(`/consultations/${id}/presentation`), { icon: "presentation" }),
-    isOwn && !board_answer ? button(label, () => answer(consultation), { variant: "primary", icon: "reply" }) : nothing,
-    moreMenu([button(t("consultations.download"), () => act(save), { icon: "download" }), takedown(consultation)]),
-  ];
-}
-
-/** @type {(consultation: Consultation, isMailed: boolean | undefined) => Content} */
-function actionsOf(consultation, isMailed) {
-  const { id, status, isOwn, results, extended_from } = consultation;
-  if (status === "closed" && results.is_final) return resultActions(consultation);
-  if (!isOwn) return nothing;
-  const send = button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" });
-  return [
-    isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : nothing,
-    isMailed === false && status !== "closed" ? send : nothing,
-    moreMenu([
-      status === "open" && !extended_from && button(t("consultations.extend"), () => extend(consultation)),
-      status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
-      button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),
-      takedown(consultation),
-    ]),
-  ];
-}
-
-/** @param {Consultation} consultation */
-function turnout({ members, results }) {
-  const count = results.answers ?? 0;
+function turnout({ memberCount, results }) {
+  const answerCount = results.answers ?? 0;
   const unit = nameOfUnit(results.unit, results.name);
-  const share =
-    members && t("consultations.share", { share: formatShare(Math.min(count / members, 1)), count: members, unit });
+  const share = memberCount && formatShare(Math.min(answerCount / memberCount, 1));
+  const about = memberCount && share ? t("consultations.share", { share, count: memberCount, unit }) : unit;
   return html`<div class="turnout-summary">
-    <h2 class="turnout"><b>${formatNumber(count)}</b> ${t("consultations.have_answered")}</h2>
-    <p class="soft">${share || unit}</p>${members ? people(count, members, { showsRest: true }) : nothing}</div>`;
+    <h2 class="turnout"><b>${formatNumber(answerCount)}</b> ${t("consultations.have_answered")}</h2>
+    <p class="soft">${about}</p>${memberCount ? people(answerCount, memberCount, { showsRest: true }) : nothing}</div>`;
 }
 
 /** The unit that asks, and where the consultation stands. @param {Consultation} consultation */
@@ -185,8 +75,8 @@ function standing({ status, askerName, opens_at, closes_at }) {
   return `${askerName} · ${t(`consultations.status.${status}`)}`;
 }
 
-/** @param {Consultation} consultation */
-function result({ kind, status, options, statements, results }) {
+/** The result once it is final, which is shortly after the close. Until then, only what was asked. @param {Consultation} consultation */
+function resultCards({ kind, status, options, statements, results }) {
   const { statement_result, counts, answers, is_final } = results;
   if (statement_result) return fullResult({ statements, statement_result });
   const title = t("answer.results");
@@ -206,9 +96,9 @@ function result({ kind, status, options, statements, results }) {
  * page's button, so they get nothing here until the answer is late.
  * @param {Consultation} consultation
  */
-function reply(consultation) {
-  const { isOwn, board_answer, answer_due_on, askerName } = consultation;
-  if (board_answer || !isOwn) return boardAnswer(consultation, askerName);
+function boardAnswerOrDeadline(consultation) {
+  const { isWithinReach, board_answer, answer_due_on, askerName } = consultation;
+  if (board_answer || !isWithinReach) return boardAnswer(consultation, askerName);
   return answer_due_on && answer_due_on < today() ? html`<p>${dueTag(consultation)}</p>` : nothing;
 }
 
@@ -216,29 +106,32 @@ function reply(consultation) {
 export default function consultationScreen({ path: { id = "" }, query, session }) {
   const consultation = load(() => readConsultation(id, session.unit));
   const mailed = load(() => wasMailed(id));
-  const isCounting = () => consultation.value?.status !== "draft" && !consultation.value?.results.is_final;
-  setInterval(() => !document.hidden && isCounting() && reloadAll(), REFRESH_MS);
-  /** @type {ReturnType<typeof draftPage> | undefined} */
-  let draft;
+  const awaitsResult = () => consultation.value?.status !== "draft" && !consultation.value?.results.is_final;
+  setInterval(() => {
+    if (!document.hidden && awaitsResult()) reloadAll();
+  }, REFRESH_MS);
+  /** Created once, because `draftPage` starts to load proposals. @type {ReturnType<typeof draftPage> | undefined} */
+  let drawDraft;
   const back = { label: t("consultations.title"), address: addressOf("/consultations") };
 
   /** @param {Consultation} value */
   function view(value) {
     const { status, question, withdrawal_reason } = value;
     if (status === "draft") {
-      draft ??= draftPage(value.unit, query.get("topic") ?? undefined);
-      return draft(value);
+      drawDraft ??= draftPage(value.unit, query.get("topic") ?? undefined);
+      return drawDraft(value);
     }
     const above = html`<a href=${back.address}>${back.label}</a> · ${standing(value)}`;
     const heading = { title: question, tabTitle: t("consultations.title"), above, seed: question };
-    const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionsOf(value, mailed.value)}</div></div>`;
+    const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionButtons(value, mailed.value)}</div></div>`;
     const withdrawn = card(
-      { title: t("consultations.status.withdrawn"), actions: takedown(value) },
+      { title: t("consultations.status.withdrawn"), actions: takedownButtonFor(value) },
       html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`,
     );
-    const content = status === "withdrawn" ? withdrawn : [summary, reply(value), result(value)];
+    const content = status === "withdrawn" ? withdrawn : [summary, boardAnswerOrDeadline(value), resultCards(value)];
     return coverPage({ ...heading, icon: "megaphone" }, content);
   }
+  // `view` draws a whole page. Without a consultation, `part` gives only "Loading" or an error, which need a page around them.
   return () =>
     consultation.value ? part(consultation, view) : page({ title: back.label, back }, part(consultation, view));
 }

@@ -67,7 +67,10 @@ function reword(draft, { id, text, origin }) {
   });
 }
 
-/** @type {(draft: Draft, statement: Statement) => unknown} */
+/**
+ * A statement that the board wrote is deleted, so that can be undone. One that came from a proposal waits again instead.
+ * @type {(draft: Draft, statement: Statement) => unknown}
+ */
 function takeOut(draft, { id, text, origin }) {
   const path = { consultation_id: draft.id };
   const undo = () =>
@@ -103,7 +106,7 @@ function discard({ id }) {
 }
 
 /** @param {Draft} draft */
-const open = ({ id, unit, askerName, statements }) =>
+const openForAnswers = ({ id, unit, askerName, statements }) =>
   openForm({
     title: t("draft.open"),
     submit: t("draft.open"),
@@ -163,9 +166,9 @@ export function draftPage(unit, topic) {
   /** @param {Draft} draft */
   const waiting = (draft) =>
     part(proposals, ({ items, more }) => {
-      const free = items.filter(({ status }) => status === "waiting");
-      return free.length || more
-        ? html`${rows(free.map((proposal) => proposalRow(draft, proposal)))}${more ? button(t("table.more"), more) : nothing}`
+      const includable = items.filter(({ status }) => status === "waiting");
+      return includable.length || more
+        ? html`${rows(includable.map((proposal) => proposalRow(draft, proposal)))}${more ? button(t("table.more"), more) : nothing}`
         : empty(t("draft.no_proposals"));
     });
   const title = topic ? t("draft.proposals_on", { topic: topicName(topic) }) : t("draft.proposals");
@@ -179,7 +182,7 @@ export function draftPage(unit, topic) {
         back: { label: t("consultations.title"), address: addressOf("/consultations") },
         actions:
           draft.statements.length >= MIN_STATEMENTS &&
-          button(t("draft.open"), () => open(draft), { variant: "primary" }),
+          button(t("draft.open"), () => openForAnswers(draft), { variant: "primary" }),
         more: [
           button(t("draft.change_question"), () => changeQuestion(draft)),
           button(t("draft.discard"), () => discard(draft), { isDestructive: true }),

@@ -22,27 +22,32 @@ import { t } from "./texts/index.js";
 
 await Promise.all(["../../parts/sheets.css", "letters.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
+/** The side on which the envelope has its window. */
 const SIDES = [
   { value: "right", label: t("letters.window.right") },
   { value: "left", label: t("letters.window.left") },
 ];
 
 /** @typedef {Membership["Letter"]} Letter */
-/** @typedef {Membership["LettersResponse"] & {text: Node | null, contact: string | null}} Letters */
+/**
+ * All that is printed. `text` is the officer's own, and `contact` is the unit's e-mail address. Only an invitation has
+ * `details`, its time and place. It `is_formal` if it is the notice of a decision meeting.
+ * @typedef {Membership["LettersResponse"] & {text: Node | null, contact: string | null}} Printout
+ */
 
 /** The country in an address is in the programme's first language, because the sender's postal service reads it. */
 const [POSTAL_LANGUAGE] = programme.languages;
 
 /**
  * @param {Mailing} mailing
- * @param {Letters} all
+ * @param {Printout} printout
  * @param {Letter} letter
  */
-function sheet(mailing, all, letter) {
+function sheet(mailing, printout, letter) {
   const { names } = letter;
-  // A letter can have several names. This replaces it with one letter for each.
+  // Members at the same postal address share a letter. This replaces it with one letter for each.
   const split = () => {
-    all.letters = all.letters.flatMap((otherLetter) =>
+    printout.letters = printout.letters.flatMap((otherLetter) =>
       otherLetter === letter ? names.map((name) => ({ ...letter, names: [name] })) : [otherLetter],
     );
     redraw();
@@ -52,14 +57,14 @@ function sheet(mailing, all, letter) {
   const files = mailing.files.map((file) => file.name).join(", ");
   return html`<article class="sheet">
     <header>
-      <p class="sender"><b>${sender}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
+      <p class="sender"><b>${sender}</b><br>${printout.contact ? html`${printout.contact}<br>` : nothing}${day}</p>
       <address>${[...names, ...addressLines(letter, POSTAL_LANGUAGE)].map((line) => html`<div>${line}</div>`)}</address>
     </header>
     ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
-    <h2>${all.is_formal ? `${storedText("letter.notice")}: ` : nothing}${nameOf(mailing)}</h2>
-    ${all.details && !all.text ? html`<p>${storedText(all.is_formal ? "letter.summons" : "letter.invitation")}</p>` : nothing}
-    ${all.text?.cloneNode(true) ?? nothing}
-    ${all.details ? html`<p class="details">${all.details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
+    <h2>${printout.is_formal ? `${storedText("letter.notice")}: ` : nothing}${nameOf(mailing)}</h2>
+    ${printout.details && !printout.text ? html`<p>${storedText(printout.is_formal ? "letter.summons" : "letter.invitation")}</p>` : nothing}
+    ${printout.text?.cloneNode(true) ?? nothing}
+    ${printout.details ? html`<p class="details">${printout.details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
     ${files ? html`<p>${storedText("letter.enclosed")}: ${files}</p>` : nothing}
     <p><small>${storedText("letter.privacy")}: ${location.host}${addresses.privacy}</small></p>
   </article>`;
@@ -67,23 +72,24 @@ function sheet(mailing, all, letter) {
 
 /**
  * @param {Mailing} mailing
- * @param {Letters} all
+ * @param {Printout} printout
  * @param {Content} sideField
  */
-function summary(mailing, { letters, without_address }, sideField) {
-  // The mailing counts those without an e-mail address, whereas the export lists those without a postal address.
-  const addressees = letters.flatMap((letter) => letter.names);
-  const gone = mailing.without_address - without_address.length - addressees.length;
+function summary(mailing, { letters, without_address: withoutPostalAddress }, sideField) {
+  // If 10 recipients had no e-mail address, of whom 7 get a letter and 2 have no postal address, 1 is gone from the unit.
+  const withoutEmailCount = mailing.without_address;
+  const addresseeCount = letters.flatMap((letter) => letter.names).length;
+  const gone = withoutEmailCount - addresseeCount - withoutPostalAddress.length;
   const files = mailing.files.map((file) => file.name).join(", ");
   const missing = html`<div class="ds-alert" data-color="warning">
-    <p>${t("letters.no_address")}</p><ul>${without_address.map((name) => html`<li>${name}</li>`)}</ul></div>`;
+    <p>${t("letters.no_address")}</p><ul>${withoutPostalAddress.map((name) => html`<li>${name}</li>`)}</ul></div>`;
   return card(
     { title: t("letters.count", { count: letters.length }) },
     html`<div class="stack">
       ${letters.length ? html`<p>${t("letters.how")}</p>${sideField}` : nothing}
       ${files ? html`<p>${t("letters.enclose", { files })}</p>` : nothing}
       ${gone > 0 ? html`<p>${t(mailing.kind === "fee_reminder" ? "fee_reminder.gone" : "letters.gone", { count: gone })}</p>` : nothing}
-      ${without_address.length ? missing : nothing}
+      ${withoutPostalAddress.length ? missing : nothing}
     </div>`,
   );
 }
@@ -92,8 +98,8 @@ function summary(mailing, { letters, without_address }, sideField) {
 export default function lettersPage({ path }) {
   const message_id = path.id?.toLowerCase() ?? "";
   const mailing = load(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
-  /** Undefined until the reader has exported the letters. @type {Letters | undefined} */
-  let all;
+  /** Undefined until the reader has exported the letters. @type {Printout | undefined} */
+  let printout;
   let side = "right";
   const fields = new Fields();
   const sideField = () =>
@@ -112,7 +118,7 @@ export default function lettersPage({ path }) {
         const formatted = text ? await formattedText(text) : null;
         const { email: contact } = await readContactAddress(unit);
         const purpose = storedText("purpose.letters");
-        all = {
+        printout = {
           ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })),
           text: formatted,
           contact,
@@ -123,7 +129,7 @@ export default function lettersPage({ path }) {
 
   /** @type {(message: Mailing) => Content} */
   const content = (message) => {
-    const loaded = all;
+    const loaded = printout;
     if (loaded)
       return html`${summary(message, loaded, sideField())}
         <div class="sheets window-${side}">${loaded.letters.map((letter) => sheet(message, loaded, letter))}</div>`;
@@ -138,7 +144,7 @@ export default function lettersPage({ path }) {
   return () => {
     const label = mailing.value ? nameOf(mailing.value) : t("mailings.title");
     const back = { label, address: addressOf(`/mailings/${message_id}`) };
-    const actions = all?.letters.length ? button(t("letters.print"), () => print(), { variant: "primary" }) : null;
+    const actions = printout?.letters.length ? button(t("letters.print"), () => print(), { variant: "primary" }) : null;
     return page({ title: t("letters.title"), back, actions }, part(mailing, content));
   };
 }

@@ -1,4 +1,7 @@
-/** What the party, and then each district and branch, needs before the work can begin. */
+/**
+ * The checklist of the first day: what the party, and then each district and branch, needs before the work can begin.
+ * No service stores whether a step is done, so each step has a reader that finds out from the services' data.
+ */
 
 /** @import { Context } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
@@ -35,7 +38,7 @@ async function hasRegister() {
     get("/membership/members", { query: { unit: PARTY, status: "member", limit: MIN_MEMBERS } }),
     getAll("/access/holders", { query: { unit: PARTY, own: true, leaders: true } }),
   ]);
-  // `samtal setup` registers the party's chairs as imported.
+  // One imported member is enough, but not a chair, because `samtal setup` registers the party's chairs as imported.
   const chairIds = new Set(chairs.map((chair) => chair.member_id));
   return items.length === MIN_MEMBERS || items.some(({ id, source }) => source === "import" && !chairIds.has(id));
 }
@@ -46,7 +49,7 @@ const isEstablished = (unit) =>
     get("/campaign/activities", { query: { unit, status: "held", to: addDays(today(), -NEW_UNIT_DAYS), limit: 1 } }),
   );
 
-/** A role that came with a file has no invitation. @param {Access["Holder"]} holder */
+/** For example, an imported officer has not been invited to sign in. @param {Access["Holder"]} holder */
 const isUninvited = ({ state }) => state === "uninvited";
 
 /**
@@ -58,14 +61,15 @@ async function readChairsStep(unit) {
     getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
     get("/membership/support-needs", { query: { unit } }),
   ]);
-  const led = new Set(chairs.filter((chair) => !isUninvited(chair)).map((chair) => chair.unit));
+  const unitsWithChair = new Set(chairs.filter((chair) => !isUninvited(chair)).map((chair) => chair.unit));
   const remaining = items
-    .filter((childUnit) => childUnit.members > 0 && !led.has(childUnit.unit))
+    .filter((childUnit) => childUnit.members > 0 && !unitsWithChair.has(childUnit.unit))
     .map((childUnit) => childUnit.name);
   return {
-    isDone: led.size > 0 && !remaining.length,
+    isDone: unitsWithChair.size > 0 && !remaining.length,
     address: addressOf("/roles", { first: "chairs" }),
-    remaining: led.size ? remaining : [],
+    // Before the first appointment, the list would only name every unit.
+    remaining: unitsWithChair.size ? remaining : [],
   };
 }
 
@@ -75,8 +79,8 @@ async function hasCourse(unit) {
     getAll("/training/sessions", { query: { unit } }),
     getAll("/training/upcoming-sessions", { query: { unit } }),
   ]);
-  const held = own.filter((courseSession) => courseSession.status !== "cancelled");
-  return [...held, ...upcoming].some((courseSession) => courseSession.kind === "member_education");
+  const notCancelled = own.filter((courseSession) => courseSession.status !== "cancelled");
+  return [...notCancelled, ...upcoming].some((courseSession) => courseSession.kind === "member_education");
 }
 
 /** @param {string} code */
@@ -85,7 +89,7 @@ const readNeed = (code) => get("/membership/units/{code}/support-need", { path: 
 /** @param {string} unit */
 const readTaskCounts = (unit) => get("/membership/tasks/counts", { query: { unit } });
 
-/** Steps that are read together share their identical requests. @type {Record<Step["key"], Reader>} */
+/** Several readers make the same request, which the API client then sends only once. @type {Record<Step["key"], Reader>} */
 const READERS = {
   name: async () => ({ isDone: organisation.name !== null, address: "/settings" }),
   register: async () => ({ isDone: await hasRegister(), address: "/members/import" }),
@@ -129,7 +133,7 @@ const READERS = {
   },
   async task(unit) {
     const counts = await readTaskCounts(unit);
-    // Mentors are among the held tasks.
+    // Any task counts, except being a mentor, which is a step of its own but is among the held tasks.
     const tasks = counts.open_tasks + counts.held_tasks - counts.mentors + counts.ended_tasks;
     return { isDone: tasks > 0, address: addressOf("/roles/tasks") };
   },
@@ -154,12 +158,19 @@ export const readStep = async (key, { unit }) => ({
   ...(await READERS[key](unit.code)),
 });
 
-/** Returns no steps for a district or a branch that is no longer new. @param {Context} context */
+/** Returns the keys of the steps that a unit has now. @param {Context["unit"]} unit */
+async function readKeys({ code, kind }) {
+  const keys = KEYS[kind]?.filter(isInProgramme) ?? [];
+  if (!keys.length || !(await isEstablished(code))) return keys;
+  // An established district or branch has no checklist. The party keeps its own, but without "chairs": that step would
+  // reopen whenever a district loses its chair, which the card about support shows anyway.
+  return code === PARTY ? keys.filter((key) => key !== "chairs") : [];
+}
+
+/** @param {Context} context */
 export async function readSteps(context) {
-  const { code, kind } = context.unit;
-  let keys = KEYS[kind]?.filter(isInProgramme) ?? [];
-  // A later vacancy must not bring the party's checklist back. The card about support shows it.
-  if (keys.length && (await isEstablished(code))) keys = code === PARTY ? keys.filter((key) => key !== "chairs") : [];
+  const keys = await readKeys(context.unit);
   const steps = await Promise.all(keys.map((key) => readStep(key, context)));
+  // "invitations" is listed only while somebody lacks an invitation.
   return steps.filter(({ key, isDone }) => !(key === "invitations" && isDone));
 }

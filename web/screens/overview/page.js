@@ -13,13 +13,14 @@ import { loadBoard } from "../../subjects/goals/live_board.js";
 import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { loadWeek } from "../../subjects/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
+import { checklistPage, firstDayCard } from "./checklists.js";
 import { comingCard } from "./coming.js";
 import { loadFirstSteps } from "./first_day_cache.js";
 import { pathCard, topicsCard } from "./people.js";
 import { searchButton } from "./search.js";
 import { supportCard } from "./support.js";
 import { t } from "./texts/index.js";
-import { allSteps, firstDayCard, toDoCard } from "./to_do.js";
+import { toDoCard } from "./to_do.js";
 import { unplannedBranches } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
@@ -30,29 +31,29 @@ narrow.addEventListener("change", redraw);
 
 /**
  * The drawn cards. One that the reader may not see, or that has nothing to show, is missing or null.
- * @typedef {Partial<Record<"figures" | "week" | "support" | "coming" | "path" | "topics", Content>>} Cards
+ * @typedef {Partial<Record<"figures" | "toDo" | "support" | "coming" | "path" | "topics", Content>>} Cards
  */
 
 /** @type {(cards: Cards, isAboveBranches: boolean) => Content} */
-function arrange({ figures, week, support, coming, path, topics }, isAboveBranches) {
-  if (narrow.matches) return [week, figures, support, coming, path, topics];
+function arrange({ figures, toDo, support, coming, path, topics }, isAboveBranches) {
+  if (narrow.matches) return [toDo, figures, support, coming, path, topics];
   return html`${figures}
     <div class="overview-columns">
-      <div class="stack">${isAboveBranches ? [support, path] : [week, path]}</div>
-      <div class="stack">${isAboveBranches ? [week, coming] : [coming, topics]}</div>
+      <div class="stack">${isAboveBranches ? [support, path] : [toDo, path]}</div>
+      <div class="stack">${isAboveBranches ? [toDo, coming] : [coming, topics]}</div>
     </div>`;
 }
 
 /**
  * Returns the function that draws the banner. Its headline says what has happened in the past week, or names the unit.
  * @param {Context} context
- * @param {boolean} isOwn
+ * @param {boolean} isWithinReach
  * @returns {(pastWeek: string | null) => Content}
  */
-function loadBanner(context, isOwn) {
+function loadBanner(context, isWithinReach) {
   const { unit } = context;
   const look = load(() => get("/membership/units/{code}/picture", { path: { code: unit.code }, token: null }));
-  const search = isOwn ? searchButton(context) : null;
+  const search = isWithinReach ? searchButton(context) : null;
   return (pastWeek) => {
     const day = capitalise(formatLongDay(Date.now()));
     return cover(
@@ -84,28 +85,29 @@ export default function overview(context) {
   const title = t("overview.title");
   if (!isMeasured(unit)) return () => page({ title }, notMeasured());
   const list = query.get("list");
-  if (list === "first_day" || list === "year_turn") return allSteps(context, list);
+  if (list === "first_day" || list === "year_turn") return checklistPage(context, list);
   if (list === "unplanned") return unplannedBranches(context);
   // Everybody may read every unit's goals, but the rest only in their own units.
-  const isOwn = unit.code === session.unit.code || isLowerUnit(unit.code);
-  const mayRead = (/** @type {string} */ scope) => isOwn && session.scopes.includes(scope);
+  const isWithinReach = unit.code === session.unit.code || isLowerUnit(unit.code);
+  const mayRead = (/** @type {string} */ scope) => isWithinReach && session.scopes.includes(scope);
   const isAboveBranches = unit.kind === "party" || unit.kind === "district";
   const board = loadBoard({ unit: unit.code });
   const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
-  const banner = loadBanner(context, isOwn);
+  const banner = loadBanner(context, isWithinReach);
   const figures = mainGoals(board);
   // The support card has the slowest request, so it starts before the first day's many small requests.
   const support = isAboveBranches ? supportCard(context, board, mayRead("membership:read")) : null;
   const firstSteps = week ? loadFirstSteps(context) : null;
-  const things = week ? toDoCard(context, week, firstSteps) : null;
+  const toDo = week ? toDoCard(context, week, firstSteps) : null;
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAboveBranches) : null;
   const path = mayRead("membership:read") ? pathCard(context) : null;
   const topics = !isAboveBranches && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
+    // Until the party has a register, the first day's checklist takes the place of the goals and the other cards.
     const firstDay = week?.value && firstSteps?.value && firstDayCard(context, week.value, firstSteps.value);
     if (firstDay) {
-      const toDo = week?.value?.things.length ? things?.() : nothing;
-      return html`${banner(null)}<div class="overview">${firstDay}${toDo}</div>`;
+      const things = week?.value?.things.length ? toDo?.() : nothing;
+      return html`${banner(null)}<div class="overview">${firstDay}${things}</div>`;
     }
     // An empty installation's zeros must not flash by before its checklist, so the goals say "Loading" until then.
     const isChecklistLoading = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;
@@ -113,7 +115,7 @@ export default function overview(context) {
     const goals = hidesZeros ? { ...board, value: undefined } : board;
     const cards = {
       figures: html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
-      week: things?.(),
+      toDo: toDo?.(),
       support: support?.(),
       coming: coming?.(),
       path: path?.(),

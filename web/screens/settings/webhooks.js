@@ -1,4 +1,7 @@
-/** A connected system's webhook: where its events go, and whether they arrive. */
+/**
+ * A connected system's webhook: where its events go, and whether they arrive. `name` is always the connection's name.
+ * A source is a service that publishes events, and the webhook has a Feed, the state of delivery, for each of its sources.
+ */
 
 /** @import { Names } from "./owners.js" */
 import { post, put, remove } from "../../api/client.js";
@@ -18,10 +21,12 @@ import { t } from "./texts/index.js";
 
 /** @type {Feed["source"][]} */
 const SOURCES = ["membership", "campaign", "training", "metrics"];
+/** For how long the old secret is still used beside a new one. */
 const OVERLAP_SECONDS = 7 * 86400;
 
 /**
- * The operator can subscribe to single event types. Returns those, or the source's name if it has all.
+ * Returns what the webhook gets from a source: `["membership"]` for all of its events, or single types such as
+ * `["membership.member_joined.v1"]`, which only the operator can choose.
  * @param {Webhook | undefined} webhook
  * @param {string} source
  */
@@ -43,24 +48,27 @@ function showSecret(name, secret) {
 }
 
 /**
- * Returns the request's `header`, which is left out to keep the stored one.
+ * Returns the part of the request about the extra HTTP header that each delivery has. The form never shows the stored
+ * value, so the same name with an empty value keeps the header, and emptying both fields removes it.
  * @param {Webhook | undefined} webhook
- * @param {string} name
+ * @param {string} headerName
  * @param {string} value
  */
-function headerChange(webhook, name, value) {
-  if (!value && name === (webhook?.header_name ?? "")) return {};
-  return { header: name || value ? { name, value } : null };
+function headerChange(webhook, headerName, value) {
+  const isUnchanged = !value && headerName === (webhook?.header_name ?? "");
+  if (isUnchanged) return {};
+  const isRemoved = !value && !headerName;
+  return { header: isRemoved ? null : { name: headerName, value } };
 }
 
 /**
  * @param {string} name
  * @param {Webhook} [webhook]
  */
-async function edit(name, webhook) {
+async function addOrChange(name, webhook) {
   const choices = SOURCES.map((source) => ({ value: source, label: t(`webhook.source.${source}`) }));
   const ticked = webhook?.feeds.map((feed) => feed.source) ?? [];
-  let secret = "";
+  let newSecret = "";
   await openForm({
     title: t("webhook.of", { name }),
     fields: (fields) => html`
@@ -69,6 +77,7 @@ async function edit(name, webhook) {
       ${fields.input("header_name", t("webhook.header_name"), { value: webhook?.header_name ?? "", isOptional: true, maxLength: 200, hint: t("webhook.header_name_hint"), invalid: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
       ${fields.input("header_value", t("webhook.header_value"), { isOptional: true, maxLength: 4000, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), invalid: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`,
     save: async (values) => {
+      // A source that stays ticked keeps its event types, and a newly ticked one gets all.
       const events = values.all("events").flatMap((source) => {
         const chosen = eventsOf(webhook, source);
         return chosen.length ? chosen : [source];
@@ -78,14 +87,14 @@ async function edit(name, webhook) {
       const body = /** @type {Access["WebhookChange"]} */ ({ url: values.text("url"), events, ...header });
       const request = { path: { name }, body };
       if (webhook) await put("/access/connections/{name}/webhook", request);
-      else ({ secret } = await post("/access/connections/{name}/webhook", request));
+      else newSecret = (await post("/access/connections/{name}/webhook", request)).secret;
       return { done: t("webhook.saved") };
     },
   });
-  if (secret) await showSecret(name, secret);
+  if (newSecret) await showSecret(name, newSecret);
 }
 
-/** @param {Webhook} webhook */
+/** This makes the reader the webhook's owner, so it is also how a suspended one is taken over. @param {Webhook} webhook */
 function rotateSecret({ name, url, suspended_at }) {
   const action = t(suspended_at ? "webhook.take_over" : "webhook.new_secret");
   const about = suspended_at ? t("webhook.take_over_about", { url }) : t("webhook.new_secret_about");
@@ -129,6 +138,7 @@ const sendTest = (name) =>
 function describeDelivery({ failures, error, retry_at, delivered_at }) {
   if (!failures)
     return delivered_at ? t("webhook.delivered", { time: formatInstant(delivered_at) }) : t("webhook.none_sent");
+  // Access words an HTTP error as "answered 500". Any other error means that the system could not be reached.
   const status = error?.match(/^answered (\d+)$/)?.[1];
   const cause = status ? t("webhook.answered", { status }) : t("webhook.unreachable");
   const next = retry_at ? t("webhook.next_try", { time: formatInstant(retry_at) }) : t("webhook.stopped_about");
@@ -159,12 +169,12 @@ function feedRow(webhook, feed) {
 export function webhookPart(name, webhook, names) {
   const look = /** @type {const} */ ({ variant: "tertiary", about: name });
   if (!webhook)
-    return html`<div class="buttons">${button(t("webhook.add"), () => edit(name), { ...look, icon: "plus" })}</div>`;
+    return html`<div class="buttons">${button(t("webhook.add"), () => addOrChange(name), { ...look, icon: "plus" })}</div>`;
   const isFailing = !webhook.suspended_at && webhook.feeds.some((feed) => feed.failures);
   const renew = webhook.suspended_at
     ? button(t("webhook.take_over"), () => rotateSecret(webhook), { about: name })
     : button(t("webhook.new_secret"), () => rotateSecret(webhook), look);
-  const changes = html`${button(t("webhook.change"), () => edit(name, webhook), look)} ${renew}`;
+  const changes = html`${button(t("webhook.change"), () => addOrChange(name, webhook), look)} ${renew}`;
   return html`<div class="webhook">
     <h3>${t("webhook.title")}</h3>
     ${suspensionNotice(webhook, t("webhook.suspended"))}

@@ -10,16 +10,16 @@ import { keepSession, sendNow } from "./sender.js";
 
 /** @type {Outcome[]} */
 const OUTCOMES = ["conversation", "no_answer", "return_later", "declined"];
-const LONGEST_MS = 12 * 3600_000;
+const MAX_ASSIGNMENT_MS = 12 * 3600_000;
 
 /**
  * The area that the volunteer has, or the next free one of the unit.
  * @param {Session} session
  */
-export async function getArea({ unit, activity_id, subject, until, difference }) {
+export async function getArea({ unit, activity_id, subject, until, difference: serverAheadMs }) {
   const held = await readHeld();
   if (held) return held;
-  const end = new Date(Math.min(Date.parse(until), Date.now() + difference + LONGEST_MS));
+  const end = new Date(Math.min(Date.parse(until), Date.now() + serverAheadMs + MAX_ASSIGNMENT_MS));
   const place = activity_id ? { activity_id } : { unit };
   /** @type {Campaign["HandOutRequest"]} */
   const body = { id: newId(), ...place, assignee: subject, until: end.toISOString() };
@@ -27,7 +27,7 @@ export async function getArea({ unit, activity_id, subject, until, difference })
   return readHeld();
 }
 
-/** @returns {Promise<Area | null>} */
+/** The server's `doors` is a list, but an Area's `doors` is how many have been knocked on. @returns {Promise<Area | null>} */
 async function readHeld() {
   /** @type {Campaign["HeldAreaPage"]} */
   const { items } = await sendSigned(keepSession, "/campaign/areas/held");
@@ -46,7 +46,7 @@ async function readHeld() {
  * Whether the volunteer is done. If doors may be left it asks them, since they may not get the area back.
  * @param {Area} area
  */
-export function isDone({ doors, door_count }) {
+export function confirmDone({ doors, door_count }) {
   if (!door_count) return confirm(t("area.leave"));
   const count = door_count - doors;
   return count <= 0 || confirm(t("area.doors_left", { count }));
@@ -61,8 +61,9 @@ export async function releaseArea({ area_id, assignment_id, mode, doors, door_co
   const release = (body) => sendSigned(keepSession, `/campaign/areas/${area_id}/release`, body);
   // The server refuses "done" until it has a report of the area, so send those first.
   await sendNow();
+  const hasDoorsLeft = mode === "visits" && doors < (door_count ?? 0);
   try {
-    await release({ assignment_id, reason: mode === "visits" && doors < (door_count ?? 0) ? "unfinished" : "done" });
+    await release({ assignment_id, reason: hasDoorsLeft ? "unfinished" : "done" });
   } catch (error) {
     if (!(error instanceof ApiError && error.errors.reason)) throw error;
     await release({ assignment_id, reason: "unfinished" });

@@ -17,11 +17,11 @@ const MAX_WAIT_SECONDS = 60;
  * @property {"unknown" | "open" | "closed" | "withdrawn"} access unknown until the server has answered
  * @property {boolean} isOnline
  * @property {Refusal | null} refusal why the last report at a door was refused
- * @property {string | null} returned the assignment that had ended then
+ * @property {string | null} endedAssignment the id of the area's assignment, if it had ended then
  */
 
 /** @type {Status} */
-export const status = { session: null, access: "unknown", isOnline: true, refusal: null, returned: null };
+export const status = { session: null, access: "unknown", isOnline: true, refusal: null, endedAssignment: null };
 
 let onChange = () => {};
 let timer = 0;
@@ -31,14 +31,15 @@ let failures = 0;
  * Sends now, and again after taps, with coverage, when the page comes to the front, and every minute.
  * @param {() => void} redraw
  */
-export function start(redraw) {
+export function startSending(redraw) {
   onChange = redraw;
   addEventListener("online", sendNow);
   document.addEventListener("visibilitychange", () => document.hidden || sendNow());
   return sendNow();
 }
 
-export const sendSoon = (canChange = false) => schedule(canChange ? AFTER_CONVERSATION_SECONDS : AFTER_TAP_SECONDS);
+export const sendSoon = ({ mayGetTopics = false } = {}) =>
+  schedule(mayGetTopics ? AFTER_CONVERSATION_SECONDS : AFTER_TAP_SECONDS);
 
 /** @param {number} seconds */
 function schedule(seconds) {
@@ -51,7 +52,9 @@ export async function sendNow() {
   let wait = MAX_WAIT_SECONDS;
   try {
     if (status.access === "unknown") await keepSession(await renewToken());
-    await sendQueue(keepSession, (refusal, returned = status.returned) => Object.assign(status, { refusal, returned }));
+    await sendQueue(keepSession, (refusal, endedAssignment = status.endedAssignment) =>
+      Object.assign(status, { refusal, endedAssignment }),
+    );
     failures = 0;
     status.isOnline = true;
   } catch (error) {

@@ -13,15 +13,15 @@ import { t } from "../../texts/volunteer/index.js";
  * @param {string} door
  */
 const partsOf = (door) => door.split(".").map(Number);
-/** A door's place in the walking order: `2.3.1` gives 20301. @param {string} door */
-const placeOf = (door) => partsOf(door).reduce((sum, part) => sum * 100 + part, 0);
-/** @param {string} door */
-const floorOf = (door) => Math.floor(placeOf(door) / 100);
+/** `2.3.1` gives 20301. @param {string} door */
+const walkingOrder = (door) => partsOf(door).reduce((sum, part) => sum * 100 + part, 0);
+/** `2.3.1` gives `2.3`. @param {string} door */
+const floorOf = (door) => door.slice(0, door.lastIndexOf("."));
 /** @param {number} length */
 const range = (length) => Array.from({ length }, (_, index) => index + 1);
 
 /**
- * The doors on each floor of an entrance. A floor can have none.
+ * The doors on each floor of an entrance: `doors` on every floor, unless `doors_by_floor` has a number for each.
  * @param {Campaign["Entrance"]} entrance
  * @param {number} number
  */
@@ -31,8 +31,8 @@ const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
   );
 
 /**
- * Counts all doors, and splits the server's next doors into `open` (not visited in this round) and `later` (to
- * come back to). Doors of no entrance, which other tools may have listed, are left out.
+ * The server lists only the next doors to visit, each with the `round` of its last visit. One from this round is to
+ * come back to (`later`), and the others are `open`. Doors of no entrance, which other tools may have listed, are left out.
  * @param {Campaign["HeldAreaResponse"]} held
  */
 export function doorsLeft({ doors, round, entrances }) {
@@ -49,16 +49,17 @@ export function doorsLeft({ doors, round, entrances }) {
 export const selectedDoor = ({ selected, open, later }) => selected ?? open[0] ?? later[0];
 
 /**
- * The area after an outcome at these doors. The next one is selected.
+ * The area after an outcome at these doors. Its `doors` counts those visited, and the next open door is selected.
  * @param {Area} area
  * @param {string[]} doors
  * @param {Outcome} outcome
  */
-export function leaveDoors(area, doors, outcome) {
+export function areaAfter(area, doors, outcome) {
   const open = area.open.filter((door) => !doors.includes(door));
   const later = [...area.later.filter((door) => !doors.includes(door)), ...(outcome === "return_later" ? doors : [])];
-  const selected = open.find((door) => placeOf(door) > placeOf(doors[doors.length - 1]));
-  return { ...area, open, later, selected, doors: area.doors + area.open.length - open.length };
+  const selected = open.find((door) => walkingOrder(door) > walkingOrder(doors[doors.length - 1]));
+  const firstVisits = area.open.length - open.length;
+  return { ...area, open, later, selected, doors: area.doors + firstVisits };
 }
 
 /** @param {string} door */

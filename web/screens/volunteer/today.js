@@ -8,7 +8,10 @@ import { sendSoon, status } from "./sender.js";
 
 /** @import { Area, Arena, Conversation, Outcome, Queued, Report, Session, Today } from "../../canvass/types.js" */
 
-/** @type {Today} */
+/**
+ * `count` is the number of conversations on `day`. `last` is the last tap, with its reports' `ids` and the state `before` it.
+ * @type {Today}
+ */
 export let today = (await readState("today")) ?? { day: "", count: 0, last: null, area: null };
 
 /**
@@ -21,10 +24,10 @@ await loadStairwell(today.area);
 /** The server's time, since the phone's clock may be wrong. */
 export const now = () => Date.now() + (status.session?.difference ?? 0);
 
-/** The current area, unless its time is up or an officer has taken it back (`status.returned`). */
+/** The current area, unless its time is up or an officer has taken it back. */
 export function heldArea() {
   const { area } = today;
-  return area && area.assignment_id !== status.returned && now() < Date.parse(area.until) ? area : null;
+  return area && area.assignment_id !== status.endedAssignment && now() < Date.parse(area.until) ? area : null;
 }
 
 export const countToday = () => (today.day === dayOf(now()) ? today.count : 0);
@@ -34,19 +37,17 @@ export const countRefused = (refused) =>
   refused.filter((entry) => dayOf(entry.made_at) === today.day).reduce((sum, { body }) => sum + (body.count ?? 1), 0);
 
 /**
+ * Queues one tap's reports, and makes it the tap that can be undone. `what` is how the page describes it.
  * @param {Report[]} reports
- * @param {string[]} what what the page says of them
- * @param {number} count the conversations in them
- * @param {Area | null} area the area after them
+ * @param {{what: string[], conversations: number, areaAfter?: Area}} tap Only a tap at a door has `areaAfter`.
  */
-async function save(reports, what, count, area) {
+async function save(reports, { what, conversations, areaAfter }) {
   const before = { area: today.area, count: countToday() };
   status.refusal = null;
-  const after = { ...today, area, day: dayOf(now()), count: before.count + count };
-  today = await addReports(reports, after, { what, count, before, topics: [] });
-  // A conversation at a door waits longer, so that topics can be added. Only reports at doors change the area.
-  const mayGetTopics = count > 0 && area !== before.area;
-  sendSoon(mayGetTopics);
+  const after = { ...today, area: areaAfter ?? today.area, day: dayOf(now()), count: before.count + conversations };
+  today = await addReports(reports, after, { what, count: conversations, before, topics: [] });
+  // A conversation at a door waits longer before it is sent, so that topics can be added.
+  sendSoon({ mayGetTopics: conversations > 0 && Boolean(areaAfter) });
 }
 
 /**
@@ -57,7 +58,7 @@ async function save(reports, what, count, area) {
 export function saveElsewhere(unit, arena, count) {
   today.arena = arena;
   const body = { unit, arena, count, held_on: dayOf(now()) };
-  return save([{ body }], [`${count} × ${t(`arena.${arena}`)}`], count, today.area);
+  return save([{ body }], { what: [`${count} × ${t(`arena.${arena}`)}`], conversations: count });
 }
 
 /**
@@ -68,10 +69,9 @@ export async function saveDoor(outcome) {
   const { area } = today;
   if (area?.mode === "tally") {
     const report = tallyReport(area, outcome, dayOf(now()));
-    await save([report], [t(`outcome.${outcome}`)], Number(outcome === "conversation"), {
-      ...area,
-      doors: area.doors + 1,
-    });
+    const conversations = outcome === "conversation" ? 1 : 0;
+    const areaAfter = { ...area, doors: area.doors + 1 };
+    await save([report], { what: [t(`outcome.${outcome}`)], conversations, areaAfter });
   } else {
     const door = area && stairwell.selectedDoor(area);
     if (door) await saveDoors([door], outcome);
@@ -79,6 +79,7 @@ export async function saveDoor(outcome) {
 }
 
 /**
+ * Reports one door, or a whole floor where nobody answered.
  * @param {string[]} doors
  * @param {Outcome} outcome
  */
@@ -88,7 +89,8 @@ export async function saveDoors(doors, outcome) {
   const at = new Date(now()).toISOString();
   const reports = doors.map((door) => visitReport(area, outcome, door, at));
   const what = [t(`outcome.${outcome}`), stairwell.describeDoor(doors[doors.length - 1])];
-  await save(reports, what, Number(outcome === "conversation"), stairwell.leaveDoors(area, doors, outcome));
+  const conversations = outcome === "conversation" ? 1 : 0;
+  await save(reports, { what, conversations, areaAfter: stairwell.areaAfter(area, doors, outcome) });
 }
 
 /** @param {Partial<Today>} fields */
@@ -120,7 +122,7 @@ export async function chooseTopic(topic) {
     : [...last.topics, topic];
   const isChanged = await setTopics(last.ids[0], topics);
   if (isChanged) await change({ last: { ...last, topics } });
-  sendSoon(true);
+  sendSoon({ mayGetTopics: true });
   return isChanged ? "" : t("after.too_late");
 }
 
@@ -144,7 +146,7 @@ async function loadStairwell(area) {
  */
 async function changeArea(area) {
   await loadStairwell(area);
-  Object.assign(status, { refusal: null, returned: null });
+  Object.assign(status, { refusal: null, endedAssignment: null });
   await change({ area, last: today.last && { ...today.last, before: { ...today.last.before, area } } });
 }
 

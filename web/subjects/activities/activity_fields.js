@@ -1,4 +1,7 @@
-/** The fields of the dialog that plans or changes an activity. */
+/**
+ * The fields of the dialog that plans or changes an activity. A choice that decides which other fields there are, such as
+ * the kind or the mode, is written to the shared `draft` at once. `hasRule` tests what the programme says about a kind.
+ */
 
 /** @import { Fields } from "../../parts/fields.js" */
 /** @import { Draft } from "./activity_form.js" */
@@ -60,17 +63,19 @@ export const kindField = (fields, draft, unit) =>
  * @param {{kind?: unknown, repeat?: unknown}} more
  */
 export function activityFields(fields, draft, times, { kind, repeat } = {}) {
+  // The service refuses a text that seems to contain personal details.
   const impersonal = { maxLength: 200, invalid: t("activities.impersonal") };
   const title = {
     ...impersonal,
     value: draft.title,
     onChange: (/** @type {string} */ title) => update(draft, { title }),
   };
+  // A kind may have a standard description, and the officer's own is then optional.
   const about = aboutKind(draft.kind);
   const hint = about ? t("activities.description_hint", { about }) : undefined;
   const description = { ...impersonal, maxLength: 5000, isOptional: Boolean(about), hint, value: draft.description };
   const capacity = { type: "number", min: 1, max: 100_000, isOptional: true, value: draft.capacity };
-  // Choosing a template draws the title and the kind anew, since a field keeps what was typed.
+  // A field that has been typed in ignores a new `value`, so `keyed` replaces these two when a template is chosen.
   return html`
     ${keyed(draft.template_id, html`${fields.input("title", t("activities.what"), title)}${kind}`)}
     ${times.view(fields)} ${repeat} ${placeFields(fields, draft)}
@@ -124,6 +129,7 @@ export function templateField(fields, draft, templates) {
   choices.sort((a, b) => compareTexts(a.label, b.label));
   const onChange = (/** @type {string} */ id) => {
     const template = templates.find((candidate) => candidate.id === id);
+    // A template's title replaces an empty title, or another template's, but never one that the officer has typed.
     const isUntouched = !draft.title || templates.some(({ title }) => title === draft.title);
     if (template && isUntouched) draft.title = template.title;
     update(draft, { template_id: id || null, kind: template?.kind ?? draft.kind });

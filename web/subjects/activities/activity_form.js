@@ -34,9 +34,10 @@ const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(tod
 
 /**
  * Opens the dialog for a new activity. It suggests `day`, or else the first day from `from` that leaves time to invite.
- * Preset values without a field are sent as they are.
+ * Preset values that the form has no field for, such as the annual plan's `entry_id`, are sent as they are.
  * @param {Pick<Unit, "code">} unit
  * @param {Preset & {day?: string, from?: string}} preset
+ * @param {Times} times The fields for the day and the hours. Only their day is replaced.
  */
 export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}, times = new Times(EVENING)) {
   const id = newId();
@@ -49,8 +50,8 @@ export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}
   return openForm({
     title: t("activities.plan"),
     fields: (fields) => {
-      const more = { kind: kindField(fields, draft, unit.code), repeat: repeatFields(fields, draft) };
-      return html`${templateField(fields, draft, templates.value ?? [])}${activityFields(fields, draft, times, more)}
+      const onlyWhenNew = { kind: kindField(fields, draft, unit.code), repeat: repeatFields(fields, draft) };
+      return html`${templateField(fields, draft, templates.value ?? [])}${activityFields(fields, draft, times, onlyWhenNew)}
         ${hosts(fields)}`;
     },
     async save(values) {
@@ -60,11 +61,11 @@ export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}
       const count = values.number("count");
       if (every) await post("/campaign/activities/series", { body: { ...body, every, count } });
       else await post("/campaign/activities", { body });
+      // The first date of a series gets `id` too. This route cancels all dates from it on, and also takes a single activity.
       const mistake = { path: { activity_id: id }, body: { reason: /** @type {const} */ ("mistake") } };
       return {
         done: every ? t("activities.planned_series", { day, count }) : t("activities.planned", { day }),
         address: addressOf(`/activities/${id}`),
-        // This cancels a single activity too.
         undo: () => post("/campaign/activities/{activity_id}/series/cancel", mistake),
       };
     },
@@ -82,7 +83,8 @@ export const planFromTemplate = (unit, { id, title, kind }) =>
 export function copyActivity(activity) {
   const { template_id = null } = activity;
   // The activity's kind may have been removed from the programme since.
-  const kind = kinds.value?.every(({ word }) => word !== activity.kind) ? FIRST_KIND : activity.kind;
+  const isKindRemoved = kinds.value?.every(({ word }) => word !== activity.kind);
+  const kind = isKindRemoved ? FIRST_KIND : activity.kind;
   let from = addDays(dayOf(activity.starts_at), 7);
   while (from < addDays(today(), DAYS_TO_INVITE)) from = addDays(from, 7);
   const preset = { ...editableOf(activity), kind, template_id, leader_id: null, from };
@@ -107,6 +109,7 @@ function editableOf(activity) {
     starts_at: new Date(activity.starts_at).toISOString(),
     ends_at: new Date(activity.ends_at).toISOString(),
   };
+  // Put the partners in the order of the form's tick boxes, so that another order does not count as a change.
   const known = /** @type {Partners} */ (Object.keys(programme.partners));
   const partners = known.filter((partner) => activity.partners?.includes(partner));
   const hosts = { leader_id, partners, other_partners };
@@ -118,7 +121,7 @@ const patchOne = (activity_id, body) => patch("/campaign/activities/{activity_id
 
 /**
  * @param {Activity} activity
- * @param {boolean} hasInvited
+ * @param {boolean} hasInvited Whether an invitation has been mailed.
  */
 export function changeActivity(activity, hasInvited) {
   const draft = { ...activity };
@@ -132,7 +135,8 @@ export function changeActivity(activity, hasInvited) {
       ${activityFields(fields, draft, times)}${hosts(fields)}`,
     async save(values) {
       const { changes, earlier } = difference(editableOf(activity), requestOf(draft, times, values));
-      if (values.text("reach") === "series") return changeSeries(activity, changes);
+      const includesLaterDates = values.text("reach") === "series"; // The choice in `reachField`.
+      if (includesLaterDates) return changeSeries(activity, changes);
       await patchOne(activity.id, changes);
       return {
         done: withWhoIsTold(t("activities.changed"), activity, changes),
@@ -164,20 +168,20 @@ async function changeSeries(activity, body) {
   };
 }
 
+/** @param {Activity} activity */
+const hasSignups = (activity) => activity.signed_up_members + activity.signed_up_prospects > 0;
+
 /** @type {(done: string, activity: Activity, changes: Campaign["ActivityChange"]) => string} */
 function withWhoIsTold(done, activity, changes) {
   const isMoved = MOVING_FIELDS.some((name) => name in changes);
-  return isMoved && activity.signed_up_members + activity.signed_up_prospects
-    ? `${done} ${t("activities.told")}`
-    : done;
+  return isMoved && hasSignups(activity) ? `${done} ${t("activities.told")}` : done;
 }
 
-/** @type {(activity: Activity, hasInvited: boolean) => unknown} */
+/** Says that those who signed up are told of a change, whereas those who were only invited are not. @type {(activity: Activity, hasInvited: boolean) => unknown} */
 export function signupNotice(activity, hasInvited) {
-  const hasSignups = activity.signed_up_members + activity.signed_up_prospects > 0;
-  const sentences = [hasSignups && t("activities.notified"), hasInvited && t("activities.not_notified")].filter(
-    Boolean,
-  );
+  const sentences = [];
+  if (hasSignups(activity)) sentences.push(t("activities.notified"));
+  if (hasInvited) sentences.push(t("activities.not_notified"));
   return sentences.length ? html`<p class="ds-alert" data-color="info">${sentences.join(" ")}</p>` : nothing;
 }
 

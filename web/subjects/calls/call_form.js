@@ -1,8 +1,8 @@
 /**
  * The form for what came of a call: the answer, and for a new member also interests, course offers, a task and a mentor.
  *
- * Each of these is an Entry, which is saved by a request of its own and can be removed again. A step is one of the two
- * courses that a new member must be offered: "introduction" or "education".
+ * Each of these is an Entry, which is saved by a request of its own and can be removed again. A Person has either a
+ * `member` or a `prospect`. A step is one of the two courses that a new member must be offered: "introduction" or "education".
  */
 
 /** @import { Fields, Values } from "../../parts/fields.js" */
@@ -41,6 +41,7 @@ function answersFor({ member }) {
 const isNew = (member) => Boolean(member && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS));
 
 export class CallForm {
+  /** Empty until the caller chooses. A new member's other entries can be saved without an answer. */
   #answer = "";
   #mentor;
   #interests;
@@ -50,7 +51,7 @@ export class CallForm {
   #ids = {
     member: newId(),
     call: newId(),
-    joined: newId(),
+    joiningCall: newId(),
     interests: newId(),
     task: newId(),
     mentor: newId(),
@@ -64,7 +65,7 @@ export class CallForm {
 
   /**
    * @param {Person} person
-   * @param {string} caller
+   * @param {string} caller The member id of the officer who calls.
    */
   constructor(person, caller) {
     this.person = person;
@@ -72,8 +73,9 @@ export class CallForm {
     this.#mentor = new MentorField(person.id);
     this.#interests = new InterestsField(person.member?.interests ?? []);
     this.form = new Form({
+      submit: () => t(this.#answer === "joined" ? "calls.register" : "action.save"),
       fields: (fields) => this.#fields(fields),
-      save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#save(values)),
+      save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#saveAll(values)),
     });
   }
 
@@ -85,7 +87,6 @@ export class CallForm {
   #fields(fields) {
     const onChange = (/** @type {string} */ answer) => {
       this.#answer = answer;
-      this.form.options.submit = t(answer === "joined" ? "calls.register" : "action.save");
       redraw();
     };
     const isWelcome = isNew(this.person.member);
@@ -136,7 +137,7 @@ export class CallForm {
    * @param {string} id
    * @param {Entry} entry
    */
-  async #add(id, entry) {
+  async #saveEntry(id, entry) {
     await entry.add(id);
     this.#saved.set(id, entry);
     this.isHalfSaved = true;
@@ -149,25 +150,29 @@ export class CallForm {
     const contact = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
     const member = { id: this.#ids.member, unit, joined_on: today(), source: prospect.source, prospect_id };
     // A prospect's calls cannot be changed once they have joined, so the call comes first.
-    await this.#add(this.#ids.joined, callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller));
+    await this.#saveEntry(
+      this.#ids.joiningCall,
+      callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller),
+    );
     await post("/membership/members", { body: { ...member, ...contact } });
     this.isHalfSaved = false;
     return { done: t("calls.registered", { name: contact.name }), rowId: prospect_id };
   }
 
   /**
-   * Returns the entries by id. Those that the service can reject come first, so that a rejection saves nothing.
+   * Returns the entries by id. The task and the mentor come first, since the service can reject them, and it is best if
+   * it does so before the rest is saved.
    * @param {Values} values
    */
   #entries(values) {
     const { person } = this;
     const ids = this.#ids;
     const day = today();
-    const title = values.text("title");
+    const taskTitle = values.text("title");
     const mentor = this.#mentor.chosen;
     /** @type {Map<string, Entry>} */
     const entries = new Map();
-    if (title) entries.set(ids.task, taskEntry(person, { unit: person.unit, title, started_on: day }));
+    if (taskTitle) entries.set(ids.task, taskEntry(person, { unit: person.unit, title: taskTitle, started_on: day }));
     if (mentor)
       entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
     const { changes } = this.#interests;
@@ -182,10 +187,10 @@ export class CallForm {
   }
 
   /** @param {Values} values */
-  async #save(values) {
+  async #saveAll(values) {
     const entries = this.#entries(values);
     if (!entries.size) throw new Invalid({ answer: t("calls.choose_something") });
-    for (const [id, entry] of entries) await this.#add(id, entry);
+    for (const [id, entry] of entries) await this.#saveEntry(id, entry);
     this.isHalfSaved = false;
     return { done: t("calls.saved", { name: nameOf(this.person) }), rowId: this.person.id, undo: this.undo };
   }

@@ -20,7 +20,7 @@ import { textMessageLink } from "./text_message.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {{entry: Entry} | {withdraw: () => Promise<void>}} Removal An entry can be added again, but a withdrawn offer cannot. */
-/** @typedef {{id: string, title: string, day: string, by?: string | null} & Removal} Recorded */
+/** @typedef {{id: string, title: string, day: string, by?: string | null} & Removal} Recorded A line of the history. */
 
 /**
  * Returns what has been recorded about a person, and can be removed.
@@ -75,8 +75,8 @@ function removeRecorded(person, recorded) {
   }
   return act(async () => {
     await recorded.entry.remove(id);
-    const againId = newId();
-    return { done, undo: () => recorded.entry.add(againId) };
+    const restoredId = newId();
+    return { done, undo: () => recorded.entry.add(restoredId) };
   });
 }
 
@@ -132,35 +132,39 @@ function invitations({ id, unit, member, contact, email_bounced: hasBounced }, s
     <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
 }
 
+/** Returns undefined if the name cannot be read. The history then says only that there is a mentor. @param {Person} person */
+async function readMentorName({ id, member }) {
+  const mentors = await readMentors(id).catch(() => []);
+  return mentors.find((mentor) => mentor.member_id === member?.mentorship?.mentor_id)?.contact?.name ?? undefined;
+}
+
 /**
  * @param {Person} person
  * @param {Session} session
  */
 export async function openPerson(person, { subject: caller, scopes }) {
   const { member, prospect } = person;
-  const invite = invitations(person, scopes);
-  const call = new CallForm(person, caller);
+  const invitationButtons = invitations(person, scopes);
+  const callForm = new CallForm(person, caller);
   /** @type {string | undefined} */
   let mentorName;
   if (member?.mentorship) {
-    const showName = (/** @type {Membership["Mentor"][]} */ mentors) => {
-      mentorName =
-        mentors.find((mentor) => mentor.member_id === member.mentorship?.mentor_id)?.contact?.name ?? undefined;
+    readMentorName(person).then((name) => {
+      mentorName = name;
       redraw();
-    };
-    readMentors(person.id).then(showName, () => {});
+    });
   }
   await openDialog(nameOf(person), (close) => {
     const remove = (/** @type {Recorded} */ recorded) => close().then(() => removeRecorded(person, recorded));
-    const spam = () => close().then(() => discard([person]));
+    const discardAsSpam = () => close().then(() => discard([person]));
     return html`
-      ${warnings(person)} ${details(person)} ${invite()} ${history(recordedAbout(person, caller, mentorName), remove)}
-      ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
-      ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
+      ${warnings(person)} ${details(person)} ${invitationButtons()} ${history(recordedAbout(person, caller, mentorName), remove)}
+      ${member?.left || prospect?.declined ? nothing : callForm.form.view(close)}
+      ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), discardAsSpam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
   });
   // A request failed, and the officer closed the dialog without trying again.
-  if (call.isHalfSaved)
-    await report({ done: t("calls.saved_partly", { name: nameOf(person) }), rowId: person.id, undo: call.undo });
+  if (callForm.isHalfSaved)
+    await report({ done: t("calls.saved_partly", { name: nameOf(person) }), rowId: person.id, undo: callForm.undo });
 }
 
 /**

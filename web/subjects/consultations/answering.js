@@ -15,14 +15,14 @@ import { Ballot } from "./ballot.js";
 import { boardAnswer, memberResult } from "./result.js";
 import { formatMoment, nameOfUnit, resultBars } from "./views.js";
 
-/** @typedef {Campaign["QuestionResponse"]} Question */
+/** @typedef {Campaign["QuestionResponse"]} Question A consultation as a member sees it. `answers` counts those who have answered. */
 /** @typedef {Campaign["ConsultationAnswerRequest"]} Body */
 
 const RETRY_SECONDS = 5;
 const STATEMENTS_PER_MINUTE = 6;
 
-/** @param {number} seconds */
-const nextTry = (seconds) =>
+/** Waits for the seconds that the service asks for, or until the device is online again. @param {number} seconds */
+const waitToRetry = (seconds) =>
   new Promise((resolve) => {
     addEventListener("online", resolve, { once: true });
     setTimeout(resolve, 1000 * Math.max(seconds, RETRY_SECONDS));
@@ -72,7 +72,7 @@ export class Answering {
         if (!(error instanceof Unreachable)) throw error;
         this.#progress = "waiting";
         redraw();
-        await nextTry(error.seconds);
+        await waitToRetry(error.seconds);
       }
     }
   }
@@ -118,11 +118,11 @@ export class Answering {
    */
   form(question, { isMain = true } = {}) {
     const isUnsent = Boolean(this.#ballot?.answers.size) || this.#progress === "waiting";
-    return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#status(question) ?? this.#buttons(question, isMain)}</div>`;
+    return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#whyNoButtons(question) ?? this.#buttons(question, isMain)}</div>`;
   }
 
   /** Says why the member cannot answer now. Returns null if they can. @param {Question} question */
-  #status({ has_answered, has_imposed_address, closes_at }) {
+  #whyNoButtons({ has_answered, has_imposed_address, closes_at }) {
     const progress = this.#progress;
     const id = this.#statusId;
     if (progress === "waiting") return statusLine(t("answer.waiting"), "warning", id);
@@ -174,14 +174,15 @@ export class Answering {
     const { status, kind, statements, min_answers } = question;
     if (status === "withdrawn") return statusLine(t("answer.withdrawn", { reason: question.withdrawal_reason ?? "" }));
     if (status !== "open") return statusLine(t("answer.planned", { start: formatMoment(question.opens_at) }));
-    const canAnswer = this.#status(question) === null;
+    const canAnswer = this.#whyNoButtons(question) === null;
     if (!canAnswer) return this.form(question);
+    // `min_answers` is how many of the statements a ballot must answer.
     const early = min_answers < statements.length ? t("ballot.may_finish", { count: min_answers }) : "";
     const about =
       kind === "options" ? t("answer.is_final") : `${t("ballot.about", { count: statements.length })} ${early}`;
-    const shown = t(kind === "options" ? "answer.privacy.numbers_only" : "ballot.privacy");
+    const privacy = t(kind === "options" ? "answer.privacy.numbers_only" : "ballot.privacy");
     return html`${card({}, html`<p>${about}</p>${this.form(question)}`)}
-      ${card({ title: t("answer.who_sees") }, html`<p class="soft">${shown}</p><p class="soft">${t("answer.privacy.stored")}</p>`)}`;
+      ${card({ title: t("answer.who_sees") }, html`<p class="soft">${privacy}</p><p class="soft">${t("answer.privacy.stored")}</p>`)}`;
   }
 
   /**
@@ -191,12 +192,13 @@ export class Answering {
    */
   #result(question, unit, ownIds) {
     const { kind, options, counts, answers, statement_result } = question;
-    const own = this.isLate() ? this.#status(question) : nothing;
+    const lateNotice = this.isLate() ? this.#whyNoButtons(question) : nothing;
     const reply = boardAnswer(question, unit);
-    if (statement_result) return [own, memberResult({ ...question, statement_result }, reply, ownIds)];
-    if (kind === "statements" || !counts) return [own, statusLine(`${t("answer.closed")} ${t("answer.results_soon")}`)];
+    if (statement_result) return [lateNotice, memberResult({ ...question, statement_result }, reply, ownIds)];
+    if (kind === "statements" || !counts)
+      return [lateNotice, statusLine(`${t("answer.closed")} ${t("answer.results_soon")}`)];
     const bars = html`<p>${t("answer.closed")} ${t("answer.total", { count: answers ?? 0 })}</p>
       ${resultBars(options, counts, answers)}<p class="soft">${t("result.self_selected")}</p>`;
-    return [own, card({ title: t("answer.results") }, bars), reply];
+    return [lateNotice, card({ title: t("answer.results") }, bars), reply];
   }
 }

@@ -1,6 +1,10 @@
 /**
  * The result of a consultation with statements, and the board's answer.
  * Only shares are published for a statement, so they are drawn as bars, and never as a dot for each person.
+ *
+ * If it can, the server sorts the ballots into two groups that tend to answer alike: group 0 is the larger, and 1 the
+ * smaller. `groupSizes` is null if it found none. A statement's verdict is that it unites the members, or divides them.
+ * Shares are whole percentages: `agree` among all, and `group_agree` in each group. They are null if too few answered.
  */
 
 /** @import { Content } from "../../types.js" */
@@ -28,14 +32,15 @@ const percent = (value) => formatShare((value ?? 0) / 100);
 
 /** Joins each statement with its shares. `all` is ranked, and the other lists have their strongest case first. @param {Counted} counted */
 export function arrange({ statements, statement_result: { shares, uniting, dividing, group_sizes } }) {
+  /** @type {(id: string) => Row["verdict"]} */
+  function verdictOf(id) {
+    if (uniting.includes(id)) return "uniting";
+    return dividing.includes(id) ? "dividing" : null;
+  }
   /** @type {Row[]} */
   const all = shares.flatMap((share) => {
-    const id = share.statement_id;
-    /** @type {Row["verdict"]} */
-    const verdict = uniting.includes(id) ? "uniting" : dividing.includes(id) ? "dividing" : null;
-    return statements
-      .filter((statement) => statement.id === id)
-      .map((statement) => ({ ...statement, ...share, verdict }));
+    const statement = statements.find(({ id }) => id === share.statement_id);
+    return statement ? [{ ...statement, ...share, verdict: verdictOf(statement.id) }] : [];
   });
   const pick = (/** @type {string[]} */ ids) => ids.flatMap((id) => all.filter((row) => row.id === id));
   const hasShares = all.some((row) => row.agree !== null);
@@ -43,7 +48,7 @@ export function arrange({ statements, statement_result: { shares, uniting, divid
 }
 
 /** @param {Row} row */
-function votes({ agree, passed, disagree }) {
+function votesBar({ agree, passed, disagree }) {
   if (agree === null) return html`<p class="soft">${t("answer.few")}</p>`;
   const parts = /** @type {const} */ ([
     ["agree", agree],
@@ -57,10 +62,13 @@ function votes({ agree, passed, disagree }) {
 }
 
 /** @param {number} share */
-const groupShare = (share) => `${share <= LOWEST ? "≤ " : share >= HIGHEST ? "≥ " : ""}${percent(share)}`;
+function groupShare(share) {
+  if (share <= LOWEST) return `≤ ${percent(share)}`;
+  return share >= HIGHEST ? `≥ ${percent(share)}` : percent(share);
+}
 
 /** Where the two groups stand, on a line from nobody to everybody. @param {Row} row */
-function groups({ agree, group_agree }) {
+function groupsLine({ agree, group_agree }) {
   if (!group_agree) return agree === null ? nothing : html`<p class="soft">${t("result.few_in_group")}</p>`;
   const low = Math.min(...group_agree);
   const high = Math.max(...group_agree);
@@ -76,23 +84,23 @@ function groups({ agree, group_agree }) {
 }
 
 /** @param {Result} result */
-const groupKey = ({ groupSizes }) =>
+const groupLegend = ({ groupSizes }) =>
   groupSizes
     ? html`<p class="group-key soft"><b>${t("result.groups")}</b>
         ${groupSizes.map((count, group) => html`<span><i data-group=${group}></i> ${t("result.people", { count })}</span> `)}</p>`
     : nothing;
 
 /** A statement's shares, in all and in each group. @type {(row: Row, result: Result) => Content} */
-const shares = (row, { groupSizes }) => html`${votes(row)}${groupSizes ? groups(row) : nothing}`;
+const shareCharts = (row, { groupSizes }) => html`${votesBar(row)}${groupSizes ? groupsLine(row) : nothing}`;
 
-/** As `shares`, for a statement that stands alone. @type {(row: Row, result: Result) => Content} */
+/** As `shareCharts`, for a statement that stands alone. @type {(row: Row, result: Result) => Content} */
 export const sharesWithKey = (row, result) =>
-  html`${votes(row)}${result.groupSizes ? html`<div>${groupKey(result)}${groups(row)}</div>` : nothing}`;
+  html`${votesBar(row)}${result.groupSizes ? html`<div>${groupLegend(result)}${groupsLine(row)}</div>` : nothing}`;
 
 /** @type {(rows: Row[], result: Result, note?: (row: Row) => Content) => Content} */
 const shareList = (rows, result, note = () => nothing) => html`
   <ul class="statement-rows" ?data-groups=${result.groupSizes}>
-    ${rows.map((row) => html`<li><div><b class="statement">${row.text}</b>${originLine(row)} ${note(row)}</div>${shares(row, result)}</li>`)}
+    ${rows.map((row) => html`<li><div><b class="statement">${row.text}</b>${originLine(row)} ${note(row)}</div>${shareCharts(row, result)}</li>`)}
   </ul>`;
 
 /** The statements with only the share that agrees. @type {(rows: Row[], note?: (row: Row) => Content) => Content} */
@@ -101,7 +109,7 @@ export const agreementList = (rows, note = () => nothing) => html`
     ${rows.map((row) => html`<li><p><b>${percent(row.agree)}</b> <span class="soft">${t("result.share.agree")}</span></p><div><p>${row.text}</p>${note(row)}</div></li>`)}
   </ul>`;
 
-/** Without groups, a small minority cannot be seen, so a majority is not said to unite. @type {(name: "uniting" | "dividing", result: Result) => string} */
+/** Without groups, nobody can tell whether a minority agrees too, so the title says only that most agree. @type {(name: "uniting" | "dividing", result: Result) => string} */
 export const verdictTitle = (name, { groupSizes }) =>
   t(name === "uniting" && !groupSizes ? "result.most_agree" : `result.${name}`);
 
@@ -129,15 +137,12 @@ function verdictTag({ verdict }, { groupSizes }) {
 }
 
 /** Every statement, who answered, and the method. @type {(result: Result, note?: (row: Row) => Content) => Content} */
-function closing(result, note = () => nothing) {
+function appendix(result, note = () => nothing) {
   const steps = /** @type {const} */ (["sums", "groups", "conditions", "verdicts", "margin", "hidden"]);
   const all = shareList(result.all, result, (row) => [verdictTag(row, result), note(row)]);
-  return html`${folded(t("result.all", { count: result.all.length }), nothing, [groupKey(result), all])}
-    ${folded(
-      t("result.method"),
-      nothing,
-      steps.map((step) => html`<p class="reading">${t(`result.method.${step}`)}</p>`),
-    )}
+  const method = steps.map((step) => html`<p class="reading">${t(`result.method.${step}`)}</p>`);
+  return html`${folded(t("result.all", { count: result.all.length }), nothing, [groupLegend(result), all])}
+    ${folded(t("result.method"), nothing, method)}
     <p class="soft">${icon("lock")} ${t(result.groupSizes ? "result.groups_about" : "result.no_groups")} ${t("result.self_selected")}</p>`;
 }
 
@@ -149,10 +154,10 @@ export function fullResult(counted) {
   const section = (/** @type {"uniting" | "dividing"} */ name) => html`
     <section class="card verdict" data-verdict=${name}>
       <header><div><h2>${verdictTitle(name, result)}</h2><p class="soft">${verdictText(name, result)}</p></div>
-        ${result[name].length ? groupKey(result) : nothing}</header>
+        ${result[name].length ? groupLegend(result) : nothing}</header>
       ${result[name].length ? shareList(result[name].slice(0, SHOWN_FIRST), result) : nothing}${restNote(result[name])}
     </section>`;
-  return result.hasShares ? [section("uniting"), section("dividing"), closing(result)] : [tooFew(), closing(result)];
+  return result.hasShares ? [section("uniting"), section("dividing"), appendix(result)] : [tooFew(), appendix(result)];
 }
 
 /**
@@ -164,18 +169,18 @@ export function fullResult(counted) {
 export function memberResult(counted, reply, ownIds) {
   const result = arrange(counted);
   const { uniting, dividing } = result;
-  const own = (/** @type {Row} */ { id }) =>
+  const ownTag = (/** @type {Row} */ { id }) =>
     ownIds.includes(id) ? tag(t("result.yours"), "success", "sparkles") : nothing;
-  if (!result.hasShares) return [tooFew(), reply, closing(result, own)];
+  if (!result.hasShares) return [tooFew(), reply, appendix(result, ownTag)];
   const unites = html`<p class="soft">${verdictText("uniting", result)}</p>
-    ${uniting.length ? agreementList(uniting.slice(0, SHOWN_FIRST), own) : nothing}${restNote(uniting)}`;
+    ${uniting.length ? agreementList(uniting.slice(0, SHOWN_FIRST), ownTag) : nothing}${restNote(uniting)}`;
   const divides = html`<p class="soft">${verdictText("dividing", result)}</p>
-    ${dividing.length ? [groupKey(result), shareList(dividing, result, own)] : nothing}`;
+    ${dividing.length ? [groupLegend(result), shareList(dividing, result, ownTag)] : nothing}`;
   return [
     card({ title: verdictTitle("uniting", result) }, unites),
     reply,
     folded(t("result.dividing"), `· ${t("result.statements", { count: dividing.length })}`, divides),
-    closing(result, own),
+    appendix(result, ownTag),
   ];
 }
 

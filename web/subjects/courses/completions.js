@@ -20,12 +20,16 @@ import { PURPOSES, withNames } from "./names.js";
 import { explainEnrolment } from "./offers.js";
 import { whenOf } from "./words.js";
 
-/** @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant */
+/**
+ * A member of the reader's units has a `name`. A member of another unit has a `guestName` instead, so that screens know
+ * not to link to them or withdraw them. With neither, only the enrolment's `number` is shown.
+ * @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant
+ */
 
 const purpose = PURPOSES.participants;
 const MAX_BATCH = 1000;
 
-/** A guest from another unit has no page here, and only their own unit withdraws them. @param {Participant} participant */
+/** @param {Participant} participant */
 export const nameOf = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
 
 /** Returns those who have a seat or wait for one. @type {(session_id: string) => Promise<Participant[]>} */
@@ -34,8 +38,10 @@ export async function readParticipants(session_id) {
   const current = all.filter(({ state }) => state !== "withdrawn");
   const rows = await withNames(current, purpose);
   const unnamed = rows.filter(({ name }) => name === undefined);
-  const guests = new Map((await withNames(unnamed, purpose, session_id)).map(({ number, name }) => [number, name]));
-  return rows.map((row) => ({ ...row, guestName: guests.get(row.number) }));
+  // With the session's id, membership also names members of other units who have a seat in it.
+  const guests = await withNames(unnamed, purpose, session_id);
+  const guestNames = new Map(guests.map(({ number, name }) => [number, name]));
+  return rows.map((row) => ({ ...row, guestName: guestNames.get(row.number) }));
 }
 
 /** @param {string} title */
@@ -59,7 +65,8 @@ export const lastDayOf = ({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) :
 /** @type {(session: Session, participants: {member_id: string | null}[]) => Promise<Outcome>} */
 export async function complete(session, participants) {
   const lastDay = lastDayOf(session);
-  const [completed_on = lastDay] = [lastDay, today()].sort();
+  const hasEnded = lastDay < today();
+  const completed_on = hasEnded ? lastDay : today();
   const items = participants.map(({ member_id }) => ({
     id: newId(),
     member_id: member_id ?? "",
@@ -83,28 +90,12 @@ export async function complete(session, participants) {
 const setNobodyCompleted = (session_id, nobody_completed) =>
   post("/training/sessions/{session_id}/nobody-completed", { path: { session_id }, body: { nobody_completed } });
 
-/** @type {(session: Session, participants: Participant[], close: () => Promise<unknown>) => Form} */
-function completionForm(session, participants, close) {
-  const left = participants
-    .filter((participant) => participant.member_id && !participant.completion_id)
-    .slice(0, MAX_BATCH);
-  const choices = left.map((participant) => ({
-    value: participant.member_id ?? "",
-    label: nameOf(participant),
-    hint: participant.state === "waiting" ? t("courses.was_waiting") : "",
-  }));
-  // Once some are recorded, the others were probably absent.
-  const seated = session.completed ? [] : left.filter(({ state }) => state === "enrolled");
-  const ticked = seated.map((participant) => participant.member_id ?? "");
-  const add = async () => {
-    const member = await pickParticipant(t("courses.somebody_else"));
-    if (!member) return;
-    if (!choices.some(({ value }) => value === member.id))
-      choices.push({ value: member.id, label: member.name, hint: "" });
-    ticked.push(member.id);
-    noteChange();
-    redraw();
-  };
+/**
+ * The buttons for a session at which nobody is to be ticked: nobody (else) completed it, or it was not held.
+ * `session.completed` is the number of completions that are recorded already.
+ * @type {(session: Session, close: () => Promise<unknown>) => unknown}
+ */
+function otherOutcomeButtons(session, close) {
   const reportNobody = async () => {
     await setNobodyCompleted(session.id, true);
     dropChanges();
@@ -117,17 +108,43 @@ function completionForm(session, participants, close) {
     await cancelSession(session.id);
   };
   const nobody = t(session.completed ? "courses.nobody_else" : "courses.nobody_completed");
+  return html`${lastDayOf(session) > today() ? "" : button(nobody, () => act(reportNobody))}
+      ${session.completed ? "" : button(t("courses.not_held"), cancel)}`;
+}
+
+/** @type {(session: Session, participants: Participant[], close: () => Promise<unknown>) => Form} */
+function completionForm(session, participants, close) {
+  const unrecorded = participants
+    .filter((participant) => participant.member_id && !participant.completion_id)
+    .slice(0, MAX_BATCH);
+  const choices = unrecorded.map((participant) => ({
+    value: participant.member_id ?? "",
+    label: nameOf(participant),
+    hint: participant.state === "waiting" ? t("courses.was_waiting") : "",
+  }));
+  // Everybody with a seat is ticked at first. But if some are recorded already, the others were probably absent.
+  const seated = session.completed ? [] : unrecorded.filter(({ state }) => state === "enrolled");
+  const ticked = seated.map((participant) => participant.member_id ?? "");
+  const addSomebodyElse = async () => {
+    const member = await pickParticipant(t("courses.somebody_else"));
+    if (!member) return;
+    if (!choices.some(({ value }) => value === member.id))
+      choices.push({ value: member.id, label: member.name, hint: "" });
+    ticked.push(member.id);
+    noteChange();
+    redraw();
+  };
   return new Form({
     fields: (fields) => html`<p>${session.title}, ${whenOf(session)}</p>
       ${fields.choices("members", t("courses.who_completed"), choices, { values: ticked })}
-      <div class="buttons">${button(t("courses.somebody_else"), add, { variant: "tertiary", icon: "plus" })}</div>`,
-    secondary: html`${lastDayOf(session) > today() ? "" : button(nobody, () => act(reportNobody))}
-      ${session.completed ? "" : button(t("courses.not_held"), cancel)}`,
+      <div class="buttons">${button(t("courses.somebody_else"), addSomebodyElse, { variant: "tertiary", icon: "plus" })}</div>`,
+    secondary: otherOutcomeButtons(session, close),
     explain: explainEnrolment,
     save: async (values) => {
       const chosen = values.all("members");
       if (!chosen.length) throw new Invalid({ members: t("courses.tick_somebody") });
-      // The session's page lists enrolments, so a completion without one could not be seen or removed there.
+      // First enrol those who were added. The session's page lists enrolments, so
+      // a completion without one could not be seen or removed there.
       const member_ids = chosen.filter((id) => !participants.some((participant) => participant.member_id === id));
       const path = { session_id: session.id };
       if (member_ids.length) await post("/training/sessions/{session_id}/enrolments", { path, body: { member_ids } });

@@ -45,6 +45,7 @@ const COLOURS = /** @type {const} */ ({
 /** @type {Partial<Record<Goal["status"], import("../../types.js").IconName>>} */
 const ICONS = { met: "check", on_pace: "trending-up", behind: "clock" };
 
+/** The statuses, and "nothing" for a target without a value: see `stateOf`. */
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
 
 /** A goal's name. A goal that was added to the programme after the page loaded is shown by its key. @param {string} key */
@@ -86,8 +87,8 @@ export function hasSomethingToShow(goal) {
 
 /**
  * Leaves out the units that have neither members nor a result. Before the register is imported, all are kept.
- * @template {{members?: number, value: number | null}} Result
- * @param {Result[]} results
+ * @template {{members?: number, value: number | null}} UnitResult
+ * @param {UnitResult[]} results
  */
 export const withMembers = (results) =>
   results.some((result) => result.members) ? results.filter((result) => result.members || result.value) : results;
@@ -117,7 +118,7 @@ export function partName(goal, key) {
   return translate(name) || key.replaceAll("_", " ");
 }
 
-/** Whether the value, and with it the expected value, grows from day to day. @param {Pick<Goal, "kind">} goal */
+/** Whether the value is a sum for the year, which grows from day to day. @param {Pick<Goal, "kind">} goal */
 export const isSum = ({ kind }) => kind === "flow" || kind === "ceiling";
 
 /** @param {Pick<Goal, "kind">} goal */
@@ -138,13 +139,14 @@ export function statusTag(result, { hasIcon = false } = {}) {
 }
 
 /**
- * Says how lapsed members affect a number of members or of departures.
+ * Says that lapsed members are still included in a number of members, or still missing from a number of departures.
  * @param {{kind: string, lapsed?: number, provisional?: boolean}} goal
  */
 export function lapseNote({ kind, lapsed: count, provisional }) {
-  const lapsed = count ? t(kind === "ceiling" ? "goals.lapsed.missing" : "goals.lapsed.included", { count }) : "";
-  const text = `${provisional ? t("goals.provisional") : ""} ${lapsed}`.trim();
-  return text ? html`<small class="soft">${text}</small>` : nothing;
+  const sentences = [];
+  if (provisional) sentences.push(t("goals.provisional"));
+  if (count) sentences.push(t(kind === "ceiling" ? "goals.lapsed.missing" : "goals.lapsed.included", { count }));
+  return sentences.length ? html`<small class="soft">${sentences.join(" ")}</small>` : nothing;
 }
 
 /**
@@ -153,8 +155,9 @@ export function lapseNote({ kind, lapsed: count, provisional }) {
  */
 export function formatValue(goal, value) {
   if (value === null) return "–";
-  if (!isShare(goal)) return formatNumber(value < 10 ? value : Math.round(value));
-  return formatShare(value);
+  if (isShare(goal)) return formatShare(value);
+  // Only small numbers keep their decimals.
+  return formatNumber(value < 10 ? value : Math.round(value));
 }
 
 /** Marks a target that was set for an earlier year. @param {number | null | undefined} year */
@@ -188,6 +191,7 @@ function changeWords(share, baseline) {
  */
 function targetWords(goal) {
   if (!goal.target || goal.yes_or_no) return "";
+  // A panel's target that equals its baseline only asks for an improvement, so name the change instead.
   if (goal.kind === "panel" && goal.target === goal.baseline)
     return goal.value === null ? "" : `, ${changeWords(goal.value, goal.baseline)}`;
   const target = formatValue(goal, goal.target);
@@ -234,7 +238,7 @@ export const goalAddress = ({ unit, year }, goal) =>
   addressOf("/goals", { unit, year: year === thisYear() ? null : year, goal });
 
 /**
- * Leads to a goal's page, which has the parts that a count is the sum of.
+ * A link to a goal's page. Only a count becomes a `countLink`, because that page lists the parts that add up to it.
  * @type {(goal: Pick<Goal, "kind" | "value">, address: string, text: string) => import("../../types.js").Content}
  */
 export const valueLink = (goal, address, text) =>

@@ -12,68 +12,16 @@ import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { formatInstant, instantOf } from "../../texts/formats.js";
 import { replyNotice } from "./contact_address.js";
+import { formatButtons } from "./format_buttons.js";
 import { describeFile, formattedText } from "./formatted_text.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause Why a file is refused. */
-/** @typedef {{text: string, time: string}} Typed `time` is on the programme's clocks, as `2026-09-22T18:00`. */
+/** @typedef {{text: string, time: string}} Typed `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone, or empty for at once. */
 
 const MAX_BYTES = 5_000_000;
 const MAX_FILES = 20;
 const ACCEPT = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.odp,.jpg,.jpeg,.png,.gif,.txt,.csv";
-
-/** @typedef {{name: "bold" | "italic" | "heading" | "list" | "link", before: string, after: string, startsLine?: boolean}} Format */
-
-/** The buttons below the text, with the Markdown that each puts around the selected text. @type {Format[]} */
-const FORMATS = [
-  { name: "bold", before: "**", after: "**" },
-  { name: "italic", before: "*", after: "*" },
-  { name: "heading", before: "# ", after: "", startsLine: true },
-  { name: "list", before: "- ", after: "", startsLine: true },
-  { name: "link", before: "[", after: "](https://)" },
-];
-
-/**
- * Marks each line of the text. Spaces stay outside, as in " **word** ", because Markdown ignores "** word **".
- * @type {(text: string, format: Format) => string}
- */
-const markLines = (text, { before, after }) => text.replace(/\S(.*\S)?/g, (line) => before + line + after);
-
-/** Puts a mark such as "- " at the start of each selected line. @type {(area: HTMLTextAreaElement, format: Format) => void} */
-function formatLines(area, format) {
-  const { value, selectionStart, selectionEnd } = area;
-  const lineStart = value.slice(0, selectionStart).lastIndexOf("\n") + 1;
-  const lines = value.slice(lineStart, selectionEnd);
-  area.setRangeText(lines.trim() ? markLines(lines, format) : format.before, lineStart, selectionEnd, "end");
-}
-
-/**
- * Puts marks around the selected text, or around a sample word if none is selected. It then selects what the writer
- * must replace: the sample word, or else a link's "https://".
- * @type {(area: HTMLTextAreaElement, format: Format) => void}
- */
-function formatWords(area, format) {
-  const { value, selectionStart: start, selectionEnd: end } = area;
-  const selected = value.slice(start, end);
-  const usesSample = !selected.trim();
-  const text = usesSample ? t("mailings.format.sample") : selected;
-  const marked = markLines(text, format);
-  area.setRangeText(marked, start, end, "end");
-  if (usesSample) {
-    const sampleStart = start + format.before.length;
-    area.setSelectionRange(sampleStart, sampleStart + text.length);
-  } else if (format.name === "link") {
-    area.setSelectionRange(start + marked.lastIndexOf("(") + 1, start + marked.lastIndexOf(")"));
-  }
-}
-
-/** @type {(area: HTMLTextAreaElement, format: Format) => void} */
-function applyFormat(area, format) {
-  if (format.startsLine) formatLines(area, format);
-  else formatWords(area, format);
-  area.focus();
-  area.dispatchEvent(new Event("input", { bubbles: true }));
-}
 
 /** Returns null if the file cannot be read. @type {(file: File) => Promise<string | null>} */
 const readBase64 = (file) =>
@@ -84,7 +32,7 @@ const readBase64 = (file) =>
   });
 
 /** @type {(name: string, cause: Cause) => string} */
-const refusal = (name, cause) => t(`mailings.file.${cause}`, { name });
+const describeRefusal = (name, cause) => t(`mailings.file.${cause}`, { name });
 
 /** Holds a message's text, files and time. A form draws the fields with `view`, and saves through `send` or `invite`. */
 export class MessageFields {
@@ -103,10 +51,12 @@ export class MessageFields {
     this.replyNotice = replyNotice(unit);
   }
 
+  /** The files as a request has them. */
   get files() {
     return this.#files.map(({ name, content }) => ({ name, content }));
   }
 
+  /** The instant at which to send, or null for at once. */
   get #sendAt() {
     const [day, time] = this.typed.time.split("T");
     return day ? instantOf(day, time) : null;
@@ -119,18 +69,18 @@ export class MessageFields {
   }
 
   /** @param {HTMLInputElement} input */
-  async #attach(input) {
+  async #attachChosenFiles(input) {
     this.#refusals = [];
     for (const file of [...(input.files ?? [])]) {
-      const cause = await this.#add(file);
-      if (cause) this.#refusals.push(refusal(file.name, cause));
+      const cause = await this.#tryToAttach(file);
+      if (cause) this.#refusals.push(describeRefusal(file.name, cause));
     }
     input.value = "";
     redraw();
   }
 
   /** Attaches a file, in place of any with its name. Returns why it cannot, or null. @type {(file: File) => Promise<Cause | null>} */
-  async #add(file) {
+  async #tryToAttach(file) {
     const { name, size } = file;
     const others = this.#files.filter((otherFile) => otherFile.name !== name);
     const totalBytes = others.reduce((sum, otherFile) => sum + otherFile.size, size);
@@ -157,7 +107,7 @@ export class MessageFields {
   }
 
   /**
-   * The defaults are an invitation's.
+   * Draws the fields. The default label and options suit an invitation, whose text is optional.
    * @param {Fields} fields
    * @param {string} label
    * @param {Parameters<Fields["textarea"]>[2]} options
@@ -169,7 +119,7 @@ export class MessageFields {
       <div>
         ${fields.textarea("text", label, { ...options, value: this.typed.text, onChange: (text) => this.#change({ text }) })}
         <div class="formats">
-          ${FORMATS.map((format) => button(t(`mailings.format.${format.name}`), () => applyFormat(area(), format), look))}
+          ${formatButtons(area, look)}
           ${button(t("mailings.preview"), () => this.#preview(), look)}
         </div>
       </div>
@@ -188,7 +138,7 @@ export class MessageFields {
       ${this.#files.length ? html`<ul>${this.#files.map(row)}</ul>` : nothing}
       ${field.error}
       ${this.#refusals.map((text) => html`<p class="ds-validation-message anywhere" role="alert">${text}</p>`)}
-      <input id="${field.id}-input" type="file" multiple hidden accept=${ACCEPT} @change=${() => this.#attach(input())}>
+      <input id="${field.id}-input" type="file" multiple hidden accept=${ACCEPT} @change=${() => this.#attachChosenFiles(input())}>
       <div>${button(t("mailings.files_add"), () => input().click(), { icon: "plus", isRepeatable: true })}</div>
     </fieldset>`;
   }
@@ -205,10 +155,10 @@ export class MessageFields {
     });
   }
 
-  /** Returns the sentence for a file that mail refused. @param {ApiError} error */
+  /** Returns the sentence for a file that the mail service refused, or undefined for any other error. @param {ApiError} error */
   explain(error) {
     const file = /** @type {{index: number, cause: Cause} | undefined} */ (error.more.file);
-    return file && refusal(this.#files[file.index]?.name ?? "", file.cause);
+    return file && describeRefusal(this.#files[file.index]?.name ?? "", file.cause);
   }
 
   /**
@@ -219,8 +169,8 @@ export class MessageFields {
     try {
       await request({ text: this.typed.text.trim() || null, files: this.files, send_at: this.#sendAt });
     } catch (error) {
-      const files = error instanceof ApiError && this.explain(error);
-      throw files ? new Invalid({ files }) : error;
+      const fileRefusal = error instanceof ApiError && this.explain(error);
+      throw fileRefusal ? new Invalid({ files: fileRefusal }) : error;
     }
   }
 
@@ -237,6 +187,7 @@ export class MessageFields {
   /** The files and the time, for the question before sending. */
   summary() {
     const names = this.#files.map(({ name }) => name).join(", ");
-    return `${names && t("mailings.files_summary", { names })} ${this.describeSending("")}`.trim();
+    const attached = names ? t("mailings.files_summary", { names }) : "";
+    return `${attached} ${this.describeSending("")}`.trim();
   }
 }

@@ -1,4 +1,9 @@
-/** Turns an export into one HTML file that a person can read and print. It needs no network and no script. */
+/**
+ * Turns the JSON export of all data about a person into one HTML file that they can read and print, offline.
+ *
+ * The export has lists of rows, such as `roles: [...]`. Membership's lists are at its top level, and each other service's
+ * are in an object, such as `training: { ... }`. A service becomes a chapter, and a list becomes a table.
+ */
 
 import { changeFor, labelFor, titleFor, wordFor } from "../../texts/export/index.js";
 import { formatDate, languageName, today } from "../../texts/formats.js";
@@ -6,7 +11,7 @@ import { language as pageLanguage } from "../../texts/language.js";
 import { addresses, programme } from "../../texts/programme.js";
 
 /** @typedef {Record<string, unknown>} Row */
-/** @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader */
+/** @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader `units` has the units' names by code. */
 
 const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:60rem;margin:2rem auto;padding:0 1rem}
 h2{margin-top:2.5rem;border-bottom:2px solid}h3{margin-bottom:.25rem}table{border-collapse:collapse;width:100%}
@@ -42,7 +47,6 @@ const tag = (name, content, attributes = "") => `<${name}${attributes}>${[conten
  * @type {(reader: Reader, field: string, value: unknown) => string}
  */
 function describe(reader, field, value) {
-  const { language, units } = reader;
   if (value === null || value === undefined || field === "revision") return "";
   if (Array.isArray(value))
     return value
@@ -54,8 +58,12 @@ function describe(reader, field, value) {
       .map(([label, text]) => `${label}: ${text}`)
       .join("; ");
   }
-  if (typeof value === "boolean") return wordFor(String(value), language) ?? "";
-  const text = String(value);
+  if (typeof value === "boolean") return wordFor(String(value), reader.language) ?? "";
+  return describeText(reader, field, String(value));
+}
+
+/** Words a single value, by its form or by its field's name. @type {(reader: Reader, field: string, text: string) => string} */
+function describeText({ language, units }, field, text) {
   const region = programme.locales[language];
   if (ID.test(text)) return "";
   if (field.endsWith("notice_version")) return `${text} (${location.origin}${addresses.privacy}?version=${text})`;
@@ -70,15 +78,15 @@ function describe(reader, field, value) {
   return word || named || text;
 }
 
-/** @type {(reader: Reader, row: Row) => [string, string][]} */
+/** Returns the label and the text of each field that has something to show. @type {(reader: Reader, row: Row) => [string, string][]} */
 const pairs = (reader, row) =>
   Object.entries(row).flatMap(([field, value]) => {
     const text = field === "unit_name" ? "" : describe(reader, field, value);
     return text ? [[labelFor(field, reader.language), text]] : [];
   });
 
-/** Puts a person's details first. @param {Row} row @returns {Row} */
-function simplified({ personal, ...others }) {
+/** Moves the fields that are nested in `personal`, such as the name, to the front of the row. @param {Row} row @returns {Row} */
+function flattened({ personal, ...others }) {
   // The mail service states its purpose in English, for operators, so the document leaves it out.
   const purpose = others.what === "mail" ? { purpose: null } : {};
   return { ...(isRow(personal) ? personal : {}), ...others, ...purpose };
@@ -111,7 +119,7 @@ function listTable(reader, rows) {
 function chapter(reader, name, sections) {
   const parts = Object.entries(sections).flatMap(([section, rows]) =>
     Array.isArray(rows) && rows.length
-      ? [tag("h3", escaped(titleFor(section, reader.language))), listTable(reader, rows.map(simplified))]
+      ? [tag("h3", escaped(titleFor(section, reader.language))), listTable(reader, rows.map(flattened))]
       : [],
   );
   const content = parts.length ? parts : [tag("p", titleFor("nothing", reader.language))];
@@ -123,7 +131,7 @@ function chapter(reader, name, sections) {
  * @param {{member?: Row, prospect?: Row, unit_names: Record<string, string>}} data
  */
 export function readableExport({ member, prospect, unit_names, ...sections }) {
-  const person = simplified(member ?? prospect ?? {});
+  const person = flattened(member ?? prospect ?? {});
   const language = programme.languages.find((languageCode) => languageCode === person.language) ?? pageLanguage;
   /** @type {Reader} */
   const reader = { language, units: unit_names };
@@ -138,8 +146,9 @@ export function readableExport({ member, prospect, unit_names, ...sections }) {
     tag("h1", title),
     tag("p", `${describe(reader, "on", today())}. ${titleFor("preface", language)}`),
     factTable(reader, person),
+    // `chapter` takes only the lists, which here are membership's. The objects are the other services.
     chapter(reader, "membership", sections),
-    ...Object.entries(sections).map(([name, rows]) => (isRow(rows) ? chapter(reader, name, rows) : "")),
+    ...Object.entries(sections).map(([service, lists]) => (isRow(lists) ? chapter(reader, service, lists) : "")),
   ];
   return `<!doctype html>${tag("html", [tag("head", head), tag("body", tag("main", body))], ` lang="${language}"`)}`;
 }

@@ -40,9 +40,9 @@ export async function appoint(unit, role) {
 /**
  * Returns the units in which a member can hold a role: from `top` down to the member's own.
  * @param {NamedUnit} top
- * @param {string} home
+ * @param {string} home The code of the member's own unit.
  */
-async function readPlaces(top, home) {
+async function readEligibleUnits(top, home) {
   const path = [home, ...(await getUnit(home)).ancestors];
   const below = path.slice(0, path.indexOf(top.code)).reverse();
   return [top, ...(await Promise.all(below.map(getUnit)))];
@@ -56,46 +56,51 @@ async function readPlaces(top, home) {
 export function openAppointment(member, top, suggestedRole) {
   const id = newId();
   const name = member.contact.name ?? t("roles.hidden_name");
-  const email = readAddress(member.id);
-  const places = loadOnce(() => readPlaces(top, member.unit));
+  const email = readAddress(member.id); // A resource that starts to load.
+  const eligibleUnits = loadOnce(() => readEligibleUnits(top, member.unit));
   let role = suggestedRole;
   let unit = top;
-  const readSuccession = () => (role ? new Succession(member.id, role, unit) : null);
-  let succession = readSuccession();
+  // A `Succession` loads the present holders of one role in one unit, so each choice needs a new one.
+  const newSuccession = () => (role ? new Succession(member.id, role, unit) : null);
+  let succession = newSuccession();
   /** @param {string} value */
   const chooseRole = (value) => {
     role = ROLES.find((knownRole) => knownRole === value);
-    succession = readSuccession();
+    succession = newSuccession();
     redraw();
   };
   /** @param {string} code */
   const chooseUnit = (code) => {
-    unit = places.value?.find((place) => place.code === code) ?? top;
-    succession = readSuccession();
+    unit = eligibleUnits.value?.find((eligibleUnit) => eligibleUnit.code === code) ?? top;
+    succession = newSuccession();
     redraw();
   };
   const roles = [{ value: "", label: "–" }, ...ROLES.map((value) => ({ value, label: roleTitle(value) }))];
-  const others = html`${t("roles.other_titles")} <a href=${addressOf("/roles/nominations")}>${t("nominations.elect")}</a>`;
-  const units = () => (places.value ?? [top]).map(({ code, name }) => ({ value: code, label: name }));
+  const electedOfficeHint = html`${t("roles.other_titles")} <a href=${addressOf("/roles/nominations")}>${t("nominations.elect")}</a>`;
+  // A role without responsibilities needs no sign-in, so its holder's e-mail address does not matter.
+  const needsEmail = () => !role || responsibilitiesOf(role).length > 0;
+  const units = () => (eligibleUnits.value ?? [top]).map(({ code, name }) => ({ value: code, label: name }));
   return openForm({
     title: t("roles.appoint_title", { name }),
     submit: t("roles.appoint"),
     fields: (f) => html`
-      ${f.select("role", t("roles.role"), roles, { value: role, hint: role ? null : others, onChange: chooseRole })}
+      ${f.select("role", t("roles.role"), roles, { value: role, hint: role ? null : electedOfficeHint, onChange: chooseRole })}
       ${f.select("unit", t("roles.unit"), units(), { value: unit.code, onChange: chooseUnit })}
       ${succession?.view(f)}
       ${f.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
       <div aria-live="polite">${role ? html`<p class="text-panel">${describeRights(name, role, unit)}</p>` : nothing}</div>
-      ${role && !responsibilitiesOf(role).length ? nothing : part(email, addressFacts)}`,
+      ${needsEmail() ? part(email, addressFacts) : nothing}`,
     explain: (error) => explainRefusal(error, role),
     save: async (values) => {
       if (!role) return undefined;
       const known = /** @type {Membership["RoleRequest"]["role"]} */ (role);
       const term = { started_on: today(), mandate_until: values.optional("mandate_until") };
       const body = { id, member_id: member.id, role: known, unit: unit.code, ...term };
-      const replaced = await succession?.save(values, () => post("/membership/roles", { body }));
+      const createRole = () => post("/membership/roles", { body });
+      // This calls `createRole`, and ends the role of the holder who is replaced, if any.
+      const replaced = await succession?.save(values, createRole);
       if (replaced && isSelf(replaced.member_id)) return leaveFor("/", t("roles.handed_over"));
-      return describeOutcome(body, { name, unit, isShared: email.value?.is_shared, replaced });
+      return awaitOutcome(body, { name, unit, isShared: email.value?.is_shared, replaced });
     },
   });
 }
@@ -135,14 +140,15 @@ function explainRefusal({ code, errors }, role) {
 }
 
 /**
+ * Returns the notice: who was appointed, and how they will sign in, for which it waits briefly.
  * @param {{id: string, role: string}} heldRole
  * @param {{name: string, unit: NamedUnit, isShared: boolean | undefined, replaced: Holder | undefined}} about
  */
-async function describeOutcome({ id, role }, { name, unit, isShared, replaced }) {
+async function awaitOutcome({ id, role }, { name, unit, isShared, replaced }) {
   const words = { name, role: roleInSentence(role), unit: placeName(unit) };
   const done = replaced ? t("roles.succeeded", { ...words, other: nameOf(replaced) }) : t("roles.appointed", words);
   if (!responsibilitiesOf(role).length) return { done };
-  const state = await waitForState(id, unit.code);
+  const state = await waitForSignInState(id, unit.code);
   // Somebody who shares an e-mail address needs one of their own to sign in, unless they have a passkey already.
   const next = isShared && state !== "passkey" ? "shared" : state;
   return { done: `${done} ${t(`roles.next.${next}`)}` };
@@ -153,7 +159,7 @@ async function describeOutcome({ id, role }, { name, unit, isShared, replaced })
  * @param {string} id
  * @param {string} unit
  */
-async function waitForState(id, unit) {
+async function waitForSignInState(id, unit) {
   for (const deadline = performance.now() + WAIT_MS; performance.now() < deadline; ) {
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     const state = (await readStates(unit).catch(() => null))?.get(id)?.state;

@@ -43,7 +43,7 @@ export function answer(proposals, kind) {
   });
 }
 
-/** @type {(proposals: Proposal[], unit: Unit) => unknown} */
+/** Hands the proposals to a higher unit, which is the nearest one at first. @type {(proposals: Proposal[], unit: Unit) => unknown} */
 export function passUp(proposals, unit) {
   const above = loadOnce(async () => {
     const units = await Promise.all((await getUnit(unit.code)).ancestors.map(getUnit));
@@ -76,11 +76,12 @@ export function include(proposals, unit) {
     const all = await getAll("/campaign/consultations", { query: { unit: unit.code, status: "draft" } });
     return all.filter((draft) => draft.unit === unit.code).map((draft) => ({ value: draft.id, label: draft.question }));
   });
-  let chosen = "";
-  const draftId = () => chosen || drafts.value?.[0]?.value || newDraftId;
+  /** Until the officer chooses, the first draft is used, or a new one if there is none. @type {string | undefined} */
+  let chosenId;
+  const draftId = () => chosenId || drafts.value?.[0]?.value || newDraftId;
   const isNewDraft = () => draftId() === newDraftId;
   const onChange = (/** @type {string} */ value) => {
-    chosen = value;
+    chosenId = value;
     redraw();
   };
   const question = {
@@ -117,7 +118,7 @@ export function include(proposals, unit) {
 /** Marks proposals as duplicates of an original. Null makes them separate again. @type {(ids: string[], original_id: string | null) => Promise<unknown>} */
 const setOriginal = (ids, original_id) => post("/campaign/proposals/join", { body: { ids, original_id } });
 
-/** @param {Proposal[]} proposals */
+/** Makes one of the proposals the original, and the others its duplicates. @param {Proposal[]} proposals */
 export function join(proposals) {
   const choices = proposals.map(({ id, text }) => ({ value: id, label: text }));
   const options = { value: choices[0]?.value, hint: t("proposals.join.hint") };
@@ -133,7 +134,7 @@ export function join(proposals) {
   });
 }
 
-/** @param {Proposal} proposal */
+/** Releases all duplicates of an original. @param {Proposal} proposal */
 export const separate = ({ id, duplicates }) =>
   act(async () => {
     await setOriginal([id], null);

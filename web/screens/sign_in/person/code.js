@@ -1,4 +1,10 @@
-/** Signing in with a mailed code. */
+/**
+ * Signing in with a mailed code. The step that takes the code is reached in three ways:
+ *
+ * - This page has just asked for the code, so it knows the e-mail address, and can send the code again.
+ * - The person has a code from elsewhere, and types the e-mail address too.
+ * - The mail's link fills in the code, and also the e-mail address if this browser asked for it.
+ */
 
 import { IS_DEMO } from "../../../api/demo.js";
 import { mail, watchMail } from "../../../api/mail_status.js";
@@ -33,19 +39,28 @@ export const addressField = (value = "") => html`<label for="email">${t("code.em
   <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
     spellcheck="false" value=${value}>`;
 
-/** Asks for a code. Returns null, or a notice if a limit or an outage stops the request. @param {string} email */
-async function ask(email) {
+/** For example "in 5 minutes". @param {number} seconds */
+function describeWait(seconds) {
+  const format = new Intl.RelativeTimeFormat(language);
+  const minutes = Math.max(1, Math.ceil(seconds / 60));
+  return minutes > 60 ? format.format(Math.ceil(minutes / 60), "hour") : format.format(minutes, "minute");
+}
+
+/**
+ * Asks for a code, and stores the request for the tab that the link opens.
+ * Returns null, or a notice if a limit or an outage stops the request.
+ * @param {string} email
+ */
+async function askForCode(email) {
   try {
+    // `is_stopped` means that Samtal cannot send mail at present.
     mail.isStopped = (await send("/access/sign-in/code", { email, language })).is_stopped;
     const until = Date.now() + CODE_LIFETIME_MS;
     localStorage.setItem(ASKED, JSON.stringify({ email, search: location.search, until }));
     return null;
   } catch (error) {
     if (!(error instanceof Unreachable)) throw error;
-    const wait = new Intl.RelativeTimeFormat(language);
-    const minutes = Math.max(1, Math.ceil(error.seconds / 60));
-    const when = minutes > 60 ? wait.format(Math.ceil(minutes / 60), "hour") : wait.format(minutes, "minute");
-    return { text: error.isRateLimited ? t("code.limit", { when }) : t("code.not_sent") };
+    return { text: error.isRateLimited ? t("code.limit", { when: describeWait(error.seconds) }) : t("code.not_sent") };
   }
 }
 
@@ -53,7 +68,7 @@ async function ask(email) {
 export const requestCode = (email, back) =>
   run(
     async () => {
-      const refusal = await ask(email);
+      const refusal = await askForCode(email);
       return refusal ?? showCodeStep(email, back);
     },
     ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
@@ -67,21 +82,23 @@ export function showLinkedCode(back) {
 }
 
 /**
- * The step survives a reload, since a phone may drop the page while its owner reads mail.
+ * The step is noted in `history.state`, from which `page.js` restores it, since a phone may drop the page while its
+ * owner reads mail.
  * @param {string | null} email Null if the code was asked for elsewhere.
  * @param {View} back
- * @param {{email: string, code: string}} [filled] What a link fills in.
+ * @param {{email: string, code: string}} [fromLink]
  */
-export function showCodeStep(email, back, filled) {
+export function showCodeStep(email, back, fromLink) {
   history.replaceState({ email }, "");
   const goBack = () => {
     forgetRequest();
-    history.replaceState(null, "", filled ? location.pathname + location.search : null);
+    const withoutLinkedCode = location.pathname + location.search;
+    history.replaceState(null, "", fromLink ? withoutLinkedCode : null);
     showStep(back);
   };
   const sendAgain = () =>
     run(async () => {
-      const refusal = await ask(email ?? "");
+      const refusal = await askForCode(email ?? "");
       document.querySelector("form")?.reset();
       return refusal ?? (mail.isStopped ? undefined : { text: t("code.sent_again"), isGood: true });
     });
@@ -91,22 +108,22 @@ export function showCodeStep(email, back, filled) {
     verify({ email: email ?? String(typed.get("email")), code: String(typed.get("code")).replace(/\D/g, "") }, goBack);
   };
   const about = () => {
-    if (filled) return html`<p>${t("code.about_link")}</p>`;
+    if (fromLink) return html`<p>${t("code.about_link")}</p>`;
     if (!email) return html`<p>${t("code.about_earlier")}</p>`;
     if (mail.isStopped) return html`<p class="notice" role="alert">${t("code.stopped")}</p>`;
     return html`<p>${t("code.sent", { email })}</p>`;
   };
   showStep(
     () => html`<section class="card">
-      <h1 tabindex="-1">${t(filled ? "code.title_link" : "code.title")}</h1>
+      <h1 tabindex="-1">${t(fromLink ? "code.title_link" : "code.title")}</h1>
       ${about()}
       ${IS_DEMO ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
       ${notice()}
       <form @submit=${submit}>
-        ${email ? nothing : addressField(filled?.email)}
+        ${email ? nothing : addressField(fromLink?.email)}
         <label for="code">${t("code.label")}</label>
         <input id="code" name="code" class="code" required inputmode="numeric" autocomplete="one-time-code"
-          value=${filled?.code ?? ""} ?autofocus=${Boolean(email)}>
+          value=${fromLink?.code ?? ""} ?autofocus=${Boolean(email)}>
         <button class="primary">${t("start.sign_in")}</button>
       </form>
       <div class="others">
@@ -115,6 +132,7 @@ export function showCodeStep(email, back, filled) {
       </div>
     </section>`,
   );
+  // Redraw when mail stops or works again.
   if (email) watchMail("sign_in", () => show({}));
 }
 
@@ -129,6 +147,7 @@ const verify = (body, goBack) =>
         // A code opens no role, so the overview would only redirect to the member's own pages.
         return leave(nextAddress("/me"));
       }
+      // Several members share the e-mail address, so ask which of them this is, and send the code again with the answer.
       const entries = people.map(({ member_id: id, name }) => ({
         title: name,
         choose: () => verify({ ...body, member_id: id }, goBack),

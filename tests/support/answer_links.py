@@ -12,8 +12,8 @@ from services.access.links.consultations import create_links
 from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.index_keys import Vaults
+from services.membership.panel.answers import create_answer_links
 from services.membership.panel.models import SampledMember
-from services.membership.panel.use_cases import create_answer_links
 from tests.support.process import DATA_KEY, ServiceProcess
 
 

@@ -16,17 +16,12 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Problem
 from infra.database import update_all
-from services.membership.importing.chunks import (
-    WRITING_STATUSES,
-    Chunk,
-    import_chunk,
-    result_columns,
-    with_result,
-)
+from services.membership.importing.chunks import Chunk, import_chunk
 from services.membership.importing.comparison import compare_next
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.models import Import
 from services.membership.importing.recruiters import link_next_recruiters
+from services.membership.importing.row_results import WRITING_STATUSES, result_columns, with_result
 from services.membership.importing.rows.appointments import started_roles
 from services.membership.importing.rows.working_row import WorkingRow
 from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of

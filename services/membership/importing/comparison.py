@@ -1,23 +1,28 @@
-"""Finds the members whom an imported file lacks, and records whom the fee system knows.
+"""After an import is applied, records what its file shows about whom the fee system knows.
 
-A member is *absent* if the file has no row for them, and *missing* if it should have had one. For
-example, Ada joined in Samtal yesterday, and Bo has paid for years. If the file lacks both, both are
-absent, but only Bo is missing, because the fee system has not heard of Ada yet.
+- `filed_on` is set for a member whom a file of fees lists for the first time.
+- `missing_since` is set for a member whom a complete file lacks although the fee system should know
+  them, and is cleared when a file has them again.
+- A change that Samtal has sent to the fee system is taken to have arrived if the file agrees.
 
-The preview counts both kinds. After the rows are applied, `compare_next` stores the result in the
-members' `filed_on` and `missing_since`.
+A file is *complete* if it is meant to list all of the unit's members.
 """
 
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import ColumnElement, CompoundSelect, exists, func, select, union, update
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import ColumnElement, select, update
 
 from infra.database.changes import UNWATCHED
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
-from infra.programme.tree import ROOT, Tree
+from infra.programme.tree import Tree
+from services.membership.importing.absences import (
+    absent_condition,
+    absent_in_unit_condition,
+    known_to_fee_system_condition,
+    matched_condition,
+)
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.details import chosen_columns
 from services.membership.importing.findings import SKIP
@@ -26,81 +31,9 @@ from services.membership.importing.settling import settle_next_rows
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.fee_status import payment_recorded_condition
 from services.membership.member_details.member import Member
-from services.membership.member_details.merged_records import select_merge_targets
 from services.membership.register.fee_system.changes import UnsentChange
-from services.membership.register.fee_system.outgoing import joiner_condition
 
 MARK_BATCH_SIZE = 2000
-
-
-def _matched_condition(upload: Import, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: a row of this import has matched the member, and meets the `conditions`.
-
-    It is written so that both databases look the member up in an index. PostgreSQL would turn
-    EXISTS into a join, and compare every member with every row while its statistics lack the new
-    import. With `=` for the import's id, SQLite would read all of the import's rows.
-    """
-    same_import_condition = (ImportRow.import_id != upload.id).is_(False)  # Means `==`.
-    in_file_condition = same_import_condition & (ImportRow.attempt == upload.attempt)
-    rows = select(func.count()).where(
-        ImportRow.member_id == Member.id, in_file_condition, *conditions
-    )
-    return rows.scalar_subquery() > 0
-
-
-def absent_condition(upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the file has no row for the member, not even a rejected row."""
-    other = aliased(Member)
-    rejected = (
-        select(ImportRow)
-        .where(upload.latest_attempt_condition(), ImportRow.status == "rejected")
-        .subquery()
-    )
-    # A row also covers a member without being linked to them, if it is rejected but has one of
-    # their numbers, or if it matched a duplicate that was merged into them.
-    named: CompoundSelect[Any] = union(
-        select(other.id).join(
-            rejected, other.member_number_index == rejected.c.member_number_index
-        ),
-        select(other.id).join(
-            rejected, other.personal_number_index == rejected.c.personal_number_index
-        ),
-        select_merge_targets(_matched_condition(upload)),
-    )
-    return ~_matched_condition(upload) & Member.id.not_in(named)
-
-
-def _known_to_fee_system_condition(upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the fee system knows that the member belongs to the file's unit.
-
-    It does not if it has never heard of them, or if their return or transfer has not reached it.
-    """
-    fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
-    pending_change_condition = exists().where(
-        UnsentChange.member_id == Member.id,
-        UnsentChange.field.in_(fields),
-        UnsentChange.status != "assumed",
-    )
-    unheard_of_condition = joiner_condition()
-    return ~unheard_of_condition & ~pending_change_condition
-
-
-def _absent_in_unit_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    """SQL condition: a current member of the import's unit is absent from the file."""
-    counted_condition = Member.current_condition() & ~Member.has_code_name
-    return (
-        subtree_condition(Member.unit, tree, upload.unit)
-        & counted_condition
-        & absent_condition(upload)
-    )
-
-
-def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int]:
-    """Count the unit's members who are not in the file, and those of them who should be."""
-    missing_count = func.count().filter(_known_to_fee_system_condition(upload))
-    query = select(func.count(), missing_count).select_from(Member)
-    absent, missing = session.execute(query.where(_absent_in_unit_condition(tree, upload))).one()
-    return absent, missing
 
 
 def compare_next(chunk: Chunk) -> bool:
@@ -158,7 +91,7 @@ def _first_filed_condition(upload: Import) -> ColumnElement[bool]:
 
     A member who has both a member number and a payment needs no such proof.
     """
-    in_file_condition = _matched_condition(upload, ImportRow.status != "rejected")
+    in_file_condition = matched_condition(upload, ImportRow.status != "rejected")
     needs_proof_condition = Member.member_number_index.is_(None) | ~payment_recorded_condition()
     return Member.filed_on.is_(None) & needs_proof_condition & in_file_condition
 
@@ -169,14 +102,18 @@ def _found_again_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
 
 
 def _newly_missing_condition(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    missing_condition = _known_to_fee_system_condition(upload) & _absent_in_unit_condition(
+    missing_condition = known_to_fee_system_condition(upload) & absent_in_unit_condition(
         tree, upload
     )
     return Member.missing_since.is_(None) & missing_condition
 
 
 def _assume_departures(chunk: Chunk) -> None:
-    """Hide the sent changes of former members whom the file omits: the departure has arrived."""
+    """Assume that the fee system has received the departures of those whom the file omits.
+
+    For example, Bo has left, and Samtal has told the fee system. A complete file no longer has Bo,
+    so his "sent" changes become "assumed", which hides them from the fee system's queue.
+    """
     in_unit_condition = subtree_condition(Member.unit, chunk.tree, chunk.upload.unit)
     gone = select(Member.id).where(
         in_unit_condition, Member.status == "left", absent_condition(chunk.upload)

@@ -24,7 +24,7 @@ from infra.database.idempotent_create import Replayable
 from infra.localisation import clock
 from infra.security.caller import Caller, Person
 from services.membership.importing.details import Details
-from services.membership.importing.register_row import FEE_FIELDS, FIELD_TYPES
+from services.membership.importing.field_types import FEE_FIELDS, FIELD_TYPES
 from services.membership.importing.schemas import Status
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.access_log import actor_columns

@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import select
 
 from infra.database.queries import subtree_condition
+from services.membership.importing.absences import absent_condition
 from services.membership.importing.chunks import Chunk
-from services.membership.importing.comparison import absent_condition
 from services.membership.importing.details import chosen_columns
 from services.membership.importing.files.columns import fields_of_row
 from services.membership.importing.findings import Finding, ask

@@ -15,20 +15,15 @@ from infra.database import insert_all
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
 from infra.programme.tree import Node, Tree
-from services.membership.importing.chunks import (
-    WRITING_STATUSES,
-    Chunk,
-    import_chunk,
-    result_columns,
-    with_result,
-)
-from services.membership.importing.comparison import count_absent
+from services.membership.importing.absences import count_absent
+from services.membership.importing.chunks import Chunk, import_chunk
 from services.membership.importing.erasure import index_row
 from services.membership.importing.files.repeated_people import REPEATS
 from services.membership.importing.findings import Rejected
 from services.membership.importing.leading_zeros import restore_zeros
 from services.membership.importing.member_numbers import find_people
 from services.membership.importing.other_numbering import report_other_numbering
+from services.membership.importing.row_results import WRITING_STATUSES, result_columns, with_result
 from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import add_row, count_open_questions, finding_of
 

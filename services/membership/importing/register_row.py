@@ -1,9 +1,8 @@
 """The validated values of an imported row, which `files` produces and `rows` imports."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import partial
 from typing import Annotated, Any, Literal, cast
 from uuid import UUID
 
@@ -13,16 +12,14 @@ from infra.programme.tree import ROOT
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.partial_dates import PartialDate, first_day
-from infra.validation.schema import load, provided_fields, schema_of
+from infra.validation.schema import provided_fields
 from services.membership.importing.findings import Rejected
-from services.membership.importing.spreadsheets.fields import types_of
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import normalise_address
-from services.membership.member_details.member import SIDE_ORGANISATIONS
-from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
+from services.membership.member_details.schemas import MemberPatch, MemberRequest
 from services.membership.member_details.vault import PersonalData
 
-OWN_FIELDS = (
+ROW_ONLY_FIELDS = (
     "roles",
     "role_started_on",
     "is_name_partial",
@@ -41,6 +38,7 @@ LOCAL_KINDS = ("association", "club")
 DEPARTURE_FIELDS = ("left_on", "reason", "has_left")
 
 MEMBER_KEYS: tuple[str, ...] = ("id", "member_number", "email", "phone")
+"""The fields, apart from the name, by which a row can be matched to a member."""
 if PROGRAMME.country.personal_number:
     MEMBER_KEYS = ("personal_number", *MEMBER_KEYS)
 
@@ -60,13 +58,13 @@ class RowRole:
     is_doubtful: bool = False
 
 
-def is_for_one(role: str, unit: str) -> bool:
+def should_have_one_holder(role: str, unit: str) -> bool:
     """Return whether a second holder of the role in the unit is likely to be a mistake."""
     definition = PROGRAMME.roles.get(role)
-    return (
-        bool(definition and definition.responsibilities and (definition.board or definition.single))
-        and unit != ROOT
-    )
+    if definition is None or unit == ROOT:
+        return False
+    grants_permissions = bool(definition.responsibilities)
+    return grants_permissions and bool(definition.board or definition.single)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,7 +112,9 @@ class RegisterRow(MemberPatch):
         """The fields of a member record for which this row has a value."""
         fields = provided_fields(self).items()
         return {
-            name: value for name, value in fields if value is not None and name not in OWN_FIELDS
+            name: value
+            for name, value in fields
+            if value is not None and name not in ROW_ONLY_FIELDS
         }
 
     def normalised_member_fields(self, personal: Mapping[str, object]) -> dict[str, Any]:
@@ -134,53 +134,3 @@ class RegisterRow(MemberPatch):
 
     def as_member_request(self) -> MemberRequest:
         return MemberRequest(**{"source": "import", "joined_on": None, **self.member_fields})
-
-
-IS_USED = {
-    "personal_number": PROGRAMME.country.personal_number is not None,
-    "affiliations": bool(SIDE_ORGANISATIONS),
-    "union": PROGRAMME.features.trade_unions,
-    "association": "association" in PROGRAMME.levels or "club" in PROGRAMME.levels,
-    "is_name_partial": False,
-    "has_left": False,
-    "exemption": False,
-    "recruiter_number": False,
-    "language": len(PROGRAMME.languages) > 1,
-}
-"""Whether a column can be mapped to a field, for the fields where that is not always so.
-
-Some fields depend on the programme. Those that are always False are derived from other cells.
-"""
-
-OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "house_number", "role_unit"), "string")
-FIELD_TYPES = {
-    name: kind
-    for name, kind in (types_of(schema_of(RegisterRow)) | OTHER_COLUMNS).items()
-    if IS_USED.get(name.partition(".")[0], True)
-}
-"""Maps each field that can be imported from a file of members to its type."""
-
-FEE_FIELDS = ("id", "member_number", "paid_until", "name", "unit", "joined_on")
-"""The fields that are read from a treasurer's file, which only updates fees."""
-
-DATE_FIELDS = [name for name, kind in FIELD_TYPES.items() if kind == "date"]
-
-
-def _parse_date(text: str) -> PartialDate:
-    """Parse a whole date. A year or a month, such as "1998-05", remains a text."""
-    return date.fromisoformat(text) if len(text) > len("YYYY-MM") else text
-
-
-PARSERS: dict[str, Callable[[Any], Any]] = {
-    **dict.fromkeys(DATE_FIELDS, _parse_date),
-    "id": UUID,
-    "union": partial(load, UnionRequest),
-    "roles": lambda roles: [RowRole(**role) for role in roles],
-}
-"""Functions that convert a field's JSON value back to its Python type, such as a date."""
-
-
-def restore_row(values: Mapping[str, Any]) -> RegisterRow:
-    """Rebuild a RegisterRow from JSON values that `MemberRows` has already validated."""
-    parsed = {name: PARSERS[name](values[name]) for name in values.keys() & PARSERS.keys()}
-    return RegisterRow(**{**values, **parsed})

@@ -1,3 +1,5 @@
+"""The requests and responses of the routes for importing a file of members or fees."""
+
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated, Literal

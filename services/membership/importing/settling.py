@@ -15,7 +15,8 @@ from sqlalchemy import case, select, update
 
 from infra.programme.tree import Tree
 from services.membership.importing.chunks import Chunk
-from services.membership.importing.register_row import RegisterRow, restore_row
+from services.membership.importing.field_types import restore_row
+from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.changes import differences
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.member import Member

@@ -13,9 +13,9 @@ from infra.domain.pictures import Owner, Picture, PublicPicture, describe_pictur
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree, check_open_unit
+from services.membership.joining.petitions.descriptions import list_open
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.petitions.schemas import PetitionResponse
-from services.membership.joining.petitions.use_cases import list_open
 from services.membership.member_details.member import Member
 
 

@@ -11,9 +11,9 @@ from infra.contracts.public_pages import (
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.joining.applications.settings import get_rule
+from services.membership.joining.petitions.descriptions import describe_petition
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.petitions.schemas import PetitionResponse
-from services.membership.joining.petitions.use_cases import describe_petition
 from services.membership.joining.public_pages import describe_page
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.vault import Vault

@@ -27,7 +27,7 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.vault import Vault
-from services.membership.panel import schemas, use_cases
+from services.membership.panel import answers, schemas, use_cases
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 
@@ -97,7 +97,7 @@ class PanelEntrypoints(EntrypointsBase):
         self, session: Session, vault: Vault, body: schemas.PanelRequest
     ) -> Created[schemas.PanelTaken]:
         """Answer the member survey, using the single-use token from an invitation."""
-        use_cases.record_answer(session, vault, body)
+        answers.record_answer(session, vault, body)
         return Created(schemas.PanelTaken(taken=True), is_new=True)
 
     @internal_rpc(GET_QUESTION["membership"], "membership:mail")
@@ -113,7 +113,7 @@ class PanelEntrypoints(EntrypointsBase):
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return use_cases.create_answer_links(session, vault, body)
+            return answers.create_answer_links(session, vault, body)
 
     @timer(interval=60, eager=True)
     def close_waves(self) -> bool:

@@ -1,4 +1,8 @@
-"""Plans, lists and closes rounds (waves) of the member survey, and records their answers."""
+"""Plans, lists and closes the waves of the member panel, which is an anonymous survey.
+
+A wave is one run of the survey. While it is open, the answers are collected in one `Tally` for each
+unit. Closing the wave publishes them as events, and removes them from the tallies.
+"""
 
 import secrets
 from collections.abc import Mapping, Sequence
@@ -8,30 +12,21 @@ from uuid import UUID
 from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.recipients import (
-    AnswerLink,
-    AnswerLinks,
-    AnswerLinksRequest,
-    Question,
-)
-from infra.core.errors import Conflict, NotFound, invalid
-from infra.database import Created, insert_ignore
+from infra.contracts.recipients import Question
+from infra.core.errors import invalid
+from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.job_records import take_first
 from infra.database.paging import Page, page
-from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before
 from infra.events import outbox
 from infra.localisation import clock
-from infra.localisation.texts import ADDRESSES
 from infra.programme.tree import ROOT
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.member_details.vault import Vault
 from services.membership.panel.models import SampledMember, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
-from services.membership.panel.schemas import PanelRequest, WaveRequest, WaveResponse
-from services.membership.panel.tokens import claimed_wave, hash_token, new_token, signed_unit
+from services.membership.panel.schemas import WaveRequest, WaveResponse
 
 
 def plan_wave(session: Session, request: WaveRequest) -> Created[Wave]:
@@ -46,47 +41,6 @@ def plan_wave(session: Session, request: WaveRequest) -> Created[Wave]:
         check=check,
         is_replay=lambda wave: matches_request(wave, request),
     )
-
-
-def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequest) -> AnswerLinks:
-    """Return a link for each requested member in the survey's sample, or none if it has closed.
-
-    Every call creates new links that each allow an answer, so send a member only one link.
-    """
-    wave = get_row(session, Wave, request.question_id)
-    if wave.is_over(clock.today()):
-        return AnswerLinks(links=[])
-    query = select(SampledMember).where(
-        SampledMember.wave_id == wave.id, SampledMember.member_id.in_(request.member_ids)
-    )
-    links = []
-    for drawn in session.scalars(query.order_by(SampledMember.member_id)):
-        token = new_token(vault, wave.id, drawn.unit)
-        path = f"{ADDRESSES['answer']}#p={token}"
-        links.append(AnswerLink(member_id=drawn.member_id, path=path))
-    return AnswerLinks(links=links)
-
-
-def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None:
-    """Store a survey answer. Each token works once, and only while the survey round is open.
-
-    Attempts are not rate-limited, because a token's 128-bit signature cannot be guessed.
-    """
-    wave_id = claimed_wave(request.token)
-    # The token does not name its unit, so each unit's signature is tried.
-    units = session.scalars(select(Tally.unit).where(Tally.wave_id == wave_id)).all()
-    unit = signed_unit(vault, request.token, units) if units else None
-    if unit is None:
-        raise NotFound("There is no such token.")
-    # Read the wave after taking this lock, which a transaction that closes the wave holds.
-    tally = session.get_one(Tally, (wave_id, unit), with_for_update=True)
-    is_open = session.get_one(Wave, wave_id).is_open(clock.today())
-    used = UsedToken(wave_id=wave_id, digest=hash_token(request.token))
-    if not is_open or not insert_ignore(session, UsedToken, [used], returning="digest"):
-        # Use one message for both cases, so that the error does not reveal whether the member has
-        # answered.
-        raise Conflict("panel_token_unusable", "The token has been used, or its wave is not open.")
-    tally.add(request)
 
 
 def close_wave(session: Session, wave: Wave) -> Wave:
@@ -161,7 +115,7 @@ def waves_with_counts(session: Session, waves: Sequence[Wave]) -> list[WaveRespo
         .where(Tally.wave_id.in_([wave.id for wave in waves]))
         .group_by(Tally.wave_id)
     )
-    counts = {row[0]: (row[1], row[2]) for row in session.execute(sums)}
+    counts = {wave_id: (invited, answered) for wave_id, invited, answered in session.execute(sums)}
     responses = []
     for wave in waves:
         invited, answered = counts.get(wave.id, (0, 0))

@@ -24,8 +24,9 @@ from infra.programme.tree import ROOT, Tree
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.codes import invalidate_codes
-from services.membership.joining.applications.forms import has_too_many_new_memberships, submit_form
+from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.likely_members import find_similar_names
+from services.membership.joining.applications.limits import has_too_many_new_memberships
 from services.membership.joining.applications.matching import find_member, lock_own_prospects
 from services.membership.joining.applications.models import Application, Details, details_of
 from services.membership.joining.applications.schemas import JoiningRequest, JoiningResponse

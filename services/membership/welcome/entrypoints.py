@@ -49,11 +49,10 @@ from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding_events import (
     AttendedData,
     CompletedData,
-    ObligationData,
     apply_attendance,
     apply_completions,
-    apply_obligations,
 )
+from services.membership.welcome.owed_training import ObligationData, apply_obligations
 from services.membership.welcome.people_to_call import FoundPeople, PersonToCall, describe_people
 from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path
 

@@ -1,6 +1,6 @@
 """The tables that follow a new member's courses and first activity, and who counts as new.
 
-Courses and attendance belong to other services, so `onboarding_events.py` copies them here:
+Courses and attendance belong to other services, so event handlers copy them here:
 
 - `OwedTraining` has the party's obligations, such as "offer Anna member education by 1 September".
 - `CompletedTraining` counts each member's completed courses, and also attended activities, per day.

@@ -1,7 +1,7 @@
-"""Keeps the tables in `onboarding.py` current, from other services' events and after merges.
+"""Counts members' completed courses and attended activities, from other services' events.
 
-An obligation to offer a course is copied to `OwedTraining`. A completed course or an attended
-activity is counted in `CompletedTraining`. After either, the member's `Journey` is recomputed.
+Both are counted per day in `CompletedTraining`. The first day of each kind is then stored in the
+member's `Journey`. A merge moves the counts to the remaining member.
 
 The counts are needed because events can be voided. For example, Anna attends activities on 3 May
 and 10 May, so her first activity is on 3 May. Voiding that attendance makes the day's count zero,
@@ -9,7 +9,7 @@ and her first activity is then on 10 May.
 """
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated, Any
@@ -20,7 +20,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import increment_all, upsert_all
 from infra.events.event import Event
-from infra.validation.fields import Text, UnitCode, Version
+from infra.validation.fields import Text, UnitCode
 from services.membership.member_details.member import Member
 from services.membership.welcome.onboarding import (
     ACTIVITY,
@@ -28,10 +28,7 @@ from services.membership.welcome.onboarding import (
     STEPS,
     CompletedTraining,
     Journey,
-    Obligation,
-    OwedTraining,
     erase_journey,
-    owed_training,
 )
 
 
@@ -51,60 +48,6 @@ class CompletedData(CourseData):
 class AttendedData:
     member_id: UUID
     held_on: date
-
-
-@dataclass(frozen=True, kw_only=True)
-class ObligationData:
-    obligation_id: UUID
-    member_id: UUID
-    kind: Annotated[str, Text(1, 40)]
-    opened_on: date
-    version: Version
-    due_on: date | None = None
-    offered_on: date | None = None
-
-
-def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
-    """Copy the obligations that the training service has opened, met or reopened."""
-    obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
-    removed = _erased_or_merged(session, {obligation.member_id for obligation in obligations})
-    store_owed_training(
-        session, [obligation for obligation in obligations if obligation.member_id not in removed]
-    )
-
-
-def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
-    """Store each member's latest training obligation of each kind.
-
-    Events can arrive out of order, so an obligation replaces only an older one. This also updates
-    the member's next deadline for a training offer.
-    """
-    members = {obligation.member_id for obligation in obligations}
-    _lock_journeys(session, members)
-    owed = owed_training(session, members)
-    changed = {}
-    for obligation in obligations:
-        key = (obligation.member_id, obligation.kind)
-        if key not in owed or obligation.order() > owed[key].order():
-            owed[key] = obligation
-            changed[key] = obligation
-    rows = [obligation._asdict() for obligation in changed.values()]
-    columns = [name for name in Obligation._fields if name not in ("member_id", "kind")]
-    upsert_all(session, OwedTraining, rows, overwrite=columns)
-    _store_next_deadlines(session, owed.values())
-
-
-def _store_next_deadlines(session: Session, obligations: Collection[Obligation]) -> None:
-    """Store each member's earliest deadline for an offer, or None if every offer has been made."""
-    deadlines: dict[UUID, list[date]] = {obligation.member_id: [] for obligation in obligations}
-    for obligation in obligations:
-        if obligation.offered_on is None and obligation.due_on is not None:
-            deadlines[obligation.member_id].append(obligation.due_on)
-    rows = [
-        {"member_id": member_id, "next_due_on": min(days, default=None)}
-        for member_id, days in deadlines.items()
-    ]
-    upsert_all(session, Journey, rows, overwrite=["next_due_on"])
 
 
 def apply_completions(
@@ -153,14 +96,14 @@ def _count_completions(
     `counts` is keyed by the member id in the events, the kind and the day. `ids_after_merges` maps
     that id to the member who remains after any merges. An id that it lacks stands for itself.
     """
-    removed = _erased_or_merged(session, set(ids_after_merges.values()))
+    removed = erased_or_merged(session, set(ids_after_merges.values()))
     rows: list[dict[str, Any]] = []
     for (recorded_for, kind, day), count in counts.items():
         member_id = ids_after_merges.get(recorded_for, recorded_for)
         if member_id not in removed:
             ids = {"member_id": member_id, "recorded_for": recorded_for}
             rows.append({**ids, "kind": kind, "completed_on": day, "count": count * change})
-    _lock_journeys(session, {row["member_id"] for row in rows})
+    lock_journeys(session, {row["member_id"] for row in rows})
     increment_all(session, CompletedTraining, rows, "count")
     for kind in COMPLETION_COLUMNS:
         members = {row["member_id"] for row in rows if row["kind"] == kind}
@@ -227,7 +170,7 @@ def _lock_and_resolve_merges(session: Session, members: Collection[UUID]) -> dic
     return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
 
 
-def _erased_or_merged(session: Session, members: Collection[UUID]) -> set[UUID]:
+def erased_or_merged(session: Session, members: Collection[UUID]) -> set[UUID]:
     """Return the ids of the erased or merged members, so their events can be skipped."""
     if not members:
         return set()
@@ -235,7 +178,7 @@ def _erased_or_merged(session: Session, members: Collection[UUID]) -> set[UUID]:
     return set(session.scalars(select(Member.id).where(Member.id.in_(members), removed_condition)))
 
 
-def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
+def lock_journeys(session: Session, members: Collection[UUID]) -> None:
     """Lock the members' onboarding progress rows until the commit, creating any missing rows."""
     rows = [{"member_id": member} for member in members]
     # Overwriting the key with itself changes nothing, but locks an existing row.

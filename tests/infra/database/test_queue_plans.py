@@ -18,8 +18,8 @@ from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import BULK, CODE, OTHER_SECRET, TIMELY
 from services.mail.sending.preparation import find_due_messages
+from services.membership.importing.absences import count_absent
 from services.membership.importing.applying import next_rows
-from services.membership.importing.comparison import count_absent
 from services.membership.importing.models import Import
 from services.membership.privacy.large_reads import check_readings
 from services.membership.register.lapses.ending_job import advance_endings

@@ -7,12 +7,8 @@ from uuid import UUID, uuid4
 
 from infra.database import Database
 from infra.events.event import Event
-from services.membership.welcome.onboarding_events import (
-    CompletedData,
-    ObligationData,
-    apply_completions,
-    apply_obligations,
-)
+from services.membership.welcome.onboarding_events import CompletedData, apply_completions
+from services.membership.welcome.owed_training import ObligationData, apply_obligations
 
 OPENED = "training.obligation_opened.v1"
 MET = "training.obligation_met.v1"

@@ -15,15 +15,11 @@ from infra.localisation import clock
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.panel.answers import create_answer_links, record_answer
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest, WaveRequest
-from services.membership.panel.use_cases import (
-    close_wave,
-    create_answer_links,
-    plan_wave,
-    record_answer,
-)
+from services.membership.panel.use_cases import close_wave, plan_wave
 from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.new_memberships import join_all
 from tests.membership.concurrency import locked

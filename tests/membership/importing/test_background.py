@@ -23,10 +23,11 @@ from infra.security import context
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.membership.importing import applying, chunks, row_lists, schemas, stopping
+from services.membership.importing.field_types import restore_row
 from services.membership.importing.files import reader
 from services.membership.importing.models import FILE_ERASED, Import
 from services.membership.importing.pieces import ImportPiece
-from services.membership.importing.register_row import RegisterRow, restore_row
+from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from infra.database import Database
+from services.membership.importing.field_types import FIELD_TYPES
 from services.membership.importing.files.columns import NAME_PARTS
-from services.membership.importing.register_row import FIELD_TYPES
 from services.membership.member_details.vault import Vault
 from tests.attacks.marks import word
 from tests.membership.factories.uploads import Upload

@@ -20,7 +20,7 @@ from infra.validation.schema import schema_of
 from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.matching import match_members
 from services.membership.importing.rows.working_row import Run, WorkingRow
-from services.membership.joining.applications import codes, decisions, forms
+from services.membership.joining.applications import codes, decisions, forms, limits
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import ConfirmationRequest
@@ -179,8 +179,8 @@ def test_only_unconfirmed_forms_fill_a_limit(
     limit: str,
     other: dict[str, Any],
 ) -> None:
-    monkeypatch.setattr(forms, limit, 1)
-    monkeypatch.setattr(forms, "MAX_PER_CLIENT_IN_FULL_UNIT", 1)
+    monkeypatch.setattr(limits, limit, 1)
+    monkeypatch.setattr(limits, "MAX_PER_CLIENT_IN_FULL_UNIT", 1)
     Form(session, vault).confirm()
     Form(session, vault, email="bo@example.se")
     with pytest.raises(TooManyRequests):
@@ -191,7 +191,7 @@ def test_only_unconfirmed_forms_fill_a_limit(
 def test_many_new_memberships_from_one_client_wait_for_a_registrar(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(forms, "MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT", 1)
+    monkeypatch.setattr(limits, "MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT", 1)
     sent = [Form(session, vault, client, email=f"{uuid4()}@example.se") for client in "aab"]
     assert [form.confirm() for form in sent] == ["joined", "waiting", "joined"]
 

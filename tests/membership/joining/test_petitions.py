@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.localisation import clock
-from services.membership.joining.petitions import signers, use_cases
+from services.membership.joining.petitions import descriptions, signers, use_cases
 from services.membership.joining.petitions.models import SignaturesCounted
 from services.membership.joining.petitions.signing.forms import MAX_DAILY_MAILS
 from services.membership.joining.petitions.signing.mails import mails_to
@@ -296,7 +296,7 @@ def test_corrections_cancel_counts_despite_a_merge_of_units(
 def test_members_share_open_petitions_of_units_above(session: Session, vault: Vault) -> None:
     drives = [PetitionDrive(session, vault, unit) for unit in ("SE", "1280", "1281", "skane")]
     use_cases.close_petition(drives[-1].petition)
-    listed = use_cases.list_open_above(session, drives[0].tree, "1280")
+    listed = descriptions.list_open_above(session, drives[0].tree, "1280")
     assert [petition.unit for petition in listed] == ["1280", "SE"]
 
 
@@ -395,7 +395,7 @@ def test_update_that_was_taken_down_is_final(drive: PetitionDrive) -> None:
 def test_closed_petitions_do_not_crowd_out_open_ones(
     drive: PetitionDrive, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(use_cases, "MAX_OPEN_LISTED", 1)
+    monkeypatch.setattr(descriptions, "MAX_OPEN_LISTED", 1)
     use_cases.close_petition(PetitionDrive(drive.session, drive.vault).petition)
-    [listed] = use_cases.list_open_above(drive.session, drive.tree, "1280")
+    [listed] = descriptions.list_open_above(drive.session, drive.tree, "1280")
     assert listed.id == drive.petition.id

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.localisation import clock
-from services.membership.joining.applications import codes, erasure, forms
+from services.membership.joining.applications import codes, erasure, limits
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.mailed_links import SubscriptionRequest, confirm_subscription
 from services.membership.joining.petitions.schemas import SignatureCodeRequest
@@ -131,7 +131,7 @@ def test_proof_is_ignored_when_no_mail_can_be_sent(
     assert signed == [True] * 4 + [False]
     assert drive.petition.online == 1
     assert requested_mails(session, "signature_code") == 4
-    for _ in range(forms.MAX_DAILY_MAILS_PER_CLIENT):
+    for _ in range(limits.MAX_DAILY_MAILS_PER_CLIENT):
         Form(session, vault)
     response = Form(session, vault, proof=proof).response
     assert response.is_over_limit is True

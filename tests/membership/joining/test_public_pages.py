@@ -11,7 +11,7 @@ from infra.core.errors import Invalid, NotFound
 from infra.domain.pictures import Picture, read_file, store_picture
 from infra.localisation import clock
 from services.membership.joining import public_pages
-from services.membership.joining.petitions import use_cases
+from services.membership.joining.petitions import descriptions, use_cases
 from services.membership.joining.public_pages import (
     PageSettingsRequest,
     describe_page,
@@ -90,7 +90,7 @@ def test_signed_petition_gets_dated_updates(session: Session, vault: Vault, trav
     travel(days=2)
     use_cases.write_update(drive.petition, second, "Regionen har svarat.")
     use_cases.write_update(drive.petition, first, "Linje 113")
-    shown = use_cases.describe_petition(session, drive.tree, drive.petition)
+    shown = descriptions.describe_petition(session, drive.tree, drive.petition)
     assert [(update.written_on, update.text) for update in shown.updates] == [
         (clock.today(), "Regionen har svarat."),
         (day, "Linje 113"),

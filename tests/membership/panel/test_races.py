@@ -11,15 +11,11 @@ from infra.core.errors import Conflict
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
+from services.membership.panel.answers import record_answer
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest
-from services.membership.panel.use_cases import (
-    close_finished_wave,
-    close_wave,
-    record_answer,
-    waves_with_counts,
-)
+from services.membership.panel.use_cases import close_finished_wave, close_wave, waves_with_counts
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import published_events
 from tests.membership.factories.panel import (

@@ -25,7 +25,7 @@ from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import ROLES, WORDS, fold_words
 from services.membership.importing.files.unit_spellings import is_same_unit_name
 from services.membership.importing.findings import SKIP, Finding, ask
-from services.membership.importing.register_row import is_for_one
+from services.membership.importing.register_row import should_have_one_holder
 from services.membership.importing.spreadsheets.cells import restore_unit_code
 
 OTHER_ROLE = "elected_office"
@@ -48,7 +48,11 @@ Role = dict[str, Any]
 
 
 class RoleCells:
-    """Reads the roles in one file. `place` is always the unit of the row's member."""
+    """Reads the roles in one file. `place` is always the unit of the row's member.
+
+    The file is read twice. In the first pass, `note_holder` learns who holds each role. In the
+    second, `doubt_shared` can therefore tell that a row's chair is one of two in the same unit.
+    """
 
     def __init__(self, places: Places, answers: Mapping[str, str]) -> None:
         self._places = places
@@ -80,7 +84,7 @@ class RoleCells:
         for role in roles:
             unit = self._unit_of(role, place)
             is_shared = len(self._holders[role["role"], unit]) > 1
-            if unit and is_shared and is_for_one(role["role"], unit):
+            if unit and is_shared and should_have_one_holder(role["role"], unit):
                 role["is_doubtful"] = True
 
     def _unit_of(self, role: Role, place: Place) -> str | None:
@@ -90,7 +94,7 @@ class RoleCells:
 
     def _read_list(self, text: str, place: Place, findings: list[Finding]) -> list[Role]:
         roles: list[Role] = []
-        bodies: list[Role] = []  # Those of the roles that may name a body, such as a committee.
+        possible_bodies: list[Role] = []  # Parts that may name a committee or a unit, not a role.
         follows_former = False
         for part in _split_cell(text):
             if WORDS["former_role"].search(part):
@@ -108,10 +112,10 @@ class RoleCells:
                 roles.append(role)
                 says_where = "unit" in role or "level" in role
                 if not says_where and self._may_name_body(part):
-                    bodies.append(role)
+                    possible_bodies.append(role)
         # In "chair, nominating committee", the chair may be that of the committee.
         for role in roles:
-            if any(body is not role for body in bodies):
+            if any(body is not role for body in possible_bodies):
                 role["is_doubtful"] = True
         return roles
 

@@ -19,7 +19,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.tree import Node, Tree
 from infra.security import context
 from services.membership.importing.findings import SKIP, Finding, ask
-from services.membership.importing.register_row import LOCAL_KINDS, RowRole, is_for_one
+from services.membership.importing.register_row import LOCAL_KINDS, RowRole, should_have_one_holder
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.member import Member
 from services.membership.roles.held_roles import start_role
@@ -119,7 +119,9 @@ def _question(
     """Return the question about a role. Its first choice, the default, is SKIP if ADD is risky."""
     if row_role.role in OFFICER_ROLES:
         holder = select(HeldRole.id).filter_by(unit=unit, role=row_role.role, ended_on=None)
-        has_rival = is_for_one(row_role.role, unit) and run.session.scalar(holder.limit(1))
+        has_rival = should_have_one_holder(row_role.role, unit) and run.session.scalar(
+            holder.limit(1)
+        )
         if row_role.is_doubtful or has_rival:
             return Finding("doubtful_roles", "roles", detail, choices=[SKIP, ADD])
         # Somebody who is or was an officer may already have a passkey. They would then get the

@@ -9,7 +9,7 @@ from datetime import date
 from infra.core.errors import Problem
 from infra.validation.partial_dates import last_day, updated
 from services.membership.importing.findings import Finding, Rejected
-from services.membership.importing.rows.stale_cells import drop_stale_fee
+from services.membership.importing.rows.stale_fees import drop_stale_fee
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.member import Member

@@ -2,15 +2,12 @@
 
 A form is stored as an unconfirmed `Application`, and the applicant is mailed a code, which
 `codes.py` checks. A browser that has just confirmed the same e-mail address sends a proof instead.
-
-Anybody can send the form, so there are limits per IP address ("client"), unit and mailbox. They
-count the stored forms of the last day (`RETENTION.forms`), for which every form is kept.
 """
 
-from sqlalchemy import ColumnElement, delete, func, select, update
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, TooManyRequests
+from infra.core.errors import Conflict
 from infra.core.ids import new_id
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events import outbox
@@ -19,37 +16,23 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree, check_open_unit
 from infra.security.link_tokens import digest
 from services.membership.events import MailRequested
+from services.membership.joining.applications.limits import (
+    check_unconfirmed_limits,
+    mailbox_index_if_under_limit,
+)
 from services.membership.joining.applications.models import (
     Application,
     Details,
     blind_index_of_email,
     details_of,
 )
-from services.membership.joining.applications.schemas import (
-    JoiningRequest,
-)
-from services.membership.member_details.attempts import count_public_form, mailbox_of
+from services.membership.joining.applications.schemas import JoiningRequest
+from services.membership.member_details.attempts import count_public_form
 from services.membership.member_details.birth_dates import check_minimum_age
 from services.membership.member_details.member import HOME_KINDS
 from services.membership.member_details.name_index import blind_index_of_first_name
 from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
-
-MAX_DAILY_MAILS = 6
-MAX_DAILY_MAILS_PER_CLIENT = 3
-"""The daily limit on mails that one client (IP address) can trigger to one mailbox."""
-
-MAX_UNCONFIRMED_PER_CLIENT = 100
-"""The daily limit on unconfirmed forms from one IP address. Confirmed forms do not count."""
-
-
-MAX_UNCONFIRMED_PER_UNIT = 500
-MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""How many unconfirmed forms one IP address may send in a day if the unit is at its daily limit."""
-
-
-MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
-"""After this many new members from one IP address in a day, further applicants need approval."""
 
 
 def submit_form(
@@ -57,7 +40,7 @@ def submit_form(
     tree: Tree,
     vault: Vault,
     request: JoiningRequest,
-    client: str,
+    ip_address: str,
     *,
     has_proof: bool = False,
 ) -> Application:
@@ -76,8 +59,8 @@ def submit_form(
         return stored
     check_minimum_age(request.birth_date)
     check_open_unit(tree, request.unit, HOME_KINDS)
-    count_public_form(session, vault, "joining", client)
-    client_index = vault.index("client", client)
+    count_public_form(session, vault, "joining", ip_address)
+    client_index = vault.index("client", ip_address)
     check_unconfirmed_limits(session, request.unit, client_index)
     application = Application(
         id=new_id(),
@@ -91,6 +74,7 @@ def submit_form(
         notice_version=resolve_version(session, request.notice_version),
         sent_at=clock.now(),
     )
+    # `is_mailed` is true if the form got a `mailbox_index`, that is, if it was under the limit.
     application.used_proof = has_proof and application.is_mailed
     application.set_status("unconfirmed")
     session.add(application)
@@ -138,39 +122,3 @@ def delete_expired(session: Session) -> None:
 def lock_by_token(session: Session, token: str) -> Application | None:
     query = select(Application).where(Application.token_digest == digest(token))
     return session.scalar(query.with_for_update().execution_options(populate_existing=True))
-
-
-def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -> None:
-    """Raise TooManyRequests if this IP address has too many unconfirmed forms in a day."""
-    unconfirmed_condition = Application.status == "unconfirmed"
-    client_condition = Application.client_index == client_index
-    in_unit = _count_recent_forms(session, unconfirmed_condition & (Application.unit == unit))
-    from_client = _count_recent_forms(session, unconfirmed_condition & client_condition)
-    is_unit_full = in_unit >= MAX_UNCONFIRMED_PER_UNIT
-    limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_unit_full else MAX_UNCONFIRMED_PER_CLIENT
-    if from_client >= limit:
-        raise TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
-
-
-def has_too_many_new_memberships(session: Session, client_index: bytes | None) -> bool:
-    joined_condition = (Application.client_index == client_index) & (Application.status == "joined")
-    return _count_recent_forms(session, joined_condition) >= MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT
-
-
-def mailbox_index_if_under_limit(
-    session: Session, vault: Vault, email: str, client: bytes
-) -> bytes | None:
-    """Return the mailbox's blind index, or None if the mailbox has had too many mails today.
-
-    Only a form that is mailed stores the index, so counting those forms counts the mails.
-    """
-    blind_index = vault.index("mailbox", mailbox_of(email))
-    mailed_condition = Application.mailbox_index == blind_index
-    total = _count_recent_forms(session, mailed_condition)
-    own = _count_recent_forms(session, mailed_condition & (Application.client_index == client))
-    return blind_index if total < MAX_DAILY_MAILS and own < MAX_DAILY_MAILS_PER_CLIENT else None
-
-
-def _count_recent_forms(session: Session, condition: ColumnElement[bool]) -> int:
-    recent_condition = Application.sent_at > clock.now() - RETENTION.forms
-    return session.scalars(select(func.count()).where(condition, recent_condition)).one()

@@ -20,10 +20,10 @@ from infra.transport.http import RawResponse
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
-from services.membership.joining.petitions import schemas, signers, use_cases
+from services.membership.joining.petitions import descriptions, schemas, signers, use_cases
+from services.membership.joining.petitions.descriptions import describe_petition
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import PetitionResponse
-from services.membership.joining.petitions.use_cases import describe_petition
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.permissions import NAMES_SCOPE, RequiredPurpose
 from services.membership.member_details.queries import get_own_member
@@ -50,7 +50,7 @@ class PetitionEntrypoints(EntrypointsBase):
         """List the petitions of a unit and its descendants, by closing date, latest first."""
         in_subtree = select(Petition).where(subtree_condition(Petition.unit, tree, query.unit))
         petitions = page(session, in_subtree, (Petition.last_day, Petition.id), query)
-        return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
+        return Page(descriptions.describe_petitions(session, tree, petitions.items), petitions.next)
 
     @http("GET", "/petitions/<uuid:petition_id>", None, handler_authorises=("petition_id",))
     def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
@@ -61,7 +61,7 @@ class PetitionEntrypoints(EntrypointsBase):
     def list_my_petitions(self, session: Session, tree: Tree) -> schemas.OpenPetitions:
         """List the open petitions of the member's unit and the units above it, newest first."""
         unit = get_own_member(session).unit
-        return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
+        return schemas.OpenPetitions(items=descriptions.list_open_above(session, tree, unit))
 
     @http("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, needs_recent_passkey=False)
     def change_petition(

@@ -1,10 +1,9 @@
 """Creates, changes and closes petitions. The caller must lock a petition before changing it."""
 
-from collections.abc import Sequence
 from datetime import date, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, delete, select
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import MAX_IDS
@@ -12,12 +11,12 @@ from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
-from infra.domain.pictures import delete_picture, find_pictures
+from infra.domain.pictures import delete_picture
 from infra.domain.takedowns import REMOVED, check_not_removed, check_not_reserved
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import KINDS, Tree, check_open_unit
-from infra.validation.schema import from_attributes, load, provided_fields
+from infra.validation.schema import provided_fields
 from services.membership.events import MailRequested
 from services.membership.joining.petitions.models import (
     SIGNED_CONDITION,
@@ -26,18 +25,12 @@ from services.membership.joining.petitions.models import (
     SignaturesCounted,
     StoredUpdate,
 )
-from services.membership.joining.petitions.schemas import (
-    PetitionPatch,
-    PetitionRequest,
-    PetitionResponse,
-    PetitionUpdate,
-)
+from services.membership.joining.petitions.schemas import PetitionPatch, PetitionRequest
 
 MAX_DURATION = timedelta(days=365)
 """The longest time that a petition stays open, so that signers' details are eventually deleted."""
 
 MAX_UPDATES = 20
-MAX_OPEN_LISTED = 50
 
 WORDING = ("title", "text", "recipient")
 
@@ -73,7 +66,7 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
     if "last_day" in changes:
         _check_last_day(patch.last_day, petition.opened_on)
     if reworded := [name for name in WORDING if name in changes]:
-        if petition.online or petition.paper:
+        if petition.online or petition.paper:  # The numbers of signatures of each kind.
             message = "People have signed this wording. Close the petition, and start a new one."
             raise Conflict("petition_signed", message, {name: [message] for name in reworded})
         check_not_reserved("title", patch.title)
@@ -81,6 +74,7 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
         # Delete the unconfirmed forms, because their senders read the old wording.
         session.execute(delete(Signature).filter_by(petition_id=petition.id))
     if "paper" in changes:
+        # Later corrections count for the same day and unit as the first number that was entered.
         petition.paper_on = petition.paper_on or clock.today()
         petition.paper_unit = petition.paper_unit or petition.unit
         change = patch.paper - petition.paper
@@ -99,6 +93,7 @@ def close_petition(petition: Petition) -> None:
 
 
 def take_down_petition(session: Session, petition: Petition, part: str) -> None:
+    """Replace a text with REMOVED, for good. `part` is "all", "outcome" or an update's id."""
     if part == "all":
         close_petition(petition)
         petition.title = REMOVED
@@ -162,41 +157,3 @@ def delete_update(petition: Petition, update_id: UUID) -> None:
         raise NotFound("The petition has no such update.")
     check_not_removed(stored["text"])
     petition.updates = [update for update in petition.updates if update != stored]
-
-
-def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionResponse]:
-    """Return the open petitions of a unit and the units above it, newest first."""
-    return list_open(session, tree, Petition.unit.in_(tree.path(unit)))
-
-
-def list_open(
-    session: Session, tree: Tree, condition: ColumnElement[bool]
-) -> list[PetitionResponse]:
-    """Return the newest open petitions that meet a condition."""
-    query = select(Petition).where(condition, Petition.last_day >= clock.today())
-    closed_units = [unit.code for unit in tree if not unit.open]
-    query = query.where(~Petition.is_closed_early, Petition.unit.not_in(closed_units))
-    newest = query.order_by(Petition.opened_on.desc(), Petition.id.desc()).limit(MAX_OPEN_LISTED)
-    return describe_petitions(session, tree, session.scalars(newest).all())
-
-
-def describe_petition(session: Session, tree: Tree, petition: Petition) -> PetitionResponse:
-    return describe_petitions(session, tree, [petition])[0]
-
-
-def describe_petitions(
-    session: Session, tree: Tree, petitions: Sequence[Petition]
-) -> list[PetitionResponse]:
-    pictures = find_pictures(session, (petition.picture_owner for petition in petitions))
-    return [
-        from_attributes(
-            PetitionResponse,
-            petition,
-            unit_name=tree.check_known(petition.unit).name,
-            unit_kind=tree.check_known(petition.unit).kind,
-            is_open=petition.is_open(tree),
-            updates=[load(PetitionUpdate, update) for update in petition.updates],
-            picture=pictures.get(petition.picture_owner),
-        )
-        for petition in petitions
-    ]

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from infra.localisation import clock
+from services.membership.importing.field_types import FIELD_TYPES
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.header_guesses import propose_columns
 from services.membership.importing.files.member_cells import Cells
-from services.membership.importing.register_row import FIELD_TYPES
 
 DAY = date(2019, 3, 25)
 

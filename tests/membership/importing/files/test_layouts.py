@@ -2,11 +2,11 @@
 
 import pytest
 
+from services.membership.importing.field_types import FIELD_TYPES
 from services.membership.importing.files.column_values import judge_columns
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.reader import Describe, Task, run_task
-from services.membership.importing.register_row import FIELD_TYPES
 
 DAY = "2024-05-06 10:11:12"
 

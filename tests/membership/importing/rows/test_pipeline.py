@@ -8,7 +8,7 @@ import pytest
 
 from infra.database import Database
 from infra.localisation import clock
-from services.membership.importing.register_row import OWN_FIELDS, RegisterRow
+from services.membership.importing.register_row import ROW_ONLY_FIELDS, RegisterRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -16,11 +16,7 @@ from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.imports import DEPARTURE, Register
-from tests.membership.factories.members import (
-    Row,
-    personal_number_of,
-    unit_request,
-)
+from tests.membership.factories.members import Row, personal_number_of, unit_request
 
 TODAY = clock.today().isoformat()
 
@@ -60,7 +56,9 @@ DIFFERENCES: list[Row] = [
 def test_every_updatable_field_has_test_case() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
     covered.add("recruited_by")  # In test_recruiters.py, since it needs a whole file.
-    assert covered | {"id", "member_number", *OWN_FIELDS} == set(RegisterRow.__dataclass_fields__)
+    assert covered | {"id", "member_number", *ROW_ONLY_FIELDS} == set(
+        RegisterRow.__dataclass_fields__
+    )
 
 
 @pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)

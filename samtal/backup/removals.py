@@ -1,72 +1,39 @@
-"""Repeats, after a restore, the erasures, opt-outs and revocations made since the backup.
+"""Saves the erasures, opt-outs and revocations of the data that a restore is about to replace.
 
 Suppose that Monday's backup is restored on Thursday, and that Anna was erased on Tuesday. The
 backup would bring her back. `save` therefore reads the removals from Thursday's data, "the replaced
-data", and `reapply` repeats them in the restored data. In between, they are in an encrypted file in
-the data folder, so that they survive a failed restore.
+data", and the module `repeat_removals` repeats them in the restored data. In between, they are in
+an encrypted file in the data folder, so that they survive a failed restore.
 
 An erased person leaves a row behind, but a deleted passkey, signature or picture does not. For
 those, we save what still exists, and afterwards remove whatever else the backup has.
-
-That is only right if the replaced data once had everything that the backup has. Each database
-records when it was last backed up and restored, which tells these three cases apart:
-
-1. Normally, the backup was taken of the replaced data. Every removal is repeated.
-2. The backup is newer than all that the replaced data knows of. For example, the operator restores
-   Monday's backup, and then Wednesday's over it. Monday's data lacks Tuesday's new passkeys,
-   although nobody revoked them, so what was created after `_known_until` is kept.
-3. The replaced data was itself restored after the backup, and may have lost removals then.
-
-In the last two cases, pictures are left alone, and the report warns that removals may be missing.
 """
 
 import os
 from contextlib import suppress
-from datetime import date, datetime
+from datetime import datetime
 from typing import NamedTuple, TypedDict
 from uuid import UUID
 
 import click
 from cryptography.fernet import InvalidToken
-from sqlalchemy import delete, select
-from sqlalchemy.orm import Session
+from sqlalchemy import select
 
 from infra.config import Config
-from infra.database import Database, insert_ignore
-from infra.domain.organisation.units import load_tree
 from infra.domain.pictures import Picture
 from infra.events.feed_table import FeedHead
-from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.backup import connections, opt_outs
 from samtal.backup.archive import move
-from samtal.backup.finish_restore import cancel_waiting_erasures
 from samtal.installation.migrate import open_database
 from services.access.links.canvasses import CanvassLink, valid_link_condition
-from services.access.links.revocations import revoke_tokens
-from services.access.sign_in.passkeys import Passkey, remove_passkeys
-from services.membership.joining.applications.models import Application
+from services.access.sign_in.passkeys import Passkey
 from services.membership.joining.petitions.models import Signature
-from services.membership.joining.petitions.signers import withdraw_all_but
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.member_details.erased_people import ErasedIndex
-from services.membership.member_details.index_keys import (
-    LATEST_KEYS,
-    IndexKeys,
-    Vaults,
-    blind_index_of_keys,
-    read_index_keys,
-)
+from services.membership.member_details.index_keys import LATEST_KEYS
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import merged_ids_of
-from services.membership.member_details.officer_names import keep_officer_name
-from services.membership.member_details.permissions import allow_all_units
-from services.membership.member_details.vault import BlindIndex, Vault
-from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.membership.privacy.index_rotation import advance_indexes
-from services.membership.privacy.pseudonymise import pseudonymise
-from services.membership.register.departures import DepartureRequest, end_membership
-from services.membership.register.notices import without_notice
 
 FILE = "removals"
 
@@ -200,79 +167,7 @@ def _list_pictures(settings: Config) -> dict[str, dict[str, str]]:
     return pictures
 
 
-def reapply(settings: Config, taken_at: datetime) -> str:
-    """Repeat the saved removals in the restored data, and return a report for the operator.
-
-    `taken_at` is when the backup was taken.
-    """
-    since = f"Erasures, opt-outs and resets from {clock.day_of(taken_at)} on"
-    removals = _load(settings)
-    cipher = Cipher(settings.secrets.data_keys)
-    with open_database(settings, "membership") as database:
-        with database.transaction() as session:
-            created_at = session.scalars(select(FeedHead.created_at)).one()
-            cancel_waiting_erasures(session)
-        # Either no data was replaced, or it belonged to another installation.
-        if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
-            return f"{since} are missing: repeat them."
-        with database.transaction() as session:
-            converter = _align_index_keys(session, cipher, removals["index_keys"])
-        erased = _repeat_erasures(database, cipher, removals, converter)
-
-    revoked, suspended = _repeat_revocations(settings, removals, taken_at)
-    report = [f"People erased again: {erased}. Passkeys and links ended again: {revoked}."]
-    report += [
-        f"The {label} differs from the backup, and is suspended: give it a new secret."
-        for label in suspended
-    ]
-    report += _repeat_opt_outs(settings, removals)
-    has_same_key_history = converter is not None
-    if has_same_key_history and _descends_from_backup(removals, taken_at):
-        report += _delete_removed_pictures(settings, removals)
-    else:
-        report.append(f"{since} may be missing: the replaced data was older, or itself restored.")
-    return "\n".join(report)
-
-
-def _repeat_erasures(
-    database: Database, cipher: Cipher, removals: Removals, converter: BlindIndex | None
-) -> int:
-    """Erase members, prospects and signers of petitions again, and return their number."""
-    vault = Vaults(cipher).open(database)
-    with database.transaction() as session:
-        count = _erase_members(session, vault, removals)
-        count += _erase_prospects(session, vault, removals)
-        count += withdraw_all_but(session, _ids(removals["signatures"]), _known_until(removals))
-        # Without a converter, the saved indexes would match nobody in the restored data.
-        if converter is not None:
-            _add_erased_indexes(session, removals, converter)
-        _delete_applications(session, removals)
-    return count
-
-
-def _repeat_revocations(
-    settings: Config, removals: Removals, taken_at: datetime
-) -> tuple[int, list[str]]:
-    """Return how many passkeys and links were revoked, and what connections were suspended."""
-    known_until = _known_until(removals)
-    with open_database(settings, "access") as database, database.transaction() as session:
-        revoked = _revoke_passkeys_and_links(session, _ids(removals["valid_keys"]), known_until)
-        suspended = connections.reapply(
-            session, removals["connections"], knows_backup=taken_at <= known_until
-        )
-    return revoked, suspended
-
-
-def _repeat_opt_outs(settings: Config, removals: Removals) -> list[str]:
-    """Turn off the mail and calls that people have declined. Return any warning."""
-    opt_outs.reapply(settings, removals["recorded_opt_outs"], removals["choices"] or [])
-    were_choices_unreadable = removals["choices"] is None
-    if were_choices_unreadable:
-        return ["People who unsubscribed may get mail again: their choices could not be read."]
-    return []
-
-
-def _known_until(removals: Removals) -> datetime:
+def latest_known_backup(removals: Removals) -> datetime:
     """Return the time of the latest backup that the replaced data has taken or was restored from.
 
     Taking a backup records its time in the data, so a later backup was taken of other data. What
@@ -281,16 +176,16 @@ def _known_until(removals: Removals) -> datetime:
     return datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
 
 
-def _descends_from_backup(removals: Removals, taken_at: datetime) -> bool:
+def descends_from_backup(removals: Removals, taken_at: datetime) -> bool:
     """Whether the backup was taken of the replaced data, and no restore has happened since.
 
     Only then is the replaced data sure to have every removal that was made after the backup.
     """
     last_restored_at = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
-    return last_restored_at <= taken_at <= _known_until(removals)
+    return last_restored_at <= taken_at <= latest_known_backup(removals)
 
 
-def _load(settings: Config) -> Removals | None:
+def load(settings: Config) -> Removals | None:
     path = settings.home / FILE
     try:
         return Cipher(settings.secrets.data_keys).decrypt_as(Removals, path.read_bytes())
@@ -302,128 +197,5 @@ def _load(settings: Config) -> Removals | None:
         ) from error
 
 
-def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -> BlindIndex | None:
-    """Repeat later rotations of the index key, and return a converter for the saved indexes.
-
-    Each rotation adds a key to a list, and hashes every blind index once more with the new key.
-    `encrypted` has the list of the replaced data.
-
-    - The backup has [k1], and the replaced data [k1, k2]: the restored indexes are hashed with k2,
-      because k1 may have been stolen. The converter has no keys, and so changes nothing.
-    - The backup has [k1, k2], and the replaced data [k1]: the converter hashes with k2.
-    - The backup has [k1, k2], and the replaced data [k1, k3] or unreadable keys: the result is
-      None. The indexes cannot be converted, and the replaced data has another history.
-    """
-    if encrypted is None:  # The replaced data never indexed anybody.
-        return BlindIndex()
-    try:
-        saved = cipher.decrypt_as(IndexKeys, encrypted.encode())
-    except InvalidToken:
-        return None
-    restored = read_index_keys(session, cipher)
-    restored_keys = restored["keys"] if restored else []
-    key_pairs = zip(restored_keys, saved["keys"], strict=False)
-    if any(restored_key != saved_key for restored_key, saved_key in key_pairs):
-        return None
-    advance_indexes(session, cipher, saved)  # Stores any later keys, and rehashes with them.
-    keys_only_in_backup = restored_keys[len(saved["keys"]) :]
-    return blind_index_of_keys(keys_only_in_backup)
-
-
-def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
-    count = 0
-    for member_id, (day, reason) in removals["members"].items():
-        member = session.get(Member, UUID(member_id))
-        if member is None or member.status == "erased":
-            continue
-        keep_officer_name(session, vault, member)
-        if member.status == "member":
-            if reason is None:  # The member never left, so the erasure was a pseudonymisation.
-                pseudonymise(session, load_tree(session), vault, member)
-                count += 1
-                continue
-            # The departure also came after the backup, and must be repeated before the erasure.
-            left_on = date.fromisoformat(day)
-            # The backup may lack a later correction of the day on which the member joined.
-            if left_on <= member.joined_on:
-                left_on = clock.today()
-            with without_notice(member):
-                end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
-        erased = erase_member(session, vault, member, allow_all_units)
-        if erased.has_changed:
-            count += 1
-    return count
-
-
-def _add_erased_indexes(session: Session, removals: Removals, converter: BlindIndex) -> None:
-    """Stop imports from bringing back erased people, also those who joined after the backup."""
-    indexes = [
-        ErasedIndex(
-            id=UUID(saved.id),
-            blind_index=converter.hash(bytes.fromhex(saved.blind_index)),
-            new_from=date.fromisoformat(saved.new_from),
-            unit=saved.unit,
-            identified_by=saved.identified_by,
-            was_pseudonymised=saved.was_pseudonymised,
-        )
-        for saved in map(SavedIndex._make, removals["indexes"])
-    ]
-    insert_ignore(session, ErasedIndex, indexes)
-
-
-def _delete_applications(session: Session, removals: Removals) -> None:
-    """Delete the applications of people who were admitted, and then erased, after the backup."""
-    for application in session.scalars(select(Application)).all():
-        # An admitted applicant keeps the application's id as their member id.
-        if str(application.id) in removals["members"]:
-            session.delete(application)
-
-
-def _erase_prospects(session: Session, vault: Vault, removals: Removals) -> int:
-    stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
-    ids = set(stored) & _ids(removals["prospects"])
-    for prospect_id in ids:
-        erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
-    return len(ids)
-
-
-def _revoke_passkeys_and_links(session: Session, valid: set[UUID], known_until: datetime) -> int:
-    """Revoke again the passkeys and canvass links that were revoked after the backup.
-
-    `valid` has the ids that still worked in the replaced data. That data may never have had those
-    that were created after `known_until`, so they are kept. Returns the number revoked.
-    """
-    passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
-    removed = set(session.scalars(passkeys)) - valid
-    owners_before = set(session.scalars(select(Passkey.member_id)))
-    remove_passkeys(session, Passkey.id.in_(removed))
-    links = select(CanvassLink).where(CanvassLink.created_at <= known_until, valid_link_condition())
-    ended = [link for link in session.scalars(links) if link.id not in valid]
-    for link in ended:
-        link.revoked_at = clock.now()
-    # A member who lost all passkeys was reset, which also revokes their calendar and mail links.
-    owners_after = set(session.scalars(select(Passkey.member_id)))
-    for member_id in owners_before - owners_after:
-        revoke_tokens(session, load_tree(session), member_id, "account")
-    return len(removed) + len(ended)
-
-
-def _delete_removed_pictures(settings: Config, removals: Removals) -> list[str]:
-    """Delete the pictures that were removed or replaced after the backup. Return any warning.
-
-    A picture has no time of creation to compare with `_known_until`. Call this only if the replaced
-    data descends from the backup, or it would delete pictures that nobody has removed.
-    """
-    for service, kept in removals["pictures"].items():
-        with open_database(settings, service) as database, database.transaction() as session:
-            for picture in session.execute(select(Picture.id, Picture.version)).all():
-                if kept.get(str(picture.id)) != picture.version:
-                    session.execute(delete(Picture).filter_by(id=picture.id))
-    was_a_database_unreadable = len(removals["pictures"]) < len(PICTURE_SERVICES)
-    if was_a_database_unreadable:
-        return ["Removed pictures may be back: the replaced data was damaged."]
-    return []
-
-
-def _ids(saved: list[str]) -> set[UUID]:
+def parse_ids(saved: list[str]) -> set[UUID]:
     return set(map(UUID, saved))

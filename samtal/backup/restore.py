@@ -37,6 +37,7 @@ from samtal.backup import (
     move,
     postgres,
     removals,
+    repeat_removals,
     sqlite,
     subscribers,
     target,
@@ -202,7 +203,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
             load(settings, service, file, zip_entry)
         for service in SERVICES:
             _migrate_restored(settings, service)
-        report = removals.reapply(settings, taken_at)
+        report = repeat_removals.reapply(settings, taken_at)
         last_backup.record(settings, taken_at)
         with open_database(settings, "membership") as database, database.transaction() as session:
             # The record of who read whose details since the backup is lost, so note the gap.

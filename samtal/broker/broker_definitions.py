@@ -5,7 +5,7 @@ import click
 import orjson
 
 from infra.config import SERVICES
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.users import User
 
 
@@ -24,7 +24,7 @@ def command(vhost: str, passwords: Path | None) -> None:
     """
     everyone = own_users()
     by_user = {} if passwords is None else _read_passwords(passwords, everyone)
-    definitions = users.definitions(vhost, everyone, by_user)
+    definitions = definitions_json.definitions(vhost, everyone, by_user)
     click.echo(orjson.dumps(definitions, option=orjson.OPT_INDENT_2))
 
 

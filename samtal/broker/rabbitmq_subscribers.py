@@ -17,7 +17,7 @@ import click
 from infra.config import SERVICES
 from infra.events.event import routing_key, type_of
 from infra.transport.rabbitmq import topology
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.amqp import queue_counts
 from samtal.broker.management_api import ManagementApi
 
@@ -174,8 +174,8 @@ def save(
     user = users.subscriber(name, grant.events, is_trusted=grant.is_trusted)
     limits = TRUSTED_USER_LIMITS if grant.is_trusted else DEFAULT_USER_LIMITS
     # This gives the permissions and exchanges. The account and its policies are set below.
-    definitions = users.definitions(vhost, [user], passwords={})
-    definitions["users"] = [users.account(user, password_hash) | {"limits": limits}]
+    definitions = definitions_json.definitions(vhost, [user], passwords={})
+    definitions["users"] = [definitions_json.account(user, password_hash) | {"limits": limits}]
     definitions["policies"] = [
         {
             "name": POLICY_PREFIX + name,
@@ -194,7 +194,7 @@ def save(
         for event in sorted(grant.events):
             exchange = topology.exchange_of(event.partition(".")[0])
             definitions["bindings"] += [
-                users.binding(vhost, exchange, routing_key(event), name, "queue")
+                definitions_json.binding(vhost, exchange, routing_key(event), name, "queue")
             ]
     import_definitions(management, definitions)
 

@@ -1,4 +1,4 @@
-"""RabbitMQ users and their permissions, in the broker's definitions format.
+"""Decides what each RabbitMQ user may do: the operator, a service or a subscriber.
 
 Each user has three name patterns: configure (declare, delete), write (publish, bind a queue) and
 read (consume, bind to an exchange). The patterns apply to both exchanges and queues. Topic
@@ -10,12 +10,8 @@ their replies share RPC_EXCHANGE. A call's routing key is `service.method`, such
 has a spare queue, which gets its calls while the broker node with its main RPC queue is down.
 """
 
-import os
-from base64 import b64encode
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass
-from hashlib import sha256
-from typing import Any, NamedTuple
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
 
 from infra.config import SERVICES
 from infra.events.event import routing_key
@@ -23,7 +19,6 @@ from infra.security.system_names import NAME, RESERVED_NAMES, STANDALONE_CLIENTS
 from infra.transport.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
-    SPARE_RPC_EXCHANGE,
     SUBSCRIBER_RPC_EXCHANGE_PATTERN,
     dead_letter_queue_of,
     exchange_of,
@@ -43,8 +38,6 @@ CALLING_SERVICES = {
     "|list_changes|list_leaders|list_leader_offers|get_leader_sheet)",
 }
 """Maps each service that may make RPC calls to a regex of the methods that it may call."""
-
-SALT_BYTES = 4
 
 NOTHING = "^$"
 """The permission pattern that allows no queue or exchange."""
@@ -82,14 +75,6 @@ class User:
     """Whether the user is an external system with its own exchanges for events and RPC."""
 
 
-class CallRoute(NamedTuple):
-    """A binding that passes the RPC calls to `service` on from one exchange to another."""
-
-    source: str
-    destination: str
-    service: str
-
-
 def operator() -> User:
     return User("samtal", ".*", ".*", ".*", tags="administrator")
 
@@ -104,10 +89,10 @@ def service(name: str) -> User:
     """
     queues = (queue_of(name), dead_letter_queue_of(name), rpc_queue_of(name), spare_queue_of(name))
     other_exchanges = [exchange_of(other) for other in SERVICES if other != name]
-    configure = [_names(exchange_of(name), *queues)]
+    configure = [exact_names(exchange_of(name), *queues)]
     # A reply to a trusted subscriber's call goes to that subscriber's own RPC exchange.
-    write = [*configure, _names(RPC_EXCHANGE), f"^{SUBSCRIBER_RPC_EXCHANGE_PATTERN}$"]
-    read = [_names(*queues, RPC_EXCHANGE, *other_exchanges)]
+    write = [*configure, exact_names(RPC_EXCHANGE), f"^{SUBSCRIBER_RPC_EXCHANGE_PATTERN}$"]
+    read = [exact_names(*queues, RPC_EXCHANGE, *other_exchanges)]
     # Every service may reply, with any routing key that does not begin like a call to a service.
     sent_keys = [rf"^(?!({_any_of(SERVICES)})\.)"]
     received_keys = [rf"^{name}\."]
@@ -140,11 +125,11 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
             routing_key(event_type) for event_type in events if event_type.startswith(f"{source}.")
         )
         if keys:
-            topics.append(Topics(exchange_of(source), write=NOTHING, read=_names(*keys)))
+            topics.append(Topics(exchange_of(source), write=NOTHING, read=exact_names(*keys)))
     if not is_trusted:
-        return User(name, configure=NOTHING, write=NOTHING, read=_names(name), topics=topics)
+        return User(name, configure=NOTHING, write=NOTHING, read=exact_names(name), topics=topics)
     own = f"{owned_by(name)}|{STANDALONE_REPLIES}"
-    read = "|".join([own, *(_names(topic.exchange) for topic in topics)])
+    read = "|".join([own, *(exact_names(topic.exchange) for topic in topics)])
     calls = Topics(
         rpc_exchange_of(name),
         # Any routing key except an internal call, such as `mail.internal_export_person`.
@@ -180,106 +165,7 @@ def owned_by(name: str) -> str:
     return f"^({nameko}|{spring})?{name}([.:-].*)?$"
 
 
-def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:
-    """Build the document for `rabbitmqctl import_definitions` and `load_definitions`.
-
-    A user is created only if it has an entry in `passwords`. Other users must already exist on the
-    broker.
-
-    The document includes exchanges, so that a subscriber can start before its producers, and the
-    bindings that bring calls from external systems and to spare queues. It includes no queues.
-    """
-    created = [
-        account(user, hashed(passwords[user.name])) for user in users if user.name in passwords
-    ]
-    external = [user.name for user in users if user.owns_exchanges]
-    exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
-    # Each spare queue is fed by an exchange with the same name as the queue.
-    exchanges += [SPARE_RPC_EXCHANGE, *map(spare_queue_of, SERVICES)]
-    users_section = {"users": created} if created else {}
-    return {
-        **users_section,
-        "vhosts": [{"name": vhost}],
-        "permissions": [permissions(user, vhost) for user in users],
-        "topic_permissions": [
-            {"user": user.name, "vhost": vhost, **asdict(topics)}
-            for user in users
-            for topics in user.topics
-        ],
-        "exchanges": [
-            {
-                "name": exchange,
-                "type": "topic",
-                "vhost": vhost,
-                "durable": True,
-                "auto_delete": False,
-                "internal": False,
-                "arguments": {},
-            }
-            for exchange in [*exchanges, RPC_EXCHANGE]
-        ],
-        # If no queue is bound for a call, RPC_EXCHANGE hands the call to SPARE_RPC_EXCHANGE.
-        "policies": [
-            {
-                "name": SPARE_RPC_EXCHANGE,
-                "vhost": vhost,
-                "pattern": _names(RPC_EXCHANGE),
-                "apply-to": "exchanges",
-                "priority": 100,  # Only one policy applies, and a hosted broker has its own.
-                "definition": {"alternate-exchange": SPARE_RPC_EXCHANGE},
-            }
-        ],
-        "bindings": [
-            binding(vhost, route.source, f"{route.service}.*", route.destination, "exchange")
-            for route in _call_routes(external)
-        ],
-    }
-
-
-def _call_routes(external_systems: Sequence[str]) -> list[CallRoute]:
-    from_systems = [
-        CallRoute(rpc_exchange_of(system), RPC_EXCHANGE, callee)
-        for system in external_systems
-        for callee in SERVICES
-    ]
-    to_spare_queues = [
-        CallRoute(SPARE_RPC_EXCHANGE, spare_queue_of(callee), callee) for callee in SERVICES
-    ]
-    return from_systems + to_spare_queues
-
-
-def account(user: User, password_hash: str) -> dict[str, Any]:
-    return {
-        "name": user.name,
-        "password_hash": password_hash,
-        "hashing_algorithm": "rabbit_password_hashing_sha256",
-        "tags": user.tags,
-    }
-
-
-def binding(vhost: str, source: str, key: str, destination: str, kind: str) -> dict[str, Any]:
-    return {
-        "source": source,
-        "vhost": vhost,
-        "destination": destination,
-        "destination_type": kind,
-        "routing_key": key,
-        "arguments": {},
-    }
-
-
-def permissions(user: User, vhost: str) -> dict[str, Any]:
-    allowed = {"configure": user.configure, "write": user.write, "read": user.read}
-    return {"user": user.name, "vhost": vhost, **allowed}
-
-
-def hashed(password: str, salt: bytes | None = None) -> str:
-    """Hash a password as RabbitMQ does: base64(salt + SHA-256(salt + password))."""
-    salt = salt or os.urandom(SALT_BYTES)
-    return b64encode(salt + sha256(salt + password.encode()).digest()).decode()
-
-
-def _names(*names: str) -> str:
+def exact_names(*names: str) -> str:
     """Return a regex that matches exactly these names."""
     return f"^({_any_of(names)})$"
 

@@ -1,6 +1,6 @@
-"""The branches' activities, from planning to attendance, and the party's yearly conference.
+"""The requests that create the branches' activities and the yearly conference, and report on them.
 
-`generate` invents the calendar. `planning` then creates each activity eight weeks ahead, and
+`activity_calendar` has invented the activities. `planning` creates each one eight weeks ahead, and
 `reports` records its attendance afterwards.
 
 A Count predicts what the services will count, so that `check.py` can compare the two. For example,
@@ -14,58 +14,28 @@ first run, and `plan.day(14)` is two weeks after it.
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
 from itertools import cycle
-from math import sqrt
 from random import Random
-from typing import NamedTuple
 
 from infra.localisation import clock
 from infra.programme.tree import ROOT
 from samtal.demo import annual_plan, people
-from samtal.demo.conversations import canvass_day, earlier_canvass_day
+from samtal.demo.activity_calendar import (
+    DECISION_MEETING,
+    DURATION_HOURS,
+    MONDAY,
+    SATURDAY,
+    THURSDAY,
+    WEDNESDAY,
+    WEEK,
+    Activity,
+    Template,
+    next_weekday,
+)
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan, is_holiday
-from samtal.demo.profiles import FEATURED
 from samtal.demo.story_events import Count, Request, StoryEvent
 
-
-class Template(NamedTuple):
-    """A kind of demo activity, and how many members and guests attend it in the demo branch.
-
-    It is not one of the annual plan's templates. `_body` links an activity to those by its `kind`.
-    """
-
-    kind: str
-    title: str
-    place: str
-    members: int
-    guests: int
-    hour: int = 18
-
-
-class Activity(NamedTuple):
-    id: str
-    branch: Branch
-    day: date
-    template: Template
-
-
-DECISION_MEETING = "decision_meeting"
-DOORS = Template("door_knocking", "Dörrknackning", "Samling på torget", 8, 1, hour=11)
-DOOR_EVENING = DOORS._replace(members=10, hour=18)
 CIRCLE = Template("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 7, 0)
-COFFEE = Template("social", "Fika för nya medlemmar", "Föreningslokalen", 8, 3)
-MEMBERS_MEETING = Template(DECISION_MEETING, "Medlemsmöte", "Folkets hus", 20, 0)
-EVENINGS = (
-    Template("theme_meeting", "Öppet möte om skolan", "Folkets hus", 14, 16),
-    COFFEE,
-    Template("union_meeting", "Facklig kväll om arbetsmiljö", "Sjukhuset", 8, 7),
-    Template("language_evening", "Språkkafé", "Biblioteket", 4, 14),
-    Template("theme_meeting", "Samtal om vården", "Kulturhuset", 12, 20),
-    Template("study_circle", "Studiecirkel: vår kommun", "Föreningslokalen", 7, 2),
-    Template("maths_help", "Mattehjälp", "Biblioteket", 3, 9),
-    Template("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
-    MEMBERS_MEETING,
-)
 DESCRIPTIONS = {
     "theme_meeting": "Vi börjar med fika, och pratar sedan i små grupper. Det vi kommer fram till "
     "blir förslag till styrelsen. Du behöver inte vara medlem.",
@@ -77,19 +47,9 @@ DESCRIPTIONS = {
     "language_evening": "Öva svenska över en kopp kaffe. Alla nivåer är välkomna.",
     "maths_help": "Ta med läxan, så löser vi den tillsammans. Det kostar ingenting.",
 }
-MONDAY = 0
-TUESDAY = 1
-WEDNESDAY = 2
-THURSDAY = 3
-SATURDAY = 5
-WEEK = timedelta(days=7)
-DURATION_HOURS = 2
 SERIES_COUNT = 6
 PLANNED_AHEAD = timedelta(days=56)
-MAX_YEARS_OF_GROWTH = 2
 NEW_MEMBER_DAYS = 120
-CANVASS_EVERY = 3
-"""In a branch that knocks doors, the second of every three regular activities is a canvass."""
 LATE_SIGNUP_SHARE = 0.8
 """The share of an activity's sign-ups that come evenly over the weeks after it was planned."""
 TO_REPORT = 2
@@ -98,120 +58,6 @@ TO_REPORT = 2
 EVALUATION = {"worked": "Många nya ansikten kom till tals.", "improve": "Bjud in tidigare."}
 WISHES = ("come", "come", "join", "come")
 """Whether each guest who signs up on the public page wants only to come, or to join the party."""
-
-
-def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
-    """Return each branch's number of activities. Most have none in the demo's first year."""
-    reporting = [
-        branch for branch in plan.branches if year > plan.years[0] or branch.code in FEATURED
-    ]
-    return {branch: usual_count(plan, branch, year) for branch in reporting}
-
-
-def usual_count(plan: Plan, branch: Branch, year: int) -> int:
-    """Return how many activities a branch holds in `year`, given its size and profile.
-
-    The profile gives the number for 50 members, and four times the members hold twice as many.
-    Luck, which is from 75 to 125, multiplies that by 0.56 to 1.56. Yearly growth is then added.
-    """
-    for_size = branch.profile.activities * sqrt(branch.size / 50)
-    luck_factor = (plan.luck(branch.code, "activities", year) / 100) ** 2
-    growth = branch.profile.growth * min(MAX_YEARS_OF_GROWTH, year - plan.years[0])
-    return max(0, round(for_size * luck_factor) + growth)
-
-
-def generate(plan: Plan) -> list[Activity]:
-    """Return the activities until the end of next year, sorted by day."""
-    years = (*plan.years, plan.today.year + 1)
-    activities: list[Activity] = []
-    for year in years:
-        activities += _regular_activities(plan, year)
-    # Some branches get an activity just before the first run. Its day is the day before that run
-    # at the latest, because only an activity that is over can be reported.
-    recent_day_by_branch = plan.recent_days(last=plan.day(-1))
-    for branch, day in recent_day_by_branch.items():
-        _turn_nearest_into_coffee(activities, branch, day)
-    activities += [_new_years_coffee(plan, year) for year in years]
-    activities += _canvasses(plan)
-    activities += _coming_members_meetings(plan)
-    return sorted(_avoid_clashes(activities), key=lambda activity: activity.day)
-
-
-def _regular_activities(plan: Plan, year: int) -> Iterator[Activity]:
-    """Yield a year's Tuesday evenings. Where a branch knocks doors, every third is a canvass."""
-    # `number` counts each branch's activities of the year, from 0.
-    for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
-        activity_id = plan.id("meeting", branch.code, year, number)
-        if branch.profile.knocks_doors and number % CANVASS_EVERY == 1:
-            yield Activity(activity_id, branch, _next(SATURDAY, day), DOORS)
-        else:
-            yield Activity(activity_id, branch, _next(TUESDAY, day), _evening(branch, number))
-
-
-def _evening(branch: Branch, number: int) -> Template:
-    """Return the next of EVENINGS in rotation. The demo branch begins with the second."""
-    first = 1 if branch.is_demo else 0
-    # Canvasses don't advance the rotation, so the activities 0, 2, 3, 5 are evenings 0, 1, 2, 3.
-    # A branch that knocks no doors has evenings as activities 1 and 4 too, which repeat 0 and 3.
-    evening_number = number * (CANVASS_EVERY - 1) // CANVASS_EVERY
-    return EVENINGS[(first + evening_number) % len(EVENINGS)]
-
-
-def _turn_nearest_into_coffee(activities: list[Activity], branch: Branch, day: date) -> None:
-    """Replace the branch's activity that is nearest to `day` by afternoon coffee on that day.
-
-    This gives several districts an activity that was held, and reported, just before the first run.
-    """
-    indexes = [index for index, activity in enumerate(activities) if activity.branch is branch]
-    nearest = min(indexes, key=lambda index: abs(activities[index].day - day))
-    activities[nearest] = activities[nearest]._replace(day=day, template=COFFEE._replace(hour=14))
-
-
-def _new_years_coffee(plan: Plan, year: int) -> Activity:
-    """Return an activity on 1 January, so that the party's count is above zero from 2 January."""
-    first_other_branch = plan.branches[1]
-    return Activity(plan.id("new year", year), first_other_branch, date(year, 1, 1), COFFEE)
-
-
-def _canvasses(plan: Plan) -> list[Activity]:
-    """Return the two evenings on which the demo branch's volunteers visited its areas."""
-    days = (earlier_canvass_day(plan), canvass_day(plan))
-    return [Activity(plan.id("canvass", day), plan.demo, day, DOOR_EVENING) for day in days]
-
-
-def _coming_members_meetings(plan: Plan) -> Iterator[Activity]:
-    """Give each other branch with a programme officer a meeting, so that its calendar has one."""
-    other_branches = plan.branches[1:]
-    for number, branch in enumerate(other_branches):
-        if "programme_officer" in branch.profile.roles:
-            day = _next(THURSDAY, plan.day(12 + number % 12))
-            yield Activity(plan.id("meeting", branch.code), branch, day, MEMBERS_MEETING)
-
-
-def _avoid_clashes(activities: list[Activity]) -> list[Activity]:
-    """If a branch has two activities at the same time, start the first two hours earlier."""
-    taken: set[tuple[Branch, date, int]] = set()
-    moved = []
-    for activity in reversed(activities):  # The last in the list keeps its hour.
-        hour = activity.template.hour
-        while (activity.branch, activity.day, hour) in taken:
-            hour -= DURATION_HOURS
-        taken.add((activity.branch, activity.day, hour))
-        moved.append(activity._replace(template=activity.template._replace(hour=hour)))
-    moved.reverse()
-    return moved
-
-
-def _activity_weight(day: date) -> float:
-    """Return a day's relative number of activities, which is zero in July and over Christmas."""
-    is_in_season = date(day.year, 1, 7) <= day <= date(day.year, 12, 12)
-    return 1.0 if is_in_season and day.month != 7 else 0.0
-
-
-def _next(weekday: int, day: date) -> date:
-    """Return the first `weekday` from `day` on that is not a holiday."""
-    day += timedelta(days=(weekday - day.weekday()) % 7)
-    return _next(weekday, day + WEEK) if is_holiday(day) else day
 
 
 def planning(plan: Plan, activity: Activity, members: list[Member]) -> StoryEvent:
@@ -273,7 +119,7 @@ def series(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
     """Plan a weekly series that avoids the holidays. The first meeting has a waiting list."""
     # Christmas Eve, Christmas Day and the two days of New Year fall on only two weekdays, so one
     # of three weekdays is always free of holidays.
-    first_days = (_next(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
+    first_days = (next_weekday(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
     day = next(first_day for first_day in first_days if not _series_meets_holiday(first_day))
     activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)
@@ -376,7 +222,7 @@ def conferences(plan: Plan) -> Iterator[StoryEvent]:
     paths = [branch.path for branch in plan.branches if branch.profile.has_chair]
     paths += [(district, ROOT) for district in plan.districts]
     for year in plan.years:
-        day = _next(SATURDAY, date(year, 11, 10))
+        day = next_weekday(SATURDAY, date(year, 11, 10))
         conference_id = plan.id("conference", year)
         body = {
             "id": conference_id,

@@ -21,7 +21,7 @@ from infra.programme.tree import ROOT
 from samtal.client import Client
 from samtal.demo.conversations import ARENAS
 from samtal.demo.filler import wait_for_events
-from samtal.demo.members import WAITING, WELCOME_DAYS
+from samtal.demo.member_events import WAITING_FOR_CALL, WELCOME_DAYS
 from samtal.demo.plan import Path, Plan
 from samtal.demo.story_events import Count
 from services.metrics.counting.queries import ratio
@@ -92,7 +92,7 @@ class Expected:
         for count in counts:
             if count.name in CATALOGUE:  # The name is a commitment's key.
                 years_fulfilled[count.name, count.path].add(count.on.year)
-            elif count.name == WAITING:
+            elif count.name == WAITING_FOR_CALL:
                 self._add_waiting_for_call(count)
             else:
                 self._add(count.name, count.on.year, count.path, count.change)
@@ -103,7 +103,7 @@ class Expected:
     def _add_waiting_for_call(self, count: Count) -> None:
         """Add a Count of uncalled members, unless they joined so long ago that the call is late."""
         if count.on >= clock.today() - timedelta(days=WELCOME_DAYS):
-            self._add(WAITING, count.on.year, count.path, count.change)
+            self._add(WAITING_FOR_CALL, count.on.year, count.path, count.change)
 
     def _add_waiting_for_offer(self, count: Count) -> None:
         """Derive how many new members wait for a course offer, from Counts dated by its deadline.

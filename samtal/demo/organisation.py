@@ -11,7 +11,7 @@ from infra.domain.organisation.commitments import CATALOGUE
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from samtal.client import Client
-from samtal.demo import activities
+from samtal.demo import activity_calendar
 from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS
 from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
@@ -151,8 +151,8 @@ def _first_activity_targets(plan: Plan) -> Iterator[StoryEvent]:
     first_year, second_year = plan.years[:2]
     for year in (first_year, second_year):
         held_year_before: Counter[str] = Counter()
-        for branch in activities.yearly_counts(plan, year):
-            held = activities.usual_count(plan, branch, year - 1)
+        for branch in activity_calendar.yearly_counts(plan, year):
+            held = activity_calendar.usual_count(plan, branch, year - 1)
             for unit in branch.path:
                 held_year_before[unit] += held
         for unit, held in held_year_before.items():

@@ -6,7 +6,7 @@ from functools import partial
 from uuid import UUID
 
 from infra.domain.organisation.roles import OFFICER_ROLES
-from samtal.demo.activities import Activity
+from samtal.demo.activity_calendar import Activity
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.roles import HeldRole

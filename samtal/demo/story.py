@@ -14,10 +14,12 @@ from itertools import chain
 from infra.config import SERVICES
 from samtal.demo import (
     activities,
+    activity_calendar,
     annual_plan,
     conversations,
     doors,
     education,
+    member_events,
     members,
     organisation,
     proposals,
@@ -50,7 +52,7 @@ class Cast:
 def stages(plan: Plan) -> list[Stage]:
     """Return the demo's data up to today, in stages. The data needed for signing in comes first."""
     cast = _invent_cast(plan)
-    calendar = activities.generate(plan)
+    calendar = activity_calendar.generate(plan)
     reports = list(conversations.reports(plan, cast.by_branch))
     areas = list(doors.areas(plan))
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
@@ -58,10 +60,10 @@ def stages(plan: Plan) -> list[Stage]:
     other_members = cast.everybody[len(first_members) :]
     all_stages = [
         _stage("Units", organisation.units(plan)),
-        _stage("The demo branch", map(members.join, first_members)),
+        _stage("The demo branch", map(member_events.join, first_members)),
         _stage("The demo branch", _appointments(plan, cast.sign_in_roles)),
         *_targets_and_plans(plan, cast, reports + areas),
-        _stage("Members", map(members.join, other_members)),
+        _stage("Members", map(member_events.join, other_members)),
         _stage("Conversations", reports),
         _roles_and_calls(plan, cast, waves),
         *_activities_and_doors(plan, cast, calendar, areas),
@@ -69,7 +71,7 @@ def stages(plan: Plan) -> list[Stage]:
         _stage(
             "The panel", (wave.answers() for wave in waves), voice.visibility(plan, cast.all_roles)
         ),
-        _stage("Departures", members.departures(cast.everybody)),
+        _stage("Departures", member_events.departures(cast.everybody)),
         _stage("Mailings", voice.mailings(plan, activities.coming_with_guests(plan, calendar))),
     ]
     return [_without_future(stage, plan.today) for stage in all_stages]
@@ -102,7 +104,7 @@ def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) 
             organisation.targets(plan),
             annual_plan.templates(plan),
             education.catalogue(plan),
-            members.prospects(plan, cast.everybody),
+            member_events.prospects(plan, cast.everybody),
             waits_for=SERVICES,
         ),
         _stage(
@@ -123,8 +125,8 @@ def _roles_and_calls(plan: Plan, cast: Cast, waves: list[replies.Wave]) -> Stage
         replies.petition(plan),
         (wave.invitation() for wave in waves),
         _appointments(plan, other_roles),
-        members.welcome_calls(plan, cast.everybody),
-        members.fee_calls(plan, cast.everybody),
+        member_events.welcome_calls(plan, cast.everybody),
+        member_events.fee_calls(plan, cast.everybody),
         roles.mentorships(plan, cast.in_demo, cast.all_roles),
         roles.tasks(plan, cast.by_branch),
         organisation.commitments(plan),
@@ -133,7 +135,7 @@ def _roles_and_calls(plan: Plan, cast: Cast, waves: list[replies.Wave]) -> Stage
 
 
 def _activities_and_doors(
-    plan: Plan, cast: Cast, calendar: list[activities.Activity], areas: list[StoryEvent]
+    plan: Plan, cast: Cast, calendar: list[activity_calendar.Activity], areas: list[StoryEvent]
 ) -> list[Stage]:
     """Create the activities, and then their attendance, guests, proposals and leaders."""
     return [

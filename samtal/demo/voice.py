@@ -12,7 +12,7 @@ from infra.programme.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client, Refused
-from samtal.demo.activities import Activity
+from samtal.demo.activity_calendar import Activity
 from samtal.demo.annual_plan import add_template
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan

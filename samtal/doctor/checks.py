@@ -22,9 +22,9 @@ from samtal.doctor import (
     key_location,
     lost_events,
     mail,
-    management,
     programme,
     services,
+    subscribers,
     webhooks,
 )
 from samtal.doctor.counters import check_counters
@@ -122,7 +122,7 @@ class DoctorRun:
                 yield Finding(False, service, "stopped", summary="stopped")
         yield from lost_events.findings(self.settings, self.running)
         if self.settings.broker_api:
-            yield from management.subscriber_findings(self.settings)
+            yield from subscribers.subscriber_findings(self.settings)
         if "access" in self.running:
             yield from webhooks.findings(self.settings)
 

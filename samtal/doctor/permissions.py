@@ -7,7 +7,7 @@ import click
 
 from infra.config import SERVICES, Config
 from infra.transport.rabbitmq.topology import SPARE_RPC_EXCHANGE
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.finding import Finding
 
@@ -39,7 +39,7 @@ def findings(settings: Config) -> Iterator[Finding]:
 
 
 def _compare(service: str, vhost: str, permissions: Iterable[Mapping[str, Any]]) -> Finding:
-    definitions = users.definitions(vhost, [users.service(service)], {})
+    definitions = definitions_json.definitions(vhost, [users.service(service)], {})
     expected = _patterns([*definitions["permissions"], *definitions["topic_permissions"]])
     actual = _patterns(permission for permission in permissions if permission["user"] == service)
     wrong = [kind for kind in {**expected, **actual} if actual.get(kind) != expected.get(kind)]

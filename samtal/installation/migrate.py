@@ -22,7 +22,7 @@ from samtal.installation.extras import require_services
 RETRY_SECONDS = 0.5
 
 DATA_CHECKS = {
-    "membership": "services.membership.organisation.programme_changes",
+    "membership": "services.membership.organisation.programme_faults",
     "campaign": "services.campaign.activities.kinds",
     "training": "services.training.courses.programme_changes",
 }

@@ -2,18 +2,9 @@
 
 A subscriber has two records with the same name: a RabbitMQ user with a password, and a connection
 in the access service with a client secret, for reading the feeds over HTTP.
-
-Both secrets are stored only as hashes, yet `add` can print them again. They are derived from the
-installation's signing key, the name and a random salt. RabbitMQ keeps that salt at the start of the
-user's password hash, so reusing it gives the same secrets, and a new salt replaces both.
 """
 
-import hmac
-import os
 import sys
-from base64 import b64decode
-from collections.abc import Iterator
-from typing import Any
 from urllib.parse import urlsplit
 
 import click
@@ -29,6 +20,7 @@ from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import SUBSCRIBER_SCOPE, TRUSTED_SCOPE, Grant
 from samtal.client import Json
 from samtal.integrations import connection, event_types
+from samtal.integrations.subscriber_secrets import SubscriberSecrets, choose_secrets
 from samtal.terminal import stdout_console
 
 LOOPBACK = ("localhost", "127.0.0.1")
@@ -118,36 +110,24 @@ def add(
     stored_connection = connection.find(settings, name)
     if stored_connection:
         _check_not_plain_connection(management, stored_connection)
-    reused_salt = None if new_password else _find_salt(settings, broker_user, stored_connection)
-    salt = reused_salt or os.urandom(users.SALT_BYTES)
-    password, secret = _derive_credentials(settings, name, salt)
+    secrets = choose_secrets(settings, name, broker_user, stored_connection, renew=new_password)
 
     previous = stored_connection or NEW_CONNECTION
-    grant = Grant(frozenset(events or previous["events"]), trusted)
-    if not (grant.events or trusted):
-        raise click.UsageError("Name the events with --events, or use --trusted for RPC alone.")
+    grant = _choose_grant(events or previous["events"], is_trusted=trusted)
     deletes_queues = rabbitmq_subscribers.needs_clearing(management, name, grant)
     if deletes_queues and not yes and sys.stdin.isatty():
         click.confirm(f"This change deletes the queues of {name}. Continue?", abort=True, err=True)
 
     scopes = _with_broker_scopes(scopes or previous["scopes"], grant)
-    connection.save(settings, name, scopes, sorted(grant.events), unit or previous["unit"], secret)
+    unit = unit or previous["unit"]
+    connection.save(settings, name, scopes, sorted(grant.events), unit, secrets.client_secret)
     max_events = max_events or rabbitmq_subscribers.load_limits(management).get(name, MAX_EVENTS)
-    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), grant, max_events)
+    rabbitmq_subscribers.save(management, name, secrets.password_hash, grant, max_events)
 
-    if deletes_queues:
-        click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
-    if trusted:
-        click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
-    had_secrets = broker_user is not None or stored_connection is not None
-    has_new_secrets = reused_salt is None
-    if had_secrets and has_new_secrets:
-        # Close the AMQP connections that were opened with the old password.
-        management.delete("connections", "username", name)
-        click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
-    if broker is None:
-        _warn_if_port_is_closed(settings)
-    _print_settings(settings, name, _amqp_uri(settings, name, password, broker), secret, grant)
+    _print_consequences(name, grant, has_deleted_queues=deletes_queues)
+    if secrets.replace_earlier:
+        _disconnect_old_password(management, name)
+    _print_settings(settings, name, secrets, grant, broker)
     has_withdrawn_events = not grant.events.issuperset(previous["events"])
     if has_withdrawn_events:
         # The system's present tokens can still read those events from the feeds.
@@ -165,6 +145,12 @@ def _check_not_plain_connection(management: ManagementApi, stored: Json) -> None
         )
 
 
+def _choose_grant(events: list[str], *, is_trusted: bool) -> Grant:
+    if not (events or is_trusted):
+        raise click.UsageError("Name the events with --events, or use --trusted for RPC alone.")
+    return Grant(frozenset(events), is_trusted)
+
+
 def _with_broker_scopes(chosen: list[str], grant: Grant) -> list[str]:
     """Add the scopes that a subscriber needs. Only `grant` decides if it gets TRUSTED_SCOPE."""
     scopes = [scope for scope in chosen if scope != TRUSTED_SCOPE]
@@ -174,13 +160,30 @@ def _with_broker_scopes(chosen: list[str], grant: Grant) -> list[str]:
     return scopes
 
 
-def _print_settings(settings: Config, name: str, uri: str, secret: str, grant: Grant) -> None:
-    click.echo(f"AMQP_URI={uri}")
+def _print_consequences(name: str, grant: Grant, *, has_deleted_queues: bool) -> None:
+    if has_deleted_queues:
+        click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
+    if grant.is_trusted:
+        click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
+
+
+def _disconnect_old_password(management: ManagementApi, name: str) -> None:
+    """Close the AMQP connections that were opened with the old password, and tell the operator."""
+    management.delete("connections", "username", name)
+    click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
+
+
+def _print_settings(
+    settings: Config, name: str, secrets: SubscriberSecrets, grant: Grant, broker: str | None
+) -> None:
+    if broker is None:
+        _warn_if_port_is_closed(settings)
+    click.echo(f"AMQP_URI={_amqp_uri(settings, name, secrets.password, broker)}")
     if grant.is_trusted:
         click.echo(f"RPC_EXCHANGE={topology.rpc_exchange_of(name)}")
     else:
         click.echo(f"AMQP_QUEUE={name}")
-    connection.print_credentials(settings, name, secret)
+    connection.print_credentials(settings, name, secrets.client_secret)
     for service in config.SERVICES:
         click.echo(f"{service.upper()}_URL={settings.public_url(service)}")
 
@@ -226,39 +229,6 @@ def list_subscribers() -> None:
         if not own_queues:
             table.add_row(label, "no queue", "", "\n".join(sorted(grant.events)))
     stdout_console().print(table)
-
-
-def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, str]:
-    """Return the broker password and the client secret."""
-    key = str(settings.secrets.signing_key or settings.secrets.token_key).encode()
-    digest = hmac.new(key, b"subscriber %s %s" % (name.encode(), salt), "sha512").hexdigest()
-    return digest[:40], digest[-40:]
-
-
-def _salt_of(user: Json) -> bytes:
-    return b64decode(user["password_hash"])[: users.SALT_BYTES]
-
-
-def find_outdated(settings: Config, management: ManagementApi) -> Iterator[dict[str, Any]]:
-    """Yield the subscribers' broker users whose passwords do not come from the present key."""
-    names = rabbitmq_subscribers.load_limits(management)
-    for user in management.get("definitions")["users"]:
-        if user["name"] in names:
-            salt = _salt_of(user)
-            password, _ = _derive_credentials(settings, user["name"], salt)
-            if users.hashed(password, salt) != user["password_hash"]:
-                yield user
-
-
-def _find_salt(
-    settings: Config, user: dict[str, Any] | None, stored: dict[str, Any] | None
-) -> bytes | None:
-    """Return the salt from which a subscriber's credentials were derived, if they still work."""
-    if user is None or stored is None or stored["suspended_at"]:
-        return None
-    salt = _salt_of(user)
-    _, secret = _derive_credentials(settings, user["name"], salt)
-    return salt if connection.has_secret(settings, stored, secret) else None
 
 
 def _connect() -> tuple[Config, ManagementApi]:

@@ -20,11 +20,11 @@ from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.security.encryption import Cipher
 from samtal.backup.target import check_stopped
+from samtal.broker.definitions_json import hashed
 from samtal.broker.management_api import ManagementApi
-from samtal.broker.users import hashed
 from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
-from samtal.integrations.subscriber import find_outdated
+from samtal.integrations.subscriber_secrets import find_outdated
 from samtal.terminal import progress
 from services.access.connections.models import Connection
 from services.access.webhooks.models import Webhook

@@ -10,11 +10,8 @@ The watcher is not a nameko service, so it can send mail while the database or t
 
 import signal
 import time
-from collections import deque
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from email import policy, utils
-from email.message import EmailMessage
 from functools import partial
 from pathlib import Path
 from threading import Thread
@@ -24,7 +21,6 @@ import structlog
 
 from infra import config
 from infra.config import Config
-from infra.localisation import clock
 from infra.observability import logging
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
@@ -40,10 +36,9 @@ from samtal.doctor.finding import (
     state_of,
 )
 from samtal.keys import certificate
+from samtal.monitoring.notifier import Notifier
 from samtal.monitoring.verify import verify_if_due
 from services.access.pages.status import MAX_PROBLEM_LENGTH, MAX_PROBLEMS, PARTS, Part
-from services.mail.sending.refusals import Refusal
-from services.mail.sending.smtp import Envelope, ServerDown, mailbox_path, open_transport
 
 log = structlog.get_logger(__name__)
 
@@ -56,7 +51,6 @@ START_SECONDS = 300
 
 RENEWAL_INTERVAL_SECONDS = 3600
 MAX_RETRY_SECONDS = 300
-MAX_UNSENT = 10
 
 
 @click.command("watch")
@@ -212,85 +206,6 @@ class Watcher:
             return []
         self._backup.start_if_due()
         return self._backup.failures
-
-
-class Notifier:
-    """Mails the operator when the set of failing checks has changed for two rounds in a row.
-
-    For example, a check that fails at 12:00:00 and again at 12:00:15 causes one mail. If it had
-    passed at 12:00:15, there would have been none.
-    """
-
-    def __init__(self, settings: Config) -> None:
-        self._settings = settings
-        self._reported: set[str] = set()
-        self._observed: set[str] = set()
-        self._unsent: deque[bytes] = deque()
-
-    @property
-    def has_unreported_change(self) -> bool:
-        """Whether the failing checks differ from those last reported to the operator."""
-        return self._observed != self._reported
-
-    def observe(self, causes: Sequence[Finding]) -> None:
-        """Note this round's problems, and queue a mail if they confirm an unreported change."""
-        # Do not queue a mail about the failure to send mail to the operator.
-        causes = [cause for cause in causes if cause.name != OPERATOR_MAIL]
-        previous = self._observed
-        self._observed = {cause.kind for cause in causes}
-        is_confirmed = self._observed == previous
-        if self.has_unreported_change and is_confirmed:
-            self._reported = self._observed
-            problems = [f"{cause.name}: {cause.text}" for cause in causes]
-            if causes:
-                log.warning("status_changed", problems=problems)
-            else:
-                log.info("status_changed", problems=problems)
-            if len(self._unsent) == MAX_UNSENT:
-                # Keep the first mails, and let the present state replace the latest.
-                self._unsent.pop()
-            self._unsent.append(self._compose(causes))
-
-    def send_unsent(self) -> None:
-        """Mail the queued alerts. On failure, raise ClickException and keep the unsent alerts."""
-        mail = self._settings.mail
-        if mailbox_path(self._settings):
-            return  # There is no SMTP relay, or this is the demo. The log has the changes.
-        if mail.operator is None:
-            raise click.ClickException("nobody is told of problems. Set SAMTAL_OPERATOR_EMAIL")
-        while self._unsent:
-            envelope = Envelope(mail.sender.addr_spec, mail.operator.addr_spec, self._unsent[0])
-            try:
-                with open_transport(self._settings) as transport:
-                    # The mail is sent only if `begin` returns True. An alert is never cancelled.
-                    outcome = transport.send(envelope, begin=lambda: True)
-            except ServerDown as error:
-                raise click.ClickException(f"{error} Check SAMTAL_SMTP_URL") from error
-            if isinstance(outcome, Refusal):
-                raise click.ClickException(f"{outcome.reply}. Check SAMTAL_OPERATOR_EMAIL")
-            self._unsent.popleft()
-
-    def _compose(self, causes: Sequence[Finding]) -> bytes:
-        mail = self._settings.mail
-        site = self._settings.site
-        # The subject names a failure by its part of the status page, such as "database". A finding
-        # that is `ok` is here only a reminder to do something, and the subject gives its own name.
-        topics = [cause.name if cause.ok else cause.part for cause in causes]
-        topic_list = ", ".join(dict.fromkeys(topics))
-        message = EmailMessage(policy.SMTP)
-        message["From"] = mail.sender
-        message["To"] = mail.operator or mail.sender
-        state = "needs attention" if causes else "is well again"
-        message["Subject"] = f"Samtal {state}: {topic_list}" if causes else f"Samtal {state}"
-        message["Date"] = utils.format_datetime(clock.now())
-        message["Message-ID"] = utils.make_msgid(domain=mail.sender.domain)
-        message["Auto-Submitted"] = "auto-generated"
-        paragraphs = [f"Samtal at {site} {state}."]
-        paragraphs += [f"{cause.name}: {cause.text}" for cause in causes]
-        if causes:
-            paragraphs.append("Check with: samtal doctor. You get another mail when this changes.")
-        message.set_content("\n\n".join(paragraphs), cte="quoted-printable")
-        return message.as_bytes()
 
 
 def _describe_and_log(job: str, error: Exception) -> str:

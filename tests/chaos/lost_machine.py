@@ -27,7 +27,7 @@ from nameko.standalone.rpc import ClusterRpcProxy
 from infra.config import SERVICES
 from infra.localisation.texts import ADDRESSES
 from infra.transport.rabbitmq.topology import rpc_exchange_of, rpc_queue_of, spare_queue_of
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from tests.access.client import Device, ok
 from tests.chaos.faults.broker import rejoin, restart
 from tests.chaos.run import Outcome, verify_counters
@@ -58,7 +58,9 @@ def prepare(platform: Stage) -> None:
     """Give everyone their real broker permissions, and make the services prefer the last node."""
     everyone = [*map(users.service, SERVICES), users.subscriber(CALLER, is_trusted=True)]
     with NamedTemporaryFile("w", suffix=".json") as file:
-        json.dump(users.definitions("/", everyone, {u.name: u.name for u in everyone}), file)
+        json.dump(
+            definitions_json.definitions("/", everyone, {u.name: u.name for u in everyone}), file
+        )
         file.flush()
         platform.broker.ctl("import_definitions", file.name)
     with pika.BlockingConnection(pika.URLParameters(uri(platform, "guest", 2))) as connection:

@@ -11,7 +11,8 @@ import yaml
 from cryptography.fernet import Fernet
 
 from infra.config import DEFAULT_PORTS, SERVICES
-from samtal.keys.secrets import KeyFile, Logins, Seed, contents
+from samtal.keys.container_secrets import Logins, secrets_by_container
+from samtal.keys.key_file import KeyFile, Seed
 from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "infra/deploy/kubernetes"
@@ -68,7 +69,8 @@ def test_each_pod_has_same_secrets_as_in_compose(name: str) -> None:
     ]
     assert f"secrets-{secret}:/run/secrets:ro" in COMPOSE[name]["volumes"]
     keys = KeyFile("secret", (Fernet.generate_key().decode(),))
-    folder = contents(keys, Logins(Seed("server"), "database:5432", ["broker:5672"]))[secret]
+    logins = Logins(Seed("server"), "database:5432", ["broker:5672"])
+    folder = secrets_by_container(keys, logins)[secret]
     assert {Path(path).name for path in files.values()} <= folder.keys()
     has_relay = {"secretRef": {"name": "relay"}} in container["envFrom"]
     assert has_relay == bool(COMPOSE[name]["environment"]["SAMTAL_SMTP_URL"])
@@ -79,7 +81,7 @@ def test_migration_has_settings_to_try_its_database(tmp_path: Path) -> None:
     [container] = pod_of("mail")["initContainers"]
     keys = KeyFile("secret", (Fernet.generate_key().decode(),))
     logins = Logins(Seed("server"), "127.0.0.1:1", ["broker:5672"])
-    for name, text in contents(keys, logins)["mail"].items():
+    for name, text in secrets_by_container(keys, logins)["mail"].items():
         (tmp_path / name).write_text(text)
     own = {variable["name"]: variable.get("value", "mail") for variable in container["env"]}
     settings = RESOURCES["ConfigMap platform"]["data"] | own | {"SAMTAL_HOME": str(tmp_path)}

@@ -182,7 +182,7 @@ def test_move_to_an_occupied_server_is_refused(servers: ExternalServers, tmp_pat
 def test_set_up_that_fails_after_the_broker_is_completed_by_repeating_it(
     servers: ExternalServers, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with patch("samtal.keys.secrets._set_up_database", side_effect=ConfigError("It is gone.")):
+    with patch("samtal.keys.secrets.set_up_database", side_effect=ConfigError("It is gone.")):
         assert "It is gone." in run_secrets(servers, tmp_path, {}, ok=False)
     for name, value in process.environment(tmp_path, {}, set_up(servers, tmp_path, {})).items():
         monkeypatch.setenv(name, value)

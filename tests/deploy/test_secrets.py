@@ -21,7 +21,8 @@ from infra.core.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.installation.migrate import open_database
-from samtal.keys.secrets import KeyFile, Seed, command
+from samtal.keys.key_file import KeyFile, Seed
+from samtal.keys.secrets import command
 from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER

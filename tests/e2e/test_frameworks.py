@@ -14,7 +14,7 @@ from nameko.containers import ServiceContainer
 from nameko.events import BROADCAST, SERVICE_POOL, SINGLETON, event_handler
 from pika.exceptions import ChannelClosedByBroker
 
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from tests.servers import RabbitServer
 from tests.support.process import eventually
 
@@ -53,7 +53,7 @@ def uris(broker: RabbitServer) -> Iterator[dict[str, str]]:
     everyone = [users.subscriber(name, granted, is_trusted=True) for name in (ATLAS, NEIGHBOUR)]
     everyone.append(users.User(PRODUCER, ".*", ".*", ".*"))
     passwords = {user.name: "sesame" for user in everyone}
-    definitions = users.definitions(VHOST, everyone, passwords)
+    definitions = definitions_json.definitions(VHOST, everyone, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()
     port = broker.nodes[0].port
     yield {name: f"amqp://{name}:sesame@127.0.0.1:{port}/{VHOST}" for name in passwords}

@@ -12,7 +12,7 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from tests.conftest import System
 from tests.e2e.subscriber_process import Subscriber
 from tests.membership.client import PURPOSE, Client
@@ -92,7 +92,7 @@ class RestrictedSystem:
         others = {name: f"of {name}" for name in (*SUBSCRIBERS, CALLER, NEIGHBOUR)}
         granted = [f"campaign.{LOGGED}.v1"]
         trusted = [users.subscriber(name, granted, is_trusted=True) for name in others]
-        definitions = users.definitions(VHOST, trusted, others)
+        definitions = definitions_json.definitions(VHOST, trusted, others)
         manage(self.broker, "POST", "definitions", definitions)
 
     def caller(self, name: str = CALLER) -> closing[PlainCaller]:
@@ -284,7 +284,9 @@ def test_system_that_replaces_its_exchange_gains_nothing(restricted: RestrictedS
         assert channel.basic_get(queue) == (None, None, None)
 
         # The operator repeats `subscriber add`, which binds the exchange again.
-        binding = users.binding(VHOST, exchange, "membership.*", "nameko-rpc", "exchange")
+        binding = definitions_json.binding(
+            VHOST, exchange, "membership.*", "nameko-rpc", "exchange"
+        )
         manage(restricted.broker, "POST", "definitions", {"bindings": [binding]})
         with restricted.caller(NEIGHBOUR) as caller:
             body = {"person_ids": [str(uuid4())], "purpose": "mail"}

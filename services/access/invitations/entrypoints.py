@@ -28,7 +28,7 @@ from services.access.roles.holders import KnownRole, held_roles
 from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
 from services.access.sessions.schemas import SignedIn
 from services.access.sessions.use_cases import Proof, check_caller, lock_member, open_session
-from services.access.sign_in import passkeys
+from services.access.sign_in import passkey_verification
 from services.access.sign_in.passkeys import add_passkey
 
 
@@ -104,7 +104,7 @@ class InvitationEntrypoints(AccessBase):
         name = invitee.name or ""
         with self.database.transaction() as session:
             unit_name = self.units.tree(session).check_known(invitation.unit).name
-            options = passkeys.registration_options(
+            options = passkey_verification.registration_options(
                 session, self.settings.site, invitation.member_id, name
             )
         return from_attributes(
@@ -126,7 +126,9 @@ class InvitationEntrypoints(AccessBase):
             lock_member(session, member_id)
             # Read it again under the lock, since it may just have been used or revoked.
             invitation = find_invitation(session, body.token)
-            verified = passkeys.verify_registration(session, self.settings.site, body.credential)
+            verified = passkey_verification.verify_registration(
+                session, self.settings.site, body.credential
+            )
             use_cases.use_invitation(session, self.units.tree(session), invitation)
             device = describe_device(headers.user_agent)
             passkey = add_passkey(session, member_id, invitation.unit, verified, device)

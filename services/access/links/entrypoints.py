@@ -29,7 +29,7 @@ from infra.service import http, internal_rpc
 from infra.transport.http import RawResponse
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.dependencies import AccessBase
-from services.access.links import canvasses, consultations, phones
+from services.access.links import canvasses, consultations, device_list, pairing_codes, phones
 from services.access.links.canvasses import (
     CanvassLink,
     CanvassLinkPreview,
@@ -162,8 +162,8 @@ class LinkEntrypoints(AccessBase):
         """
         headers.check_site()
         # A pairing code is short enough to be guessed, whereas a link's token is not.
-        if phones.is_pairing_code(body.token):
-            phones.CODE_LIMIT.count_client(self.database, self.settings)
+        if pairing_codes.is_pairing_code(body.token):
+            pairing_codes.CODE_LIMIT.count_client(self.database, self.settings)
         with self.database.transaction() as session:
             device, link, secret = phones.open_session(session, body.token, body.id)
             response = phones.describe_session(self.units.tree(session), device, link)
@@ -205,11 +205,13 @@ class LinkEntrypoints(AccessBase):
     @http("POST", "/codes", None)
     def create_device_code(
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
-    ) -> phones.CodeResponse:
+    ) -> pairing_codes.CodeResponse:
         """Create a code, valid for ten minutes, that signs in a volunteer's second device."""
         device, link = phones.get_session(session, self._check_site_and_read_cookie(headers))
         link.check_valid()
-        return phones.CodeResponse(code=phones.create_code(session, device))
+        return pairing_codes.CodeResponse(
+            code=pairing_codes.create_code(session, device.link_id, device.subject)
+        )
 
     @http("POST", "/leave", None, response=EmptyRequest)
     def close_phone_session(
@@ -222,14 +224,14 @@ class LinkEntrypoints(AccessBase):
 
     @http("GET", "/sessions", "access:invite")
     def list_sessions(
-        self, session: Session, tree: Tree, query: phones.DevicesQuery
-    ) -> Page[phones.DeviceResponse]:
+        self, session: Session, tree: Tree, query: device_list.DevicesQuery
+    ) -> Page[device_list.DeviceResponse]:
         """List the devices that have access in a unit and its descendants.
 
         Volunteers' phones stay listed for seven days after their access expires or is revoked.
         """
         check_caller(session, self.caller)
-        return phones.list_devices(session, tree, query)
+        return device_list.list_devices(session, tree, query)
 
     @http(
         "POST",
@@ -250,7 +252,7 @@ class LinkEntrypoints(AccessBase):
             raise NotFound("There is no such session.")
         # This checks that the link's unit is within the caller's.
         link = self.get_reachable(session, CanvassLink, device.link_id, lock=True)
-        phones.revoke_device(session, device, link)
+        device_list.revoke_device(session, device, link)
         return body
 
     @http("POST", "/consultation-links/token", None, writes=False)

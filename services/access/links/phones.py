@@ -1,4 +1,4 @@
-"""The sessions of phones that have opened a canvass link, and their pairing codes.
+"""The sessions of phones that have opened a canvass link.
 
 Each browser that opens a link gets a DeviceSession. The code calls such a browser a device. A
 volunteer can continue in another browser by typing a pairing code from the first. The two devices
@@ -7,27 +7,24 @@ then have a session each, but share one `subject`, so their reports count as one
 A parameter called `session` is always the database session, and a DeviceSession is a `device`.
 """
 
-import secrets
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Annotated
 from uuid import UUID, uuid4
 
-from sqlalchemy import LargeBinary, String, and_, case, delete, func, select, update
+from sqlalchemy import LargeBinary, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Conflict, Forbidden, NotFound, Unauthorized
+from infra.core.errors import Conflict, Forbidden, Unauthorized
 from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime
-from infra.database.paging import Page, page_of_rows
-from infra.database.queries import get_row, subtree_condition
+from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.link_tokens import digest, new_token
-from infra.validation.fields import ChoiceField, Text
-from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import from_attributes
+from infra.validation.fields import Text
 from services.access.links.canvasses import CanvassLink, DeviceRequest, find_link
+from services.access.links.pairing_codes import is_pairing_code, use_code
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit
 
@@ -52,21 +49,6 @@ class DeviceSession(Base):
     opened_at: Mapped[datetime] = mapped_column(UtcDateTime)
     used_at: Mapped[datetime] = mapped_column(UtcDateTime)
     revoked_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
-
-
-class Code(Base):
-    """A single-use code for continuing a session on another device.
-
-    `used_by` is the device that used the code. Only the code's hash is stored.
-    """
-
-    __tablename__ = "code"
-
-    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    link_id: Mapped[UUID]
-    subject: Mapped[str] = mapped_column(String(64))
-    expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    used_by: Mapped[UUID | None]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -99,34 +81,6 @@ class TokenResponse(SessionResponse):
     ended: bool
 
 
-@dataclass(frozen=True, kw_only=True)
-class DevicesQuery(UnitPageQuery):
-    link_id: UUID | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class DeviceResponse:
-    """A device and the state of its access: `open`, `ended` or `revoked`.
-
-    `subject` identifies the device in the reports that it sends.
-    """
-
-    id: UUID
-    link_id: UUID
-    unit: str
-    label: str | None
-    subject: str
-    until: datetime
-    opened_at: datetime
-    used_at: datetime
-    state: Annotated[str, ChoiceField("open", "ended", "revoked")]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CodeResponse:
-    code: str
-
-
 COOKIE = Cookie("samtal_phone")
 
 LATE_REPORT_PERIOD = timedelta(days=7)
@@ -138,24 +92,7 @@ MAX_BROWSERS = 3
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
 """Limits a member's phones, because campaign's limits on reports apply to each phone."""
 
-CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
-"""The characters of a pairing code. I, O, 0 and 1 are omitted, as they are easy to confuse."""
-
-CODE_LENGTH = 8
-"""The length of a pairing code, which gives 10^12 possible codes."""
-
-CODE_LIFETIME = timedelta(minutes=10)
-CODE_LIMIT = Limit("device codes of a client", 30, CODE_LIFETIME)
-
-SESSIONS = select(DeviceSession, CanvassLink).join(
-    CanvassLink, CanvassLink.id == DeviceSession.link_id
-)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
-
-
-def is_pairing_code(token: str) -> bool:
-    """Return whether `token` is a pairing code, and not the much longer token of a link."""
-    return len(token) == CODE_LENGTH
 
 
 def open_session(
@@ -182,9 +119,9 @@ def _pair_device(
     link.check_valid()
     known = session.get(DeviceSession, (device_id, link.id))
     if known is None:
-        _check_browsers(session, link, code.subject)
+        _check_may_pair(session, link, code.subject)
     device = known or _new_device(link, device_id, code.subject)
-    return device, link, _renew_secret(session, device)
+    return device, link, _store_new_cookie_secret(session, device)
 
 
 def join_link(session: Session, link: CanvassLink, device_id: UUID) -> tuple[DeviceSession, str]:
@@ -197,7 +134,7 @@ def join_link(session: Session, link: CanvassLink, device_id: UUID) -> tuple[Dev
     if device is None:
         link.open()  # Counts the device, or raises Conflict if the link admits no more.
         device = _new_device(link, device_id, _subject_of(session, device_id))
-    return device, _renew_secret(session, device)
+    return device, _store_new_cookie_secret(session, device)
 
 
 def _new_device(link: CanvassLink, device_id: UUID, subject: str) -> DeviceSession:
@@ -206,7 +143,7 @@ def _new_device(link: CanvassLink, device_id: UUID, subject: str) -> DeviceSessi
     )
 
 
-def _renew_secret(session: Session, device: DeviceSession) -> str:
+def _store_new_cookie_secret(session: Session, device: DeviceSession) -> str:
     secret = new_token()
     device.used_at = clock.now()
     device.digest = digest(secret)
@@ -214,7 +151,7 @@ def _renew_secret(session: Session, device: DeviceSession) -> str:
     return secret
 
 
-def _check_browsers(session: Session, link: CanvassLink, subject: str) -> None:
+def _check_may_pair(session: Session, link: CanvassLink, subject: str) -> None:
     """Raise Conflict if a volunteer may not pair another browser with their session.
 
     That is the case if the volunteer's access was revoked, or if they have MAX_BROWSERS already.
@@ -254,66 +191,21 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, CanvassLi
     Raises Unauthorized if the session is unknown or expired, and Forbidden if it was revoked.
     A session is still returned for LATE_REPORT_PERIOD after its link has expired.
     """
-    query = SESSIONS.where(DeviceSession.digest == digest(secret))
+    query = (
+        select(DeviceSession, CanvassLink)
+        .join(CanvassLink, CanvassLink.id == DeviceSession.link_id)
+        .where(DeviceSession.digest == digest(secret))
+    )
     row = session.execute(query).one_or_none()
     if row is None or row.CanvassLink.until + LATE_REPORT_PERIOD <= clock.now():
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.revoked_at is not None:
         refusal = Forbidden(WITHDRAWN, code="access_ended")
+        # This header makes the browser delete what the page has stored on the device.
         refusal.headers["Clear-Site-Data"] = '"storage"'
         raise refusal
     return row
-
-
-def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
-    """Return a page of the devices in a unit and its descendants, latest sign-in first."""
-    now = clock.now()
-    columns = (
-        DeviceSession.id,
-        DeviceSession.subject,
-        DeviceSession.opened_at,
-        DeviceSession.used_at,
-    )
-    link_columns = (
-        CanvassLink.id.label("link_id"),
-        CanvassLink.unit,
-        CanvassLink.label,
-        CanvassLink.until,
-    )
-    revoked_at = func.coalesce(DeviceSession.revoked_at, CanvassLink.revoked_at)
-    state = case(
-        (revoked_at.is_not(None), "revoked"), (CanvassLink.until <= now, "ended"), else_="open"
-    )
-    # List recently ended volunteer phones too, so that an officer can still void their reports.
-    recent_condition = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
-    statement = (
-        select(*columns, *link_columns, state.label("state"))
-        .join(CanvassLink, CanvassLink.id == DeviceSession.link_id)
-        .where(subtree_condition(CanvassLink.unit, tree, query.unit))
-        .where(recent_condition)
-    )
-    if query.link_id is not None:
-        statement = statement.where(CanvassLink.id == query.link_id)
-    rows = page_of_rows(session, statement, (DeviceSession.opened_at, DeviceSession.id), query)
-    return Page([from_attributes(DeviceResponse, row) for row in rows.items], rows.next)
-
-
-def revoke_device(session: Session, device: DeviceSession, link: CanvassLink) -> None:
-    """Revoke a device's access.
-
-    Browsers that share the device's session through a code are signed out too.
-
-    The link that the device signed in with stops accepting new devices. Otherwise the user could
-    sign in again with a new device id.
-    """
-    same_phone_condition = and_(
-        DeviceSession.link_id == link.id, DeviceSession.subject == device.subject
-    )
-    browsers = update(DeviceSession).where(same_phone_condition, DeviceSession.revoked_at.is_(None))
-    session.execute(browsers.values(revoked_at=clock.now()))
-    # Lower the link's limit on devices to the number that have opened it. A limit is at least 1.
-    link.devices = max(link.opened, 1)
 
 
 def close_session(session: Session, secret: str) -> None:
@@ -323,27 +215,3 @@ def close_session(session: Session, secret: str) -> None:
     """
     statement = update(DeviceSession).where(DeviceSession.digest == digest(secret))
     session.execute(statement.values(digest=digest(new_token())))
-
-
-def create_code(session: Session, device: DeviceSession) -> str:
-    """Create a code that lets another device continue this session."""
-    now = clock.now()
-    session.execute(delete(Code).where(Code.expires_at <= now))
-    text = "".join(secrets.choice(CODE_ALPHABET) for _ in range(CODE_LENGTH))
-    code = Code(link_id=device.link_id, subject=device.subject, expires_at=now + CODE_LIFETIME)
-    code.digest = digest(text)
-    session.add(code)
-    return text
-
-
-def use_code(session: Session, text: str, device_id: UUID) -> Code:
-    """Mark the pairing code `text` as used by this device, and return the code's row.
-
-    Raises NotFound if the code is wrong, expired or used by another device.
-    """
-    query = select(Code).where(Code.digest == digest(text), Code.expires_at > clock.now())
-    code = session.scalars(query.with_for_update()).one_or_none()
-    if code is None or code.used_by not in (None, device_id):
-        raise NotFound("The code is wrong, used, or older than ten minutes. Get a new one.")
-    code.used_by = device_id
-    return code

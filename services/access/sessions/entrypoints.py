@@ -25,7 +25,8 @@ from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import COOKIE, open_condition, revoke_sessions
 from services.access.sign_in.codes import SignInCode
-from services.access.sign_in.passkeys import Challenge, remove_former_officers_passkeys
+from services.access.sign_in.passkey_verification import Challenge
+from services.access.sign_in.passkeys import remove_former_officers_passkeys
 from services.access.sign_in.single_sign_on import SignIn
 
 

@@ -41,10 +41,11 @@ from services.access.sessions.use_cases import (
     lock_member,
     open_session,
 )
-from services.access.sign_in import codes, passkeys, single_sign_on
+from services.access.sign_in import codes, passkey_verification, passkeys, single_sign_on
 from services.access.sign_in.codes import SignInCode
+from services.access.sign_in.identity_provider import IdentityProvider
 from services.access.sign_in.passkeys import Passkey
-from services.access.sign_in.single_sign_on import IdentityProvider, SignInFailed
+from services.access.sign_in.single_sign_on import SignInFailed
 
 log = structlog.get_logger("access")
 
@@ -99,13 +100,8 @@ class SignInEntrypoints(AccessBase):
             raise wrong_code()
         # Members can share an e-mail address. The first response then lists them, and the page
         # sends the code again with the `member_id` that the person chose.
-        member_ids = [owner.member_id for owner in address.owners]
-        if body.member_id is not None:  # The person has chosen.
-            if body.member_id not in member_ids:
-                raise invalid(
-                    "member_id", "Choose one of the people that the first response listed."
-                )
-            member_ids = [body.member_id]
+        owner_ids = [owner.member_id for owner in address.owners]
+        member_ids = _narrow_to_chosen(owner_ids, body.member_id)
         if len(member_ids) > 1:
             return self._ask_which_member(member_ids)
         with self.database.transaction() as session:
@@ -145,7 +141,7 @@ class SignInEntrypoints(AccessBase):
         headers.check_site()
         passkeys.CLIENT_LIMIT.count_client(self.database, self.settings)
         with self.database.transaction() as session:
-            options = passkeys.authentication_options(session, self.settings.site)
+            options = passkey_verification.authentication_options(session, self.settings.site)
         return passkeys.PasskeyOptions(options=options)
 
     @http("POST", "/sign-in/passkey", None, response=SignedIn)
@@ -154,7 +150,7 @@ class SignInEntrypoints(AccessBase):
     ) -> RawResponse:
         """Sign in with a passkey for 12 hours. It counts as recent authentication for 5 minutes."""
         headers.check_site()
-        passkey = passkeys.authenticate(session, self.settings.site, body.credential)
+        passkey = passkey_verification.authenticate(session, self.settings.site, body.credential)
         proof = Proof(passkey.member_id, "passkey", passkey.reach, passkey.id, body.is_own_device)
         header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=proof.member_id), header)
@@ -177,7 +173,7 @@ class SignInEntrypoints(AccessBase):
             # Refuse now if `add_own_passkey` would, before the browser creates a useless passkey.
             self._authorise_new_passkey(session)
             existing = passkeys.list_passkeys(session, member_id)
-            options = passkeys.registration_options(
+            options = passkey_verification.registration_options(
                 session, self.settings.site, member_id, name or "Samtal", existing
             )
         return passkeys.PasskeyOptions(options=options)
@@ -189,7 +185,9 @@ class SignInEntrypoints(AccessBase):
         """Add a passkey with the same access as this session. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         reach = self._authorise_new_passkey(session)
-        verified = passkeys.verify_registration(session, self.settings.site, body.credential)
+        verified = passkey_verification.verify_registration(
+            session, self.settings.site, body.credential
+        )
         device = describe_device(headers.user_agent)
         return passkeys.add_passkey(session, member_id, reach, verified, device)
 
@@ -248,7 +246,9 @@ class SignInEntrypoints(AccessBase):
         The session grants all the member's roles, for 12 hours.
         """
         try:
-            proof = self._identify(single_sign_on.COOKIE.read(self.settings, headers), parameters)
+            proof = self._complete_single_sign_on(
+                single_sign_on.COOKIE.read(self.settings, headers), parameters
+            )
         except SignInFailed as error:
             _log_failure(error)
             return _redirect_to_start(f"problem={error.problem}", {})
@@ -290,7 +290,7 @@ class SignInEntrypoints(AccessBase):
             raise NotFound("Single sign-on is not configured. Use a passkey or a code.")
         return openid_client, IdentityProvider(openid_client, self.settings.site)
 
-    def _identify(self, secret: str, parameters: Mapping[str, str]) -> Proof:
+    def _complete_single_sign_on(self, secret: str, parameters: Mapping[str, str]) -> Proof:
         """Complete a single sign-on, and look up the user in the member register."""
         openid_client, provider = self._provider()
         # Check this before the OAuth state, because some providers omit the state from error
@@ -315,6 +315,15 @@ class SignInEntrypoints(AccessBase):
         return Proof(
             owner.member_id, "single_sign_on", reach=ROOT, is_own_device=is_own, opened_at=opened_at
         )
+
+
+def _narrow_to_chosen(owner_ids: list[UUID], chosen_id: UUID | None) -> list[UUID]:
+    """Return only the chosen owner of an e-mail address, or all its owners if none is chosen."""
+    if chosen_id is None:
+        return owner_ids
+    if chosen_id not in owner_ids:
+        raise invalid("member_id", "Choose one of the people that the first response listed.")
+    return [chosen_id]
 
 
 def _redirect_to_start(fragment: str, headers: dict[str, str]) -> RawResponse:

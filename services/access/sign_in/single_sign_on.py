@@ -1,41 +1,25 @@
-"""Single sign-on with OpenID Connect. Authlib validates the protocol.
+"""Single sign-on with OpenID Connect. `IdentityProvider` makes the calls to the provider.
 
-1. `new_sign_in` creates a SignIn, and the browser is sent to the provider's `authorization_url`.
+1. `new_sign_in` creates a SignIn, and the browser is sent to the provider's sign-in page.
 2. The browser returns with a code. `use_state` checks that this browser began the sign-in.
-3. `fetch_claims` exchanges the code for claims, in which `read_member_claim` finds the member.
+3. The provider exchanges the code for claims, in which `read_member_claim` finds the member.
 """
 
 import secrets
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from io import BytesIO
-from threading import Semaphore
 from typing import Annotated, Any
 
-from authlib.common.errors import AuthlibBaseError
-from authlib.integrations.requests_client import OAuth2Session
-from authlib.oidc.core import CodeIDToken
-from authlib.oidc.discovery import get_well_known_url
-from joserfc import jwt
-from joserfc.errors import JoseError
-from joserfc.jwk import KeySet
-from joserfc.jws import JWSRegistry
-from requests import Response
 from sqlalchemy import LargeBinary, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
-from urllib3.exceptions import HTTPError
 
 from infra.config import OpenIdClient
 from infra.contracts.sign_in import MAX_CLAIM_LENGTH
-from infra.core.concurrency import time_limit
 from infra.database import Base, UtcDateTime
 from infra.localisation import clock
 from infra.security.link_tokens import digest, new_token
-from infra.security.public_keys import ALGORITHMS
 from infra.validation.fields import Text
-from infra.validation.origins import PROTECTED_URL
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit
 
@@ -124,7 +108,7 @@ def read_member_claim(client: OpenIdClient, claims: Mapping[str, Any]) -> str:
     value = claims.get(client.member_claim)
     claim = str(value).strip() if type(value) in (str, int) else ""
     if not (0 < len(claim) <= MAX_CLAIM_LENGTH and claim.isprintable()):
-        raise SignInFailed("no_member", client.member_claim)
+        raise SignInFailed(problem="no_member", reason=client.member_claim)
     return claim
 
 
@@ -136,24 +120,7 @@ def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None
     # The standard claims `amr` and `acr` name the methods and the level of the authentication.
     used = [*(claims.get("amr") or ()), claims.get("acr")]
     if client.second_factors and not any(factor in used for factor in client.second_factors):
-        raise SignInFailed("second_factor", "second_factor")
-
-
-CALLBACK = "/access/sign-in/callback"
-TIMEOUT_SECONDS = 10.0
-"""The total time allowed for all provider requests in one sign-in step."""
-
-MAX_RESPONSE_BYTES = 500_000
-MAX_CONCURRENT_CALLS = 20
-"""Limits the calls to the provider, so that a slow provider cannot block the whole service."""
-
-CLOCK_LEEWAY_SECONDS = 300
-"""The allowed clock skew between the provider and this service.
-
-A large value is safe, because the nonce prevents replay attacks.
-"""
-
-_call_slots = Semaphore(MAX_CONCURRENT_CALLS)
+        raise SignInFailed(problem="second_factor", reason="second_factor")
 
 
 class SignInFailed(Exception):
@@ -166,120 +133,3 @@ class SignInFailed(Exception):
         super().__init__(problem)
         self.problem = problem
         self.reason = reason
-
-
-class IdentityProvider:
-    """A client for the OpenID Connect provider.
-
-    Except for `probe`, its methods raise SignInFailed. The `problem` is "unavailable" if an HTTP
-    request fails, and "refused" if validation fails.
-    """
-
-    def __init__(self, client: OpenIdClient, public_base_url: str) -> None:
-        self._client = client
-        self._redirect_uri = public_base_url + CALLBACK
-
-    def probe(self) -> str | None:
-        """Read the provider's metadata. Returns the reason if that fails, and otherwise None."""
-        try:
-            with self._connect():
-                return None
-        except SignInFailed as error:
-            return error.reason
-
-    def authorization_url(self, sign_in: SignIn) -> str:
-        """Return the URL of the provider's sign-in page."""
-        with self._connect() as (oauth, metadata):
-            url, _ = oauth.create_authorization_url(
-                metadata["authorization_endpoint"],
-                state=sign_in.state,
-                nonce=sign_in.nonce,
-                code_verifier=sign_in.verifier,
-                # Always ask for credentials, so that a lost phone or a shared computer does not
-                # give access.
-                prompt="login",
-                max_age=0,
-            )
-        return str(url)
-
-    def fetch_claims(self, code: str, sign_in: SignIn) -> Mapping[str, Any]:
-        """Exchange the authorization code for an ID token, and return its validated claims."""
-        with self._connect() as (oauth, metadata):
-            keys = KeySet.import_key_set(_get(oauth, metadata["jwks_uri"]))  # type: ignore[arg-type]
-            response = oauth.fetch_token(
-                metadata["token_endpoint"], code=code, code_verifier=sign_in.verifier
-            )
-            registry = JWSRegistry(algorithms=list(ALGORITHMS), strict_check_header=False)
-            token = jwt.decode(response["id_token"], keys, registry=registry)
-            expected = {
-                "iss": {"essential": True, "value": self._client.issuer},
-                "aud": {"essential": True, "value": self._client.client_id},
-                "sub": {"essential": True},
-            }
-            parameters = {"nonce": sign_in.nonce, "client_id": self._client.client_id}
-            claims = CodeIDToken(token.claims, token.header, expected, parameters)
-            claims.validate(leeway=CLOCK_LEEWAY_SECONDS)
-            # The user can remove `prompt` from the URL, so check that the login is recent. Some
-            # providers omit `auth_time`.
-            earliest = sign_in.began_at.timestamp() - CLOCK_LEEWAY_SECONDS
-            if claims.get("auth_time", earliest) < earliest:
-                raise SignInFailed("refused", "auth_time")
-        return dict(claims)
-
-    @contextmanager
-    def _connect(self) -> Iterator[tuple[OAuth2Session, Mapping[str, Any]]]:
-        """Yield an HTTP session for the provider, and the provider's metadata.
-
-        The session has a timeout and a limit on response size.
-        """
-        if not _call_slots.acquire(blocking=False):
-            raise SignInFailed("unavailable", "too_many_callers")
-        try:
-            with (
-                time_limit(TIMEOUT_SECONDS, TimeoutError("too slow")),
-                self._new_session() as oauth,
-            ):
-                url = get_well_known_url(self._client.issuer, external=True)
-                metadata = _get(oauth, url)
-                self._check_metadata(metadata)
-                yield oauth, metadata
-        except (AuthlibBaseError, JoseError) as error:
-            failed_claim_or_code = getattr(error, "claim", error.error)
-            raise SignInFailed("refused", str(failed_claim_or_code)[:40]) from error
-        except (OSError, HTTPError, LookupError, TypeError, ValueError) as error:
-            raise SignInFailed("unavailable", type(error).__name__) from error
-        finally:
-            _call_slots.release()
-
-    def _new_session(self) -> OAuth2Session:
-        return OAuth2Session(
-            self._client.client_id,
-            self._client.client_secret,
-            scope="openid",
-            redirect_uri=self._redirect_uri,
-            code_challenge_method="S256",
-            max_redirects=0,
-            hooks={"response": [_limit_size]},
-        )
-
-    def _check_metadata(self, metadata: Mapping[str, Any]) -> None:
-        if metadata["issuer"] != self._client.issuer:
-            raise SignInFailed("refused", "other_issuer")
-        for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):
-            if not PROTECTED_URL.fullmatch(metadata[name]):
-                raise SignInFailed("refused", f"{name}_without_tls")
-
-
-def _get(oauth: OAuth2Session, url: str) -> Mapping[str, Any]:
-    response = oauth.request("GET", url, withhold_token=True)
-    response.raise_for_status()
-    body: Mapping[str, Any] = response.json()
-    return body
-
-
-def _limit_size(response: Response, **_: Any) -> None:
-    """Read the response body with a size limit, because `requests` has none."""
-    body = response.raw.read(MAX_RESPONSE_BYTES + 1, decode_content=True)
-    if len(body) > MAX_RESPONSE_BYTES:
-        raise ValueError("The response is too large.")
-    response.raw = BytesIO(body)

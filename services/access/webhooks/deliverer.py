@@ -14,12 +14,12 @@ from contextvars import copy_context
 from datetime import datetime, timedelta
 from http import HTTPStatus
 from threading import Event, Thread
-from typing import Any, NamedTuple
+from typing import Any
 
 import orjson
 import structlog
 from cryptography.fernet import InvalidToken
-from sqlalchemy import ColumnElement, Update, and_, or_, select, update
+from sqlalchemy import select
 
 from infra.core.concurrency import time_limit
 from infra.core.ids import new_id
@@ -32,8 +32,15 @@ from infra.observability import outages
 from infra.observability.correlation_ids import trace_fields
 from infra.security.encryption import Cipher
 from services.access.webhooks import signing_secrets
+from services.access.webhooks.leases import (
+    Key,
+    Lease,
+    due_condition,
+    record_and_release,
+    take_lease,
+)
 from services.access.webhooks.models import NO_FAILURE, FeedPosition, Webhook
-from services.access.webhooks.sender import TOTAL_SECONDS, SendFailed, send
+from services.access.webhooks.sender import SendFailed, send
 from services.access.webhooks.url_policy import Network
 
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
@@ -49,27 +56,7 @@ POLL_SECONDS = 1.0
 ERROR_PAUSE_SECONDS = 5.0
 """The pause after an error in reading a feed or using the database."""
 
-LEASE = timedelta(seconds=2 * TOTAL_SECONDS)
-"""How long a replica reserves an event that it is sending. If it dies, another then resends it."""
-
 log = structlog.get_logger(__name__)
-
-
-class Key(NamedTuple):
-    """The primary key of a FeedPosition: a webhook's name, and the service whose feed it reads."""
-
-    webhook: str
-    source: str
-
-
-class Lease(NamedTuple):
-    """This replica's reservation of a FeedPosition, with the state that it found."""
-
-    key: Key
-    position: int
-    until: datetime
-    earlier_failures: int
-    webhook: Webhook
 
 
 class Deliverer:
@@ -108,25 +95,25 @@ class Deliverer:
         Returns False if there were no new events, or if the page was not delivered completely.
         """
         with self._database.read_only() as session:
-            progress = session.get(FeedPosition, key)
+            feed_position = session.get(FeedPosition, key)
             webhook = session.get(Webhook, key.webhook)
-        if progress is None or webhook is None:
+        if feed_position is None or webhook is None:
             # The webhook was removed concurrently.
             return False
-        position = progress.position
-        entries = self.read(key.source, position, progress.epoch).entries
+        position = feed_position.position  # Advances below, whereas `feed_position` is not reread.
+        entries = self.read(key.source, position, feed_position.epoch).entries
         for entry in entries:
             # Skip unwanted events without writing to the database. The page's last entry is always
             # recorded, though, or the same page would be read again.
             is_last = entry is entries[-1]
-            if not (is_last or _is_wanted(webhook, progress, entry)):
+            if not (is_last or _is_wanted(webhook, feed_position, entry)):
                 continue
             if self.stopping.is_set():
                 return False
-            lease = self._take_lease(key, position)
+            lease = take_lease(self._database, key, position)
             if lease is None:
                 return False
-            has_advanced = self._advance(lease, progress, entry)
+            has_advanced = self._send_and_record(lease, feed_position, entry)
             if not has_advanced:
                 return False
             position = entry.position
@@ -155,7 +142,7 @@ class Deliverer:
         return self._feeds[source].read(after, PAGE_SIZE, epoch=epoch)
 
     def _due(self) -> set[Key]:
-        query = select(FeedPosition.webhook, FeedPosition.source).where(_due_condition())
+        query = select(FeedPosition.webhook, FeedPosition.source).where(due_condition())
         try:
             with self._database.read_only() as session:
                 due = {Key(*row) for row in session.execute(query)}
@@ -179,29 +166,11 @@ class Deliverer:
                 log.warning("webhook_paused", **key._asdict(), error=type(error).__name__)
             self.stopping.wait(ERROR_PAUSE_SECONDS)
 
-    def _take_lease(self, key: Key, position: int) -> Lease | None:
-        """Lease a FeedPosition. Returns None if it has moved from `position`, or is not due."""
-        until = clock.now() + LEASE
-        statement = (
-            _update_row(key)
-            .filter_by(position=position)
-            .where(_due_condition())
-            .values(leased_until=until)
-            .returning(FeedPosition.failures)
-        )
-        with self._database.transaction() as session:
-            earlier_failures = session.scalar(statement)
-            if earlier_failures is None:  # No row was updated.
-                return None
-            # Read the webhook again, because it can be changed in the middle of a page.
-            webhook = session.get_one(Webhook, key.webhook)
-        return Lease(key, position, until, earlier_failures, webhook)
-
-    def _advance(self, lease: Lease, progress: FeedPosition, entry: Entry) -> bool:
+    def _send_and_record(self, lease: Lease, feed_position: FeedPosition, entry: Entry) -> bool:
         """Send `entry` if the webhook wants it, and move past it. Returns False on a failure."""
         webhook = lease.webhook  # Read again with the lease, so it may no longer want the event.
         columns: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
-        if _is_wanted(webhook, progress, entry):
+        if _is_wanted(webhook, feed_position, entry):
             try:
                 status = send(webhook.url, self._secrets(webhook), entry, self.allowed)
             except SendFailed as error:
@@ -209,7 +178,7 @@ class Deliverer:
                 return False
             columns["delivered_at"] = clock.now()
             _log_delivery(lease.key, entry, status)
-        self._record_and_release(lease, columns)
+        record_and_release(self._database, lease, columns)
         return True
 
     def _record_failure(self, lease: Lease, entry: Entry, error: SendFailed) -> None:
@@ -220,7 +189,7 @@ class Deliverer:
         columns = {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}
         has_stopped_delivery = False
         try:
-            is_recorded = self._record_and_release(lease, columns)
+            is_recorded = record_and_release(self._database, lease, columns)
             has_stopped_delivery = is_recorded and retry_at is None
         finally:
             log.warning(
@@ -233,19 +202,6 @@ class Deliverer:
                 error=str(error),
             )
 
-    def _record_and_release(self, lease: Lease, columns: Mapping[str, Any]) -> bool:
-        """Write `columns` to the leased row, release it, and return whether they were written.
-
-        They are not written if another replica has taken over an expired lease, or if a chair's
-        replay has moved the position meanwhile. Delivery then goes on from the row as it is.
-        """
-        update_leased = _update_row(lease.key).filter_by(leased_until=lease.until)
-        update_unmoved = update_leased.filter_by(position=lease.position).values(**columns)
-        with self._database.transaction() as session:
-            is_recorded = session.scalar(update_unmoved.returning(FeedPosition.source)) is not None
-            session.execute(update_leased.values(leased_until=None))
-        return is_recorded
-
     def _secrets(self, webhook: Webhook) -> signing_secrets.SigningSecrets:
         try:
             return self.cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
@@ -253,37 +209,20 @@ class Deliverer:
             raise SendFailed("no data key decrypts its secret") from error
 
 
-def _update_row(key: Key) -> Update:
-    return update(FeedPosition).filter_by(webhook=key.webhook, source=key.source)
-
-
-def _is_wanted(webhook: Webhook, progress: FeedPosition, entry: Entry) -> bool:
+def _is_wanted(webhook: Webhook, feed_position: FeedPosition, entry: Entry) -> bool:
     """Return whether the webhook subscribes to the event, and the event is newer than the webhook.
 
     The event's position normally shows which is newer. Suppose, however, that a webhook starts at
     position 500, and the service is then restored from a backup that ends at 450. The next event
     gets position 451, so only its time shows that it is newer than the webhook.
     """
-    if not webhook.subscribes_to(type_of(progress.source, entry.name)):
+    if not webhook.subscribes_to(type_of(feed_position.source, entry.name)):
         return False
-    if entry.position > progress.start_position:
+    if entry.position > feed_position.start_position:
         return True
     if entry.has_only_day:  # An anonymous event hides its time of day.
-        return entry.time.date() >= clock.day_of(progress.started_at)
-    return entry.time >= progress.started_at
-
-
-def _due_condition() -> ColumnElement[bool]:
-    """SQL condition: a FeedPosition is not suspended, waiting for a retry, stopped or leased.
-
-    A stopped delivery has failures but no `retry_at`, so it is never due.
-    """
-    now = clock.now()
-    return and_(
-        FeedPosition.webhook.in_(select(Webhook.name).filter_by(suspended_at=None)),
-        or_(FeedPosition.failures == 0, FeedPosition.retry_at <= now),
-        or_(FeedPosition.leased_until.is_(None), FeedPosition.leased_until <= now),
-    )
+        return entry.time.date() >= clock.day_of(feed_position.started_at)
+    return entry.time >= feed_position.started_at
 
 
 def _next_retry(failures: int, error: SendFailed) -> datetime | None:

@@ -5,41 +5,17 @@ activity, and one for having fewer members than a year ago. For example, a branc
 vacancies and has shrunk from 40 members to 35 has a need of 3.
 """
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field
-from datetime import date, timedelta
-from typing import Annotated, Any, NamedTuple
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, NamedTuple
 
-from sqlalchemy import (
-    CompoundSelect,
-    Date,
-    Select,
-    cast,
-    exists,
-    func,
-    literal,
-    null,
-    select,
-    union_all,
-)
-from sqlalchemy.orm import InstrumentedAttribute, Session
+from sqlalchemy.orm import Session
 
-from infra.database.queries import subtree_condition
-from infra.domain.organisation.roles import LEADERS
-from infra.domain.organisation.units import Unit
 from infra.programme.tree import Node, Tree
 from infra.validation.fields import ChoiceField, UnitCode
-from services.membership.member_details.member import Member
-from services.membership.member_details.member_history import PastMembership, Transfer
-from services.membership.member_details.started_units import with_members_condition
-from services.membership.organisation.activity_counts import (
-    ACTIVITY_INDICATORS,
-    last_day,
-)
-from services.membership.organisation.commitments import Commitment
-from services.membership.organisation.support import SupportAgreement
-from services.membership.roles.models import REQUIRED_ROLES, HeldRole
+from services.membership.organisation.unit_states import INACTIVE_AFTER, UnitState, read_unit_states
+from services.membership.roles.models import REQUIRED_ROLES
 from services.membership.roles.vacancies import vacancies_of_units
 
 LISTED_KINDS = ("district", "branch", "association")
@@ -50,15 +26,6 @@ REPORTING_KINDS = ("party", "district", "branch")
 
 Other units may not record their work in Samtal.
 """
-
-YEAR = timedelta(days=365)
-INACTIVE_AFTER = timedelta(days=90)
-"""A unit counts as inactive after this long without any activity.
-
-The period is long because a small branch often has months without a new member.
-"""
-
-NO_DAY = cast(null(), Date)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -97,18 +64,6 @@ class UnitNeedResponse(NeedResponse):
     children: list[NeedResponse]
 
 
-@dataclass
-class UnitFacts:
-    """What is known about one unit, without the units below it."""
-
-    members: int = 0
-    growth: int = 0  # The change in the number of members during the past year.
-    has_chair: bool = False
-    is_established: bool = False  # It has had members in Samtal for longer than INACTIVE_AFTER.
-    active_days: list[date] = field(default_factory=list)  # The latest day of each kind of work.
-    follow_up_days: list[date] = field(default_factory=list)  # The open agreements' planned ends.
-
-
 def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
     """Return the child units of `unit`, greatest need for support first."""
     return get_support_need(session, tree, unit, today).children
@@ -120,18 +75,18 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
     listed = [child for child in children if child.open and child.kind in LISTED_KINDS]
     described = [own, *listed]
     vacancies = vacancies_of_units(session, [node.code for node in described])
-    facts = _read_facts(session, tree, unit, today)
+    states = read_unit_states(session, tree, unit, today)
     own_need, *child_needs = [
-        _score_unit(tree, node, facts, vacancies.get(node.code, []), today) for node in described
+        _score_unit(tree, node, states, vacancies.get(node.code, []), today) for node in described
     ]
     return UnitNeedResponse(**vars(own_need), children=sorted(child_needs, key=_neediest_first))
 
 
 def _score_unit(
-    tree: Tree, node: Node, facts: Mapping[str, UnitFacts], vacancies: list[str], today: date
+    tree: Tree, node: Node, states: Mapping[str, UnitState], vacancies: list[str], today: date
 ) -> NeedResponse:
     """Score one unit. Its members, activity and agreements include those of the units below it."""
-    subtree = [facts[code] for code in tree.subtree(node.code)]
+    subtree = [states[code] for code in tree.subtree(node.code)]
     members = sum(unit.members for unit in subtree)
     growth = sum(unit.growth for unit in subtree)
     is_established = any(unit.is_established for unit in subtree)
@@ -140,7 +95,7 @@ def _score_unit(
 
     is_inactive = heard_on is None or heard_on < today - INACTIVE_AFTER
     silent = is_inactive and is_established and node.kind in REPORTING_KINDS
-    lacks_chair = not facts[node.code].has_chair and node.kind in REPORTING_KINDS
+    lacks_chair = not states[node.code].has_chair and node.kind in REPORTING_KINDS
     is_shrinking = growth < 0
     need = len(vacancies) + [lacks_chair, silent, is_shrinking].count(True)
     return NeedResponse(
@@ -175,110 +130,3 @@ def _neediest_first(need: NeedResponse) -> _NeedOrder:
         share_of_last_years_members=share,
         unit=need.unit,
     )
-
-
-def _read_facts(session: Session, tree: Tree, top: str, today: date) -> dict[str, UnitFacts]:
-    """Return the facts of `top` and of each unit below it, by code."""
-    units = list(tree.subtree(top))
-    facts: dict[str, UnitFacts] = defaultdict(UnitFacts)
-
-    member_counts = session.execute(_select_member_counts(tree, top, today - YEAR))
-    for unit, members, growth, last_joined_on in member_counts:
-        facts[unit].members += members
-        facts[unit].growth += growth
-        if last_joined_on:
-            facts[unit].active_days.append(last_joined_on)
-
-    chairs_and_work = _read_chairs_and_work(session, units, today)
-    for unit, has_chair, is_established, *days in chairs_and_work:
-        facts[unit].has_chair = has_chair
-        facts[unit].is_established = is_established
-        facts[unit].active_days += [day for day in days if day]
-
-    for unit, planned_end in session.execute(_select_open_agreements(units)):
-        facts[unit].follow_up_days.append(planned_end)
-    return facts
-
-
-def _select_open_agreements(units: Collection[str]) -> Select[str, date]:
-    open_condition = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
-    return select(SupportAgreement.unit, SupportAgreement.until).where(
-        SupportAgreement.unit.in_(units), open_condition
-    )
-
-
-def _read_chairs_and_work(session: Session, units: Collection[str], today: date) -> Iterable[Any]:
-    """Return one row per unit: (code, has a chair, has had members for over 90 days, *dates).
-
-    Each date is the last day in the past year with one kind of activity, such as a conversation.
-    """
-    since = today - YEAR
-    fulfilled = select(func.max(Commitment.fulfilled_on)).where(
-        Commitment.unit == Unit.code, Commitment.fulfilled_on > since
-    )
-    # The upper bound is needed because a role can start in the future.
-    appointed = select(func.max(HeldRole.started_on)).where(
-        HeldRole.unit == Unit.code, ~HeldRole.voided, HeldRole.started_on.between(since, today)
-    )
-    days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
-    days += (last_day(fact, since) for fact in ACTIVITY_INDICATORS)
-    established_condition = with_members_condition(before=today - INACTIVE_AFTER)
-    chair_condition = exists().where(
-        HeldRole.unit == Unit.code, HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None)
-    )
-    query = select(Unit.code, chair_condition, established_condition, *days)
-    return session.execute(query.where(Unit.code.in_(units)))
-
-
-def _select_member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[Any]:
-    """Select rows of (unit, members, growth, last day of joining), to be added up for each unit.
-
-    Past member counts are not stored, so the growth after `since` is computed from who joined, left
-    or moved. A branch with 40 members, of whom 3 are new, and with 8 departures, gets the rows
-    (unit, 40, 0, NULL), (unit, 0, 3, the last day of joining) and (unit, 0, -8, NULL).
-    """
-    current = select(Member.unit, func.count(), literal(0), NO_DAY).group_by(Member.unit)
-    current = current.where(subtree_condition(Member.unit, tree, top), Member.status == "member")
-
-    def growth(
-        sign: int,
-        unit_column: InstrumentedAttribute[str],
-        day_column: InstrumentedAttribute[Any],
-        *,
-        is_joining: bool = False,
-    ) -> Select[Any]:
-        """Count the rows that are dated after `since`, by unit, as gains (+1) or losses (-1)."""
-        last_joined_on = func.max(day_column) if is_joining else NO_DAY
-        query = select(unit_column, literal(0), sign * func.count(), last_joined_on)
-        query = query.where(subtree_condition(unit_column, tree, top), day_column > since)
-        return _without_merged_members(query, unit_column.class_).group_by(unit_column)
-
-    joined = growth(+1, Member.joined_unit, Member.joined_on, is_joining=True)
-    left = growth(-1, Member.unit, Member.left_on)
-    # A member's earlier memberships, from before they rejoined, are in a table of their own.
-    joined_earlier = growth(+1, PastMembership.unit, PastMembership.joined_on, is_joining=True)
-    left_earlier = growth(-1, PastMembership.left_unit, PastMembership.left_on)
-    moved_in = growth(+1, Transfer.to_unit, Transfer.on)
-    moved_out = growth(-1, Transfer.from_unit, Transfer.on)
-
-    # A former member's record can be transferred too. Eva leaves branch A, which then merges into
-    # B, so `left` counts -1 for B. Her transfer (-1 for A, +1 for B) moves that loss back to A. If
-    # she left before `since`, there is no loss to move, and the transfer must not count.
-    member_since_condition = Member.left_on.is_(None) | (Member.left_on > since)
-    return union_all(
-        current,
-        # A record with a code name replaces a pseudonymised member, so it is not a new member.
-        joined.where(~Member.has_code_name),
-        left.where(Member.status.in_(("left", "erased"))),
-        joined_earlier,
-        left_earlier,
-        moved_in.where(member_since_condition),
-        moved_out.where(member_since_condition),
-    )
-
-
-def _without_merged_members(query: Select[Any], table: Any) -> Select[Any]:
-    """Leave out the rows of `table` that belong to merged duplicates, who would count twice."""
-    if table is not Member:
-        query = query.join_from(table, Member, Member.id == table.member_id)
-    return query.where(Member.status != "merged")

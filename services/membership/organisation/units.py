@@ -19,7 +19,7 @@ from infra.database import Created, Updated, insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.organisation.unit_history import Place, resolve_places
+from infra.domain.organisation.unit_history import Place
 from infra.domain.organisation.units import TreeVersion, Unit, bump_tree_version, load_tree
 from infra.events import outbox
 from infra.events.versions import next_version
@@ -36,6 +36,7 @@ from services.membership.events import MembershipEvent
 from services.membership.member_details.member import Member
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.contact_addresses import delete_contact_address
+from services.membership.organisation.unit_moves import parent_history, places_for_move
 from services.membership.roles.endings import end_roles_of_unit
 
 MAX_POPULATION = 1_000_000_000
@@ -51,7 +52,7 @@ The date is far in the past, so that these units are valid on the date of any ev
 """
 
 UNIT_FIELDS = ("name", "kind", "parent", "population")
-UNITS_PER_PART = 100
+UNITS_PER_CHUNK = 100
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -142,10 +143,7 @@ def lock_tree(session: Session) -> Tree:
 
 
 def register_unit(session: Session, tree: Tree, request: UnitRequest) -> Created[Unit]:
-    """Add a unit.
-
-    `tree` must come from `lock_tree`.
-    """
+    """Add a unit, unless the request is a repetition. `tree` must come from `lock_tree`."""
     known = session.get(Unit, request.code)
     if known is not None:
         is_same = all(getattr(known, name) == getattr(request, name) for name in UNIT_FIELDS)
@@ -185,9 +183,9 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     on = request.on
     history = parent_history(session, code)
     name = unit.name if request.name is None else request.name
-    new_places = places_for_move(history, on, request.parent) if request.parent else []
+    moves = places_for_move(history, on, request.parent) if request.parent else []
     is_renamed = name != unit.name
-    is_moved = bool(new_places)
+    is_moved = bool(moves)
     is_closing = request.open is False and unit.open
     if not (is_renamed or is_moved or is_closing):
         return Updated(unit, has_changed=False)
@@ -202,11 +200,14 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         _check_closable(session, tree, unit)
 
-    if not is_moved:
+    if is_moved:
+        places_to_publish = moves  # A backdated move can need several versions.
+    elif is_closing:
+        places_to_publish = [Place(on, unit.parent)]
+    else:
         # A mere renaming is not backdated past the unit's latest change.
-        valid_from = on if is_closing else max(on, unit.valid_from)
-        new_places = [Place(valid_from, unit.parent)]
-    for place in new_places:
+        places_to_publish = [Place(max(on, unit.valid_from), unit.parent)]
+    for place in places_to_publish:
         update_unit(
             session, unit, place.valid_from, name=name, parent=place.parent, open=not is_closing
         )
@@ -256,9 +257,9 @@ def _check_closable(session: Session, tree: Tree, unit: Unit) -> None:
 
 def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day: date) -> None:
     """Store and publish new units. The tree must be locked."""
-    for part in in_chunks(new, UNITS_PER_PART):
+    for chunk in in_chunks(new, UNITS_PER_CHUNK):
         units = []
-        for new_unit in part:
+        for new_unit in chunk:
             values = {name: getattr(new_unit, name) for name in UNIT_FIELDS}
             units.append(Unit(code=new_unit.code, **values, open=True, version=1, valid_from=day))
         session.add_all(units)
@@ -298,43 +299,3 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
         for unit in units
     ]
     insert_ignore(session, UnitVersion, versions, returning="unit")
-
-
-def parent_history(session: Session, unit: str) -> list[Place]:
-    """Return the unit's parents over time, earliest first."""
-    query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
-    rows = session.execute(query.order_by(UnitVersion.version))
-    return resolve_places(Place(*row) for row in rows)
-
-
-def places_for_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
-    """Return the places to publish, one version each, for a move to `parent` on the day `on`.
-
-    A new move is just one place. A backdated move can need more, because of how every service
-    reads the versions:
-
-    1. A version with a new parent erases the history from its day onwards.
-    2. A version with the same parent as the latest one is ignored, as it may be only a renaming.
-
-    For example, a unit has been below A since January, and below B since June:
-
-        move in March   places
-        to A            none, because the unit was already there
-        to C            C from March, which erases June's move, and so B from June again
-        to B            A from March, only to avoid rule 2, and then B from March
-    """
-    parent_on_day = history[0].parent
-    for place in history:
-        if place.valid_from <= on:
-            parent_on_day = place.parent
-    if parent_on_day == parent:
-        return []
-    later_moves = [place for place in history if place.valid_from > on]
-    if later_moves and later_moves[0].parent == parent:
-        # The next recorded move goes to the same parent, so this earlier move replaces it.
-        later_moves = later_moves[1:]
-    versions = [Place(on, parent), *later_moves]
-    would_be_ignored = history[-1].parent == parent  # By rule 2.
-    if would_be_ignored:
-        return [Place(on, parent_on_day), *versions]
-    return versions

@@ -16,7 +16,7 @@ from joserfc.jwk import RSAKey
 from werkzeug.wrappers import Response
 
 from infra.localisation.clock import today
-from services.access.sign_in.single_sign_on import MAX_CONCURRENT_CALLS
+from services.access.sign_in.identity_provider import MAX_CONCURRENT_CALLS
 from tests.access.client import Device, ok
 from tests.access.sign_in.provider import (
     MEMBER_CLAIM,

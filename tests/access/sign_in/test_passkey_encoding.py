@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from webauthn.helpers import encode_cbor
 
 from infra.core.errors import Invalid
-from services.access.sign_in import cbor_checks, passkeys
+from services.access.sign_in import cbor_checks, passkey_verification, passkeys
 from tests.access.authenticator import Authenticator
 from tests.support.databases import new_database
 
@@ -28,14 +28,16 @@ def session(tmp_path: Path) -> Iterator[Session]:
 
 
 def register(session: Session, device: Authenticator) -> passkeys.Passkey:
-    credential = device.create(passkeys.registration_options(session, SITE, uuid4(), "Kim"))
-    verified = passkeys.verify_registration(session, SITE, credential)
+    credential = device.create(
+        passkey_verification.registration_options(session, SITE, uuid4(), "Kim")
+    )
+    verified = passkey_verification.verify_registration(session, SITE, credential)
     return passkeys.Passkey(public_key=verified.credential_public_key, sign_count=0)
 
 
 def sign_in(session: Session, device: Authenticator, passkey: passkeys.Passkey) -> int:
-    credential = device.get(passkeys.authentication_options(session, SITE))
-    return passkeys.verify_authentication(session, SITE, credential, passkey)
+    credential = device.get(passkey_verification.authentication_options(session, SITE))
+    return passkey_verification.verify_authentication(session, SITE, credential, passkey)
 
 
 def test_extensions_are_accepted_only_without_tags(session: Session) -> None:

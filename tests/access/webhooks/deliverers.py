@@ -12,7 +12,8 @@ from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
 from infra.security.encryption import Cipher
 from services.access.webhooks import use_cases
-from services.access.webhooks.deliverer import Deliverer, Key
+from services.access.webhooks.deliverer import Deliverer
+from services.access.webhooks.leases import Key
 from services.access.webhooks.models import Webhook
 from services.access.webhooks.schemas import ReplayRequest
 from tests.access.webhooks.sample_site import LOGGED

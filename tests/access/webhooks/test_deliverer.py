@@ -30,7 +30,8 @@ from infra.security.encryption import Cipher
 from services.access.connections.models import Connection
 from services.access.webhooks import deliverer as module
 from services.access.webhooks import sender, url_policy, use_cases
-from services.access.webhooks.deliverer import LEASE, RETRY_DELAYS_SECONDS, Deliverer, Key
+from services.access.webhooks.deliverer import RETRY_DELAYS_SECONDS, Deliverer
+from services.access.webhooks.leases import LEASE, Key
 from services.access.webhooks.models import FeedPosition, Webhook
 from services.access.webhooks.schemas import ReplayRequest
 from services.access.webhooks.sender import SendFailed, send, sign

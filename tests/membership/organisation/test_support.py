@@ -32,7 +32,8 @@ from services.membership.organisation.support import (
     decrypt_support_agreement,
     list_support_agreements,
 )
-from services.membership.organisation.support_needs import INACTIVE_AFTER, list_support_needs
+from services.membership.organisation.support_needs import list_support_needs
+from services.membership.organisation.unit_states import INACTIVE_AFTER
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.roles.corrections import void_role

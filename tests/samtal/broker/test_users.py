@@ -12,7 +12,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from infra.config import SERVICES
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.broker_definitions import command, own_users
 from samtal.broker.rabbitmq_subscribers import STANDALONE_POLICY
 
@@ -107,9 +107,9 @@ def test_no_name_belongs_to_two_users() -> None:
 
 
 def test_password_is_stored_as_salted_hash() -> None:
-    decoded = b64decode(users.hashed("open sesame"))
+    decoded = b64decode(definitions_json.hashed("open sesame"))
     assert decoded[4:] == sha256(decoded[:4] + b"open sesame").digest()
-    assert users.hashed("open sesame") != users.hashed("open sesame")
+    assert definitions_json.hashed("open sesame") != definitions_json.hashed("open sesame")
 
 
 def test_user_without_password_is_not_created(tmp_path: Path) -> None:
@@ -134,6 +134,6 @@ def test_empty_password_is_rejected(tmp_path: Path) -> None:
 
 
 def test_definitions_contain_no_queues() -> None:
-    document = users.definitions("samtal", own_users(), {})
+    document = definitions_json.definitions("samtal", own_users(), {})
     kinds = {"vhosts", "permissions", "topic_permissions", "exchanges", "bindings", "policies"}
     assert set(document) == kinds

@@ -10,7 +10,7 @@ import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
 from infra.config import SERVICES
-from samtal.broker import rabbitmq_subscribers, users
+from samtal.broker import definitions_json, rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.broker import connection_finding
 from samtal.doctor.finding import NAME_WIDTH
@@ -233,7 +233,7 @@ def test_recent_dead_letters_are_reported(site: Site, channel: BlockingChannel) 
 def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
     management = ManagementApi(Mock(broker_api=site.api, amqp_uri=site.env["SAMTAL_AMQP_URI"]))
     grant = rabbitmq_subscribers.Grant(frozenset({"campaign.area_assigned.v1"}))
-    rabbitmq_subscribers.save(management, "sleeper", users.hashed("secret"), grant, 4)
+    rabbitmq_subscribers.save(management, "sleeper", definitions_json.hashed("secret"), grant, 4)
     assert "0 of 4 waiting, 0 consumers" in site.says("subscriber sleeper", ok=True)
     for _ in range(2):
         channel.basic_publish("campaign.events", "area_assigned", b"{}")

@@ -7,7 +7,7 @@ import pytest
 
 from infra import config
 from infra.config import SERVICES
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.broker_definitions import own_users
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.users import User
@@ -48,7 +48,7 @@ def management(
 def allow(management: ManagementApi, *everyone: User) -> None:
     """Give the users their broker permissions by importing RabbitMQ definitions."""
     passwords = {user.name: f"of {user.name}" for user in everyone if user.name != "guest"}
-    management.load(users.definitions(VHOST, everyone, passwords))
+    management.load(definitions_json.definitions(VHOST, everyone, passwords))
 
 
 def said(*, ok: bool) -> dict[str, str]:

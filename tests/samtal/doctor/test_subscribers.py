@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import click
 import pytest
 
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.rabbitmq_subscribers import (
     SUBSCRIBER_SCOPE,
     TRUSTED_SCOPE,
@@ -14,7 +14,8 @@ from samtal.broker.rabbitmq_subscribers import (
     SubscriberQueue,
     read_grants,
 )
-from samtal.doctor.management import check_overflow, check_users, find_cut_off
+from samtal.doctor.management import check_overflow
+from samtal.doctor.subscribers import check_users, find_cut_off
 
 
 def management_with(answers: dict[str, list[dict[str, Any]]]) -> Mock:
@@ -25,7 +26,7 @@ def test_broker_user_with_more_access_than_its_connection_is_named() -> None:
     events = ["campaign.area_assigned.v1", "campaign.conversation_logged.v2"]
     names = ("atlas", "distrusted", "narrowed", "reused", "revoked", "suspended")
     everyone = [users.subscriber(name, events, is_trusted=name == "distrusted") for name in names]
-    definitions = users.definitions("/", everyone, {})
+    definitions = definitions_json.definitions("/", everyone, {})
     management = management_with(
         {
             "policies /": [{"name": f"subscriber-{name}"} for name in names],
@@ -52,7 +53,9 @@ def test_broker_user_with_more_access_than_its_connection_is_named() -> None:
 def test_trusted_user_that_lost_its_topic_permissions_exceeds_its_grant() -> None:
     grant = Grant(frozenset({"campaign.area_assigned.v1"}), is_trusted=True)
     user = users.subscriber("atlas", grant.events, is_trusted=True)
-    definitions = users.definitions("/", [user], {}) | {"policies": [{"name": "subscriber-atlas"}]}
+    definitions = definitions_json.definitions("/", [user], {}) | {
+        "policies": [{"name": "subscriber-atlas"}]
+    }
     assert read_grants(definitions) == {"atlas": grant}
     assert read_grants(definitions | {"topic_permissions": []})["atlas"].exceeds(grant)
 

@@ -243,7 +243,7 @@ def test_file_with_some_columns_changes_only_those(running: ServiceProcess, tmp_
 def test_import_on_terminal_waits_for_consent(running: ServiceProcess, tmp_path: Path) -> None:
     path = tmp_path / "new.csv"
     path.write_text("Medlemsnr;Namn;Kommun;Medlem sedan\nT-1;Bo Ek;1270;2025-01-02\n")
-    with patch("samtal.importing.cli._is_terminal", return_value=True):
+    with patch("samtal.importing.members.has_terminal", return_value=True):
         lines = run_import(running, "members", path, ok=False)
 
     assert any(line.startswith("Apply the file?") for line in lines)
@@ -311,7 +311,7 @@ def test_script_ends_no_membership_and_opens_no_role_unasked(
     run_import(running, "members", path)
     path.write_text(f"{header}\nU-1;;;avliden;\nU-2;;;;kassör\nU-13;Al Ek;1272;;")
 
-    with patch("samtal.importing.cli.has_single_sign_on", return_value=True):
+    with patch("samtal.importing.members.has_single_sign_on", return_value=True):
         lines = run_import(running, "members", path, ok=False)
         assert "month.csv: 1 created, 0 changed, 0 ended, 0 rejected, 2 unchanged" in lines
         lines = run_import(running, "members", path, "--ended", 1, "--answer", "roles=add")

@@ -25,7 +25,7 @@ from samtal.backup import subscribers as backup
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
-from samtal.doctor.management import subscriber_findings
+from samtal.doctor.subscribers import subscriber_findings
 from samtal.integrations import connection as connections
 from samtal.integrations.subscriber import command
 from samtal.keys.rotate_keys import lock_out_subscribers
@@ -375,7 +375,9 @@ def outdated(operator: Operator) -> Iterator[dict[str, str]]:
     """The settings of a subscriber whose secrets were derived from an earlier key."""
     name = f"magpie{uuid4().hex[:8]}"
     earlier_secrets = ["a" * 40, "a" * 40]
-    with patch("samtal.integrations.subscriber._derive_credentials", return_value=earlier_secrets):
+    with patch(
+        "samtal.integrations.subscriber_secrets._derive_credentials", return_value=earlier_secrets
+    ):
         settings = operator.add(name)
     yield settings
     # The tests share the broker, so leave no outdated secrets for the doctor to find.

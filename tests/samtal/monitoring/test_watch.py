@@ -17,7 +17,8 @@ from samtal.doctor import cli as doctor
 from samtal.doctor.checks import DoctorRun
 from samtal.doctor.finding import COPY, UPDATES, Finding
 from samtal.monitoring import watch
-from samtal.monitoring.watch import Notifier, Watcher
+from samtal.monitoring.notifier import Notifier
+from samtal.monitoring.watch import Watcher
 from tests.samtal.backup.installation import Installation, get
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import requests
 
-from samtal.broker import users
+from samtal.broker import definitions_json, users
 from samtal.broker.broker_definitions import own_users
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import migrate, own_databases
@@ -56,7 +56,7 @@ def callee(
     passwords = {name: f"of {name}" for name in ("membership", "access", "ombud")}
     everyone = [*own_users(), users.subscriber("ombud", is_trusted=True)]
     allowed = [user for user in everyone if user.name in passwords]
-    definitions = users.definitions(VHOST, allowed, passwords)
+    definitions = definitions_json.definitions(VHOST, allowed, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()
     home = tmp_path_factory.mktemp("calls")
     env = own_databases(databases, "calls")

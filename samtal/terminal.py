@@ -1,9 +1,10 @@
-"""Progress bars and tables on the terminal."""
+"""Messages, progress bars and tables on the terminal."""
 
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import click
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
@@ -22,6 +23,11 @@ def progress() -> Iterator[Progress]:
     )
     with Progress(*columns, console=console, disable=not console.is_terminal) as bars:
         yield bars
+
+
+def say(text: str) -> None:
+    """Write to standard error, so that standard output has only the command's result."""
+    click.echo(text, err=True)
 
 
 def stdout_console() -> Console:

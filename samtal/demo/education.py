@@ -1,22 +1,15 @@
-"""The demo's courses and course sessions, and members' training offers and completions.
-
-The goals for training are shares: of the members who are `due` an offer, how many got it `on_time`.
-The Counts here predict those two counters, and so repeat the rules in `docs/goals.md`.
-"""
+"""The demo's courses and course sessions. `course_offers.py` offers them to the members."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
-from typing import NamedTuple
 
 from infra.localisation import clock
 from infra.localisation.clock import add_months
 from infra.programme.tree import ROOT
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.roles import AUDITOR, HeldRole, last_day_of_terms
-from samtal.demo.story_events import BatchItem, Count, Request, StoryEvent
+from samtal.demo.story_events import Request, StoryEvent
 from services.training.courses.catalogue import first_course_id
-from services.training.courses.models import INTRODUCTION_ID
 
 INTRODUCTION = "digital_introduction"
 EDUCATION = "member_education"
@@ -32,14 +25,6 @@ OWN_SESSIONS = (
     (SPEAKING, -1, 12, 5),
 )
 """The demo branch's course sessions: (kind, days after the demo was set up, seats, enrolments)."""
-
-
-class Obligation(NamedTuple):
-    """Training that a new member must be offered. `offered_on` is None if no offer is made."""
-
-    kind: str
-    due_on: date
-    offered_on: date | None
 
 
 def catalogue(plan: Plan) -> Iterator[StoryEvent]:
@@ -59,7 +44,7 @@ def _course_id(plan: Plan, kind: str) -> str:
 def sessions(plan: Plan) -> Iterator[StoryEvent]:
     """Yield the party's remote course sessions, which are held once a quarter."""
     for planned_on in _quarters(plan):
-        day = _next_session(planned_on)
+        day = next_session_day(planned_on)
         for kind in (EDUCATION, LEADERS):
             ids = {"id": plan.id("session", kind, day), "course_id": _course_id(plan, kind)}
             body = {**ids, "unit": ROOT, "starts_on": day, "mode": "remote"}
@@ -68,7 +53,7 @@ def sessions(plan: Plan) -> Iterator[StoryEvent]:
 
 def leader_session_reports(plan: Plan) -> Iterator[StoryEvent]:
     """Report that nobody completed the leaders' sessions, so that they do not wait for results."""
-    for day in map(_next_session, _quarters(plan)):
+    for day in map(next_session_day, _quarters(plan)):
         path = f"/sessions/{plan.id('session', LEADERS, day)}/nobody-completed"
         yield StoryEvent(day, [Request("training", path, {"nobody_completed": True})])
 
@@ -77,162 +62,10 @@ def _quarters(plan: Plan) -> list[date]:
     return [add_months(plan.first_day, months) for months in range(0, 12 * len(plan.years), 3)]
 
 
-def _next_session(day: date) -> date:
+def next_session_day(day: date) -> date:
     """Return the 20th of the next quarter's first month, such as 20 April for 3 February."""
     first_month_of_quarter = day.month - (day.month - 1) % 3
     return add_months(date(day.year, first_month_of_quarter, 20), 3)
-
-
-def _expect(day: date, count: Count) -> StoryEvent:
-    """Return a change in a counter that the services make without any further request."""
-    return StoryEvent(day, [], [count])
-
-
-def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[StoryEvent]:
-    yield from _offers_to_new_members(plan, members)
-    yield from _offers_to_leaders(plan, roles)
-
-
-def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
-    """Yield the offers to new members. They count in the year of their deadline.
-
-    For example, Anna joins in October 2026, and is offered member education in November. Her
-    deadline is in April 2027, so she counts as both due and on time in 2027.
-    """
-    for member in members:
-        for kind, due_on, offered_on in _obligations(plan, member):
-            due = Count(f"{kind}.due", due_on, member.path)
-            yield _expect(member.joined_on, due)
-            if offered_on is not None:
-                is_on_time = offered_on <= due_on
-                on_time = Count(f"{kind}.on_time", due_on, member.path, int(is_on_time))
-                yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
-            elif member.left_on is not None:
-                # A member who leaves without an offer is no longer due one.
-                yield _expect(member.left_on, due._replace(change=-1))
-
-
-def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
-    """Yield the offers of leader education to elected members.
-
-    An elected member counts as due after six months in office, or from their offer if that comes
-    sooner. When their term expires, they are subtracted from both counters.
-    """
-    expired_on = last_day_of_terms(plan) + timedelta(days=1)
-    for held_role in _first_elected_roles(plan, roles):
-        due_from = add_months(held_role.started_on, 6) + timedelta(days=1)
-        offered_on = _day_of_leader_offer(plan, held_role)
-        if offered_on is not None:
-            due_from = min(due_from, offered_on)
-            offer = _offer(plan, held_role.member, LEADERS, offered_on)
-            on_time = Count(f"{LEADERS}.on_time", offered_on, held_role.path)
-            yield StoryEvent(offered_on, [offer], [on_time])
-            yield _expect(expired_on, on_time._replace(on=expired_on, change=-1))
-        if due_from < expired_on:
-            due = Count(f"{LEADERS}.due", due_from, held_role.path)
-            yield _expect(due_from, due)
-            yield _expect(expired_on, due._replace(on=expired_on, change=-1))
-
-
-def _first_elected_roles(plan: Plan, roles: list[HeldRole]) -> list[HeldRole]:
-    """Return each member's earliest elected role. The member counts only in that role's unit."""
-    latest_first = sorted(roles, key=lambda role: (role.started_on, role.id_in(plan)), reverse=True)
-    earliest_by_member = {}
-    for held_role in latest_first:
-        if held_role.is_elected:
-            earliest_by_member[held_role.member.id] = held_role  # Replaces any later role.
-    return list(earliest_by_member.values())
-
-
-def _day_of_leader_offer(plan: Plan, held_role: HeldRole) -> date | None:
-    """Return the day of an officer's offer, if any. The visitor is left to invite the auditor."""
-    is_recent = held_role.started_on >= plan.first_day
-    # The branches that knock no doors are the demo's weak ones, which also neglect training.
-    is_in_weak_branch = not held_role.member.branch.profile.knocks_doors
-    if is_recent or is_in_weak_branch or held_role.title == AUDITOR:
-        return None
-    return plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
-
-
-def _obligations(plan: Plan, member: Member) -> list[Obligation]:
-    """Return what a recruit is owed: the introduction in one month, and member education in six."""
-    if not member.is_recruit:
-        return []
-    joined_on = member.joined_on
-    # The welcome mail offers the introduction, so a member without an address gets no offer.
-    mailed_on = joined_on if "email" in member.person else None
-    return [
-        Obligation(INTRODUCTION, add_months(joined_on, 1), mailed_on),
-        Obligation(EDUCATION, add_months(joined_on, 6), _day_of_education_offer(plan, member)),
-    ]
-
-
-def _day_of_education_offer(plan: Plan, member: Member) -> date | None:
-    """Return the day of the offer, or None if the branch makes none or the member leaves first."""
-    day = member.joined_on + timedelta(days=plan.random(member.id).randint(10, 60))
-    if member.branch.profile.welcomes and member.is_member_on(day):
-        return day
-    return None
-
-
-def _offer(plan: Plan, member: Member, kind: str, day: date) -> BatchItem:
-    body = {"id": plan.id("offer", member.id, kind), "offered_on": day}
-    return BatchItem("training", "/offers/batch", body | _seat(plan, member, kind, day))
-
-
-def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, str]:
-    """Name the member and the next course session. The self-study introduction has a fixed id."""
-    session_id = plan.id("session", kind, _next_session(offered_on))
-    return {
-        "member_id": member.id,
-        "session_id": str(INTRODUCTION_ID) if kind == INTRODUCTION else session_id,
-    }
-
-
-def completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
-    """Yield the members' course completions, including the self-study introduction."""
-    yield from _completions_by_new_members(plan, members)
-    yield from _recent_completions(plan, members)
-
-
-def _completions_by_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
-    """Let some of the members whose branch has welcomed them take the training that it offered."""
-    rng = plan.random("completions")
-    for member in members:
-        if member.joined_on < plan.welcomes_from(member.branch):
-            continue
-        share = 0.5 if member.branch.is_demo else 0.15
-        for kind, due_on, offered_on in _obligations(plan, member):
-            if offered_on is None or rng.random() >= share:
-                continue
-            # Member education waits for a course session, whereas the introduction is self-study.
-            day = _next_session(offered_on) if kind == EDUCATION else offered_on + timedelta(days=4)
-            if member.is_member_on(day):
-                yield _completion(plan, member, kind, offered_on, day)
-                yield _expect(day, Count(f"{kind}.took_part", due_on, member.path))
-
-
-def _recent_completions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
-    """Let one active member in each of several districts complete the introduction just now.
-
-    New members alone are too few for visitors to find recent completions in many districts.
-    """
-    last_active_by_branch = {member.branch: member for member in members if member.is_active}
-    for year in plan.years:
-        for branch, day in plan.busy_days(year).items():
-            member = last_active_by_branch[branch]
-            yield _completion(plan, member, INTRODUCTION, offered_on=day, day=day)
-
-
-def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> StoryEvent:
-    """Return a completion, which counts for the party, because the party held the course session.
-
-    Nobody holds the self-study introduction, so that counts for the member's own unit.
-    """
-    body = {"id": plan.id("completion", member.id, kind, day), "completed_on": day}
-    item = BatchItem("training", "/completions/batch", body | _seat(plan, member, kind, offered_on))
-    path = member.path if kind == INTRODUCTION else (ROOT,)
-    return StoryEvent(day, [item], [Count("courses_completed", day, path)])
 
 
 def own_sessions(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:

@@ -1,19 +1,19 @@
-"""Demo data about the organisation: units, targets, and duties fulfilled by units."""
+"""The demo's units, the party's settings, fulfilled commitments and support agreements.
 
-from collections import Counter
-from collections.abc import Iterator, Mapping
+The "demo branch" is the one that visitors sign in to. `plan.started_on` is the day of the demo's
+first run, and `plan.day(-24)` is 24 days before it.
+"""
+
+from collections.abc import Iterator
 from datetime import date, timedelta
 from functools import partial
-from itertools import product
 
-from infra.domain.organisation.apportion import apportion
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from samtal.client import Client
-from samtal.demo import activity_calendar
-from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS
-from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
+from samtal.demo.members import ASSOCIATIONS
+from samtal.demo.plan import Path, Plan
 from samtal.demo.state import PARTY_NAME
 from samtal.demo.story_events import Count, Request, Step, StoryEvent
 from services.access.demo.roles import DEMO_BRANCH
@@ -23,18 +23,6 @@ FEE_TEXT = "200 kr per kalenderår."
 COLOUR = "#b5122e"
 """The invented party is red, because the default colour is the teal that marks good results."""
 
-TARGETS = {"members_recruited": 10_000, "members_total": 100_001, "conversations": 200_000}
-ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
-"""The targets of an election year. The conversation target is invented for the demo."""
-
-BASELINES = {
-    "members_recruited": YEARLY_NEW_MEMBERS,
-    "members_total": MEMBERS,
-    "members_left": 3_900,
-}
-"""The starting value that each goal's progress is measured from. `members_left` is invented."""
-
-WELCOMED_TARGET = 0.75
 AGREEMENTS = (
     (DEMO_BRANCH, "Distriktet ordnar en ringkväll för att nå fler väljare.", -24, 50),
     (DEMO_BRANCH, "Distriktet utbildar tio nya dörrknackare.", -190, -110),
@@ -110,93 +98,6 @@ def _review_notice(client: Client) -> None:
     if not client.get("membership", "/privacy-notice")["is_reviewed"]:
         draft = client.get("membership", "/privacy-notice/source")["draft"]
         client.put("membership", "/privacy-notice/source", {"texts": draft})
-
-
-def party_targets(plan: Plan, year: int) -> dict[str, int]:
-    targets = ELECTION_YEAR_TARGETS if is_election_year(year) else TARGETS
-    return {key: plan.scaled(figure) for key, figure in targets.items()}
-
-
-def targets(plan: Plan) -> Iterator[StoryEvent]:
-    """Yield the demo events that set each goal's starting value (baseline) and yearly targets."""
-    yield from _baselines(plan)
-    yield from _yearly_targets(plan)
-    yield from _first_activity_targets(plan)
-
-
-def _baselines(plan: Plan) -> Iterator[StoryEvent]:
-    """Scale the party's BASELINES to the size of the demo branch, its district and the party."""
-    for (key, figure), unit in product(BASELINES.items(), plan.demo.path):
-        members = sum(branch.size for branch in plan.branches if unit in branch.path)
-        value = max(1, round(figure * members / MEMBERS))
-        baseline = {"value": value, "source": "Programmet, i demons skala"}
-        path = f"/targets/{plan.first_day.year}/{unit}"
-        body = {"key": key, "baseline": baseline}
-        yield StoryEvent(plan.first_day, [Request("metrics", path, {"goals": [body]}, "PATCH")])
-
-
-def _yearly_targets(plan: Plan) -> Iterator[StoryEvent]:
-    for year in (*plan.years, plan.today.year + 1):
-        steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
-        steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
-        yield StoryEvent(date(year - 1, 1, 1), steps)
-
-
-def _first_activity_targets(plan: Plan) -> Iterator[StoryEvent]:
-    """Set the targets for local activities in the demo's first two years.
-
-    By default, a unit's target is its result from the year before, plus one. The demo has complete
-    results only from its second year, so until then it sets what that rule would have given.
-    """
-    first_year, second_year = plan.years[:2]
-    for year in (first_year, second_year):
-        held_year_before: Counter[str] = Counter()
-        for branch in activity_calendar.yearly_counts(plan, year):
-            held = activity_calendar.usual_count(plan, branch, year - 1)
-            for unit in branch.path:
-                held_year_before[unit] += held
-        for unit, held in held_year_before.items():
-            target = held + 1 if held else 0
-            steps = [_target("local_activities", year, unit, target)]
-            if year == second_year:
-                # A target that was set carries over to later years. None restores the default.
-                change = {"key": "local_activities", "target": None}
-                path = f"/targets/{year + 1}/{unit}"
-                steps.append(Request("metrics", path, {"goals": [change]}, "PATCH"))
-            yield StoryEvent(plan.first_day, steps)
-
-
-def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
-    """Divide each year's targets among the districts and their branches, by size.
-
-    The target for members in all is divided only from the year of the demo's first run.
-    """
-    sizes = {branch.code: branch.size for branch in plan.branches}
-    for year in plan.years:
-        day = date(year, 1, 1)
-        for key, target in party_targets(plan, year).items():
-            if key == "members_total" and year < plan.started_on.year:
-                continue
-            branch_targets = apportion(target, sizes)
-            parts_by_district = {
-                district: {branch.code: branch_targets[branch.code] for branch in branches}
-                for district, branches in plan.districts.items()
-            }
-            district_targets = {
-                district: sum(parts.values()) for district, parts in parts_by_district.items()
-            }
-            parts_by_unit = {ROOT: district_targets, **parts_by_district}
-            steps = [_parts(key, year, unit, parts) for unit, parts in parts_by_unit.items()]
-            yield StoryEvent(day, steps)
-
-
-def _target(key: str, year: int, unit: str, target: float) -> Request:
-    return Request("metrics", f"/targets/{key}/{year}/{unit}", {"target": target}, "PUT")
-
-
-def _parts(key: str, year: int, unit: str, parts: Mapping[str, int]) -> Request:
-    body = {"parts": [{"unit": code, "target": target} for code, target in parts.items()]}
-    return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", body, "PUT")
 
 
 def commitments(plan: Plan) -> Iterator[StoryEvent]:

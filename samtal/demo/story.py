@@ -17,8 +17,10 @@ from samtal.demo import (
     activity_calendar,
     annual_plan,
     conversations,
+    course_offers,
     doors,
     education,
+    goal_targets,
     member_events,
     members,
     organisation,
@@ -101,7 +103,7 @@ def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) 
         _stage(
             "Targets and plans",
             conversations.campaign(plan, report_events),
-            organisation.targets(plan),
+            goal_targets.targets(plan),
             annual_plan.templates(plan),
             education.catalogue(plan),
             member_events.prospects(plan, cast.everybody),
@@ -109,7 +111,7 @@ def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) 
         ),
         _stage(
             "Targets and plans",
-            organisation.breakdowns(plan),
+            goal_targets.breakdowns(plan),
             annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),
@@ -163,12 +165,12 @@ def _activities_and_doors(
 
 def _courses(plan: Plan, cast: Cast) -> list[Stage]:
     """Offer the courses, and then record who completed them."""
-    offers = education.offers(plan, cast.everybody, cast.all_roles)
+    offers = course_offers.offers(plan, cast.everybody, cast.all_roles)
     return [
         _stage("Courses", offers, waits_for=("training",)),
         _stage(
             "Courses",
-            education.completions(plan, cast.everybody),
+            course_offers.completions(plan, cast.everybody),
             education.leader_session_reports(plan),
             education.own_sessions(plan, cast.in_demo),
         ),

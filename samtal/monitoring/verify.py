@@ -10,13 +10,10 @@ comparison is thus exact, and blocks nobody.
 """
 
 import heapq
-import time
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, contextmanager
 from datetime import date, timedelta
 from operator import attrgetter
 from typing import Any
-from uuid import UUID
 
 import click
 import structlog
@@ -25,18 +22,18 @@ from sqlalchemy.orm import Session
 
 from infra import config
 from infra.config import Config
-from infra.database import migrate, upsert_all
+from infra.database import upsert_all
 from infra.domain.organisation.units import Unit
-from infra.events import feed_table, inbox
-from infra.events.cursor import Cursor
-from infra.events.event import Event, decode, routing_key
-from infra.events.outbox import OutboxRow
+from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import ROOT
 from samtal.backup.nightly import last_night
-from samtal.backup.snapshots import begin_snapshot
 from samtal.doctor.counters import REMEDY, read_verification
 from samtal.installation.migrate import open_database
+from samtal.monitoring.uncounted_events import (
+    UNIT_EVENTS,
+    wait_for_snapshots,
+)
 from services.campaign.conversations.recount import select_conversations
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.register.recount import select_members, select_recruits
@@ -57,16 +54,8 @@ RECORDS = {
 }
 """For each service, the prefix of its counter's measures, and the query that counts its records."""
 
-UNIT_EVENTS = ("membership.unit_registered.v1", "membership.unit_changed.v1")
-ROUTING_KEYS = [
-    routing_key(event_type) for event_type in (*verification.COMPARED_EVENTS, *UNIT_EVENTS)
-]
-MAX_EVENTS = 30_000
-"""The most uncounted events to read from one service. With more, the command waits."""
 BY_DAY = attrgetter("day")
 WAIT_SECONDS = 120
-POLL_SECONDS = 1.0
-
 RECHECK_AFTER = timedelta(hours=1)
 """How soon the watcher repeats a comparison that found differences."""
 
@@ -105,7 +94,7 @@ def verify_if_due(settings: Config) -> None:
 def verify(settings: Config, wait_seconds: int) -> Iterator[Difference]:
     """Yield each difference. After the last one, store their number for the doctor."""
     result = Verification(id=1, verified_at=clock.now(), differences=0)
-    with _caught_up(settings, wait_seconds) as (sessions, uncounted):
+    with wait_for_snapshots(settings, wait_seconds) as (sessions, uncounted):
         for difference in compare(sessions, uncounted):
             result.differences += 1
             yield difference
@@ -130,6 +119,7 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
         negated_uncounted = reversed_increments(
             increment for increment in uncounted_increments if increment.measure.startswith(prefix)
         )
+        # The counter should equal the records minus the uncounted events. Both are sorted by day.
         expected = heapq.merge(recorded, negated_uncounted, key=BY_DAY)
         yield from verification.find_differences(sessions["metrics"], history, prefix, expected)
     members = [(unit, count) for unit, count in sessions["membership"].execute(select_members())]
@@ -161,75 +151,3 @@ def _load_unit_history(sessions: Mapping[str, Session], uncounted: list[Event[An
     lost_codes = (codes["campaign"] | codes["training"]) - codes["membership"]
     stand_ins = [(code, 1, ROOT, date.min) for code in lost_codes]
     return UnitHistory([*counted, *stand_ins])
-
-
-@contextmanager
-def _caught_up(
-    settings: Config, wait_seconds: int
-) -> Iterator[tuple[dict[str, Session], list[Event[Any]]]]:
-    """Wait for metrics to count its present backlog, then yield snapshots and uncounted events.
-
-    Without the wait, events that are never counted would be subtracted too, and a stalled metrics
-    service would pass. Events that are published during the wait may remain uncounted.
-    """
-    deadline = time.monotonic() + wait_seconds
-    # The events that were uncounted at the first listing and still are. None before that listing.
-    backlog: set[UUID] | None = None
-    while True:
-        with open_snapshots(settings) as sessions:
-            uncounted = list_uncounted(sessions)
-            if uncounted is not None:  # None means that they were too many to list.
-                uncounted_ids = {event.id for event in uncounted}
-                if backlog is None:
-                    backlog = uncounted_ids
-                backlog &= uncounted_ids
-                if not backlog:
-                    yield sessions, uncounted
-                    return
-        if time.monotonic() >= deadline:
-            raise click.ClickException(
-                f"The counters were not compared, because metrics has not caught up in "
-                f"{wait_seconds} s. Find the cause with samtal doctor, and then run: samtal verify"
-            )
-        time.sleep(POLL_SECONDS)
-
-
-@contextmanager
-def open_snapshots(settings: Config) -> Iterator[dict[str, Session]]:
-    """Yield a read-only session for each service, whose data stays as it was when it was opened."""
-    with ExitStack() as stack:
-        sessions = {}
-        for service in ("metrics", *RECORDS):
-            database = stack.enter_context(open_database(settings, service))
-            connection = stack.enter_context(database.engine.connect())
-            begin_snapshot(connection)
-            if not migrate.is_ready(connection, service):
-                raise click.ClickException(
-                    f"The schema of {service} is not current. Run: samtal migrate"
-                )
-            sessions[service] = stack.enter_context(Session(connection))
-        yield sessions
-
-
-def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
-    """Return the events that metrics has not counted, or None if they exceed MAX_EVENTS.
-
-    They are either in a service's feed, or still in its outbox.
-    """
-    bodies = []
-    for source in RECORDS:
-        session = sessions[source]
-        # Metrics has handled every event up to its cursor, and possibly some later ones.
-        cursor = sessions["metrics"].get(Cursor, ("metrics", source))
-        after = feed_table.resume_position(session, cursor.position, cursor.epoch) if cursor else 0
-        page = feed_table.read(session, after, MAX_EVENTS, ROUTING_KEYS)
-        feed_has_more = page.next < page.head
-        outbox_is_too_long = page.pending > MAX_EVENTS
-        if feed_has_more or outbox_is_too_long:
-            return None
-        unprocessed = inbox.unprocessed(sessions["metrics"], "metrics", source, page.entries)
-        bodies += [entry.body for entry in unprocessed]
-        unsent = session.scalars(select(OutboxRow.body).where(OutboxRow.name.in_(ROUTING_KEYS)))
-        # An unsent event has no position in the feed yet. `decode` needs one, so make one up.
-        bodies += [feed_table.with_position(body, page.head + 1, page.epoch) for body in unsent]
-    return [decode(body) for body in bodies]

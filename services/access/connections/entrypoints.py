@@ -22,7 +22,7 @@ from services.access.dependencies import AccessBase
 from services.access.members import owners
 from services.access.sessions.tokens import check_can_sign
 from services.access.webhooks.models import Webhook
-from services.access.webhooks.use_cases import check_party_wide
+from services.access.webhooks.permissions import check_party_wide
 
 
 class ConnectionEntrypoints(AccessBase):

@@ -122,7 +122,7 @@ def change_connection(
 
 def replace_secret(session: Session, caller: Caller, name: str) -> str:
     """Give a connection a new client secret, and return it. The caller becomes the owner."""
-    lock_and_authorise(session, caller, ())
+    lock_and_authorise(session, caller, scopes=())
     secret = new_token()
     _set_secret(session, caller, _get_changeable(session, caller, name), secret)
     return secret
@@ -130,7 +130,7 @@ def replace_secret(session: Session, caller: Caller, name: str) -> str:
 
 def revoke_connection(session: Session, caller: Caller, name: str) -> None:
     """Delete a connection. A chair may revoke even one that only the operator may change."""
-    lock_and_authorise(session, caller, ())
+    lock_and_authorise(session, caller, scopes=())
     session.delete(get_connection(session, name))
     record_change(session, caller, name, "revoked")
     revoke_connection_tokens(session, name)

@@ -67,7 +67,7 @@ class CanvassLink(Replayable):
         if self.state in ("ended", "revoked"):
             raise Conflict(*REFUSALS[self.state])
 
-    def open(self) -> None:
+    def admit_device(self) -> None:
         """Count one more device as using the link. Raises Conflict unless the link is open."""
         if self.state != "open":
             raise Conflict(*REFUSALS[self.state])
@@ -192,7 +192,10 @@ def expire_links_of(session: Session, creator: str, *where: ColumnElement[bool])
 
 
 def delete_expired_labels(session: Session) -> None:
-    """Delete the labels of links that expired long ago, because a label may name volunteers."""
+    """Delete the labels of links that expired long ago, because a label may name volunteers.
+
+    A label is kept for as long as the programme keeps the records of calls.
+    """
     expired_condition = CanvassLink.label.is_not(None) & (
         CanvassLink.until < clock.now() - RETENTION.calls
     )

@@ -132,7 +132,7 @@ def join_link(session: Session, link: CanvassLink, device_id: UUID) -> tuple[Dev
     """
     device = session.get(DeviceSession, (device_id, link.id))
     if device is None:
-        link.open()  # Counts the device, or raises Conflict if the link admits no more.
+        link.admit_device()
         device = _new_device(link, device_id, _subject_of(session, device_id))
     return device, _store_new_cookie_secret(session, device)
 

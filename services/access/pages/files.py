@@ -25,12 +25,13 @@ from infra.transport.http import RawResponse
 from services.access.pages.preloads import find_screen, list_modules, list_styles
 from services.access.pages.programme import MAP, programme_tag, read_map
 
-POLICY = (
+POLICY_WITHOUT_TRUSTED_TYPES = (
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
     "img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; "
-    "form-action 'self'; base-uri 'none'; frame-ancestors 'none'; "
-    "require-trusted-types-for 'script'; trusted-types lit-html samtal"
+    "form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 )
+TRUSTED_TYPES = "require-trusted-types-for 'script'; trusted-types lit-html samtal"
+POLICY = f"{POLICY_WITHOUT_TRUSTED_TYPES}; {TRUSTED_TYPES}"
 HEADERS = {
     "Content-Security-Policy": POLICY,
     "Referrer-Policy": "no-referrer",
@@ -125,9 +126,10 @@ class WebFiles:
         if tiles:
             head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
             head.append(f'<meta name="map-attribution" content="{escape(tiles.attribution)}">')
-            # Leaflet writes HTML, which Trusted Types would refuse, so cut off those directives.
-            policy = policy.partition("; require-trusted-types-for")[0]
-            policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
+            # Leaflet writes HTML, which Trusted Types would refuse.
+            policy = POLICY_WITHOUT_TRUSTED_TYPES.replace(
+                "img-src 'self'", f"img-src 'self' {tiles.origin}"
+            )
         page = text_of(self.by_name["frame/page.html"]).replace(
             "</head>", "\n".join(head) + "</head>"
         )

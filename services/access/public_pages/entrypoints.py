@@ -26,7 +26,8 @@ from infra.validation.fields import Text
 from services.access.pages import files
 from services.access.pages.branding import read_organisation
 from services.access.public_pages.cache import PageCache
-from services.access.public_pages.rendering import MISSING, PageKey, Renderer, choose_page
+from services.access.public_pages.page_choice import MISSING, PageKey, choose_page
+from services.access.public_pages.rendering import Renderer
 from services.access.public_pages.wording import Wording, choose_language, choose_preview_language
 
 CALL_TIMEOUT_SECONDS = 4.0

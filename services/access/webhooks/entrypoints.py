@@ -21,7 +21,7 @@ from infra.transport.workers import spawn_thread
 from infra.validation.schema import EmptyRequest
 from services.access.connections.use_cases import check_manager
 from services.access.dependencies import AccessBase
-from services.access.webhooks import schemas, use_cases
+from services.access.webhooks import permissions, schemas, use_cases
 from services.access.webhooks.deliverer import Deliverer
 from services.access.webhooks.models import Webhook
 from services.access.webhooks.sender import SendFailed
@@ -86,7 +86,7 @@ class WebhookEntrypoints(AccessBase):
         """Change a webhook, keeping its backlog. Needs recent authentication."""
         with self.database.transaction() as session:
             webhook = use_cases.get_for_change(session, self.caller, name)
-            is_granting = use_cases.grants_more(webhook, body)
+            is_granting = permissions.grants_more(webhook, body)
         # These steps call other services, so they run between the transactions. A change that only
         # removes events skips them, because it must work even while those services are down.
         starts = {}
@@ -96,10 +96,10 @@ class WebhookEntrypoints(AccessBase):
         with self.database.transaction() as session:
             webhook = use_cases.get_for_change(session, self.caller, name)
             # The lock was released, so the skipped steps may have become necessary.
-            if not is_granting and use_cases.grants_more(webhook, body):
+            if not is_granting and permissions.grants_more(webhook, body):
                 raise Unavailable("Somebody else has just changed the webhook. Try again.")
-            use_cases.check_may_follow(self.caller, webhook.events)
-            use_cases.check_may_redirect(self.caller, webhook, body)
+            permissions.check_may_follow(self.caller, webhook.events)
+            permissions.check_may_redirect(self.caller, webhook, body)
             use_cases.change(session, self.caller, self.deliverer.cipher, webhook, body, starts)
             return use_cases.describe(session, self.deliverer.cipher, webhook)
 
@@ -131,10 +131,10 @@ class WebhookEntrypoints(AccessBase):
     ) -> schemas.WebhookResponse:
         """Resume a failed or stopped delivery now. Needs recent authentication."""
         webhook = use_cases.get_for_change(session, self.caller, name)
-        use_cases.check_not_suspended(webhook)
+        permissions.check_not_suspended(webhook)
         # Any chair may resume a webhook, but moving its position resends or skips events.
         if body.after is not None:
-            use_cases.check_may_follow(self.caller, webhook.events)
+            permissions.check_may_follow(self.caller, webhook.events)
         use_cases.replay(session, webhook, body)
         return use_cases.describe(session, self.deliverer.cipher, webhook)
 
@@ -150,7 +150,7 @@ class WebhookEntrypoints(AccessBase):
         # `get_for_change` requires the recent authentication, although `@http` does not.
         with self.database.transaction() as session:
             webhook = use_cases.get_for_change(session, self.caller, name)
-        use_cases.check_not_suspended(webhook)
+        permissions.check_not_suspended(webhook)
         try:
             return schemas.WebhookTestResult(status=self.deliverer.send_test(webhook), error=None)
         except SendFailed as error:
@@ -160,7 +160,7 @@ class WebhookEntrypoints(AccessBase):
         """Check the caller and the URL, and that this service's copy of the roles is current."""
         with self.database.read_only() as session:
             check_manager(session, self.caller)
-        use_cases.check_may_follow(self.caller, request.events)
+        permissions.check_may_follow(self.caller, request.events)
         self.caller.require_recent_auth()
         try:
             resolve(parse(request.url, self.deliverer.allowed), self.deliverer.allowed)

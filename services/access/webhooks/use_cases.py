@@ -1,4 +1,4 @@
-"""Creates and changes webhooks, and decides who may do so. `deliverer.py` sends the events.
+"""Creates, changes and removes webhooks. `deliverer.py` sends the events.
 
 A connection has at most one webhook. The webhook has a URL, a list of event types or whole
 services, and one FeedPosition for each service whose feed it follows. Its encrypted `secret` holds
@@ -13,23 +13,24 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
+from infra.core.errors import Conflict, NotFound, Unavailable, invalid
 from infra.localisation import clock
-from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.validation.schema import UNSET, from_attributes
-from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
     get_connection,
-    has_operator_rights,
     lock_and_authorise,
-    member_id_of,
     record_change,
     take_over,
 )
 from services.access.webhooks import schemas, signing_secrets
-from services.access.webhooks.models import NO_FAILURE, OPERATOR_EVENTS, FeedPosition, Webhook
+from services.access.webhooks.models import NO_FAILURE, FeedPosition, Webhook
+from services.access.webhooks.permissions import (
+    check_may_follow,
+    check_party_wide,
+    includes_operator_events,
+)
 
 
 class FeedStart(NamedTuple):
@@ -37,59 +38,6 @@ class FeedStart(NamedTuple):
 
     epoch: str
     position: int
-
-
-def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
-    """Raise Forbidden if a chair asks for events that reveal why a member left the party."""
-    if _has_operator_events(events) and not has_operator_rights(caller):
-        raise Forbidden(
-            "Only the operator manages a webhook for events on leaving. Ask them.",
-            missing_scope="ops",
-        )
-
-
-def check_party_wide(connection: Connection) -> None:
-    if connection.unit != ROOT:
-        raise Conflict(
-            "webhook_needs_whole_party",
-            "A webhook gets all units' events. Give its connection the whole party.",
-        )
-
-
-def check_may_redirect(caller: Caller, webhook: Webhook, request: schemas.WebhookChange) -> None:
-    """Raise Conflict if a chair would send the events of somebody else's webhook elsewhere.
-
-    Suppose that Bo points Anna's webhook at his own server, and then loses his role. Only its
-    owner's role keeps a webhook running, so Bo would still get the events. A webhook whose
-    suspension is final may be redirected, because it sends nothing until somebody takes it over.
-    """
-    chair_id = member_id_of(caller)
-    is_other_chair = chair_id is not None and chair_id != webhook.owner_id
-    if is_other_chair and _redirects(webhook, request) and not webhook.is_suspension_final:
-        raise Conflict(
-            "webhook_has_other_owner",
-            "Only its owner can change the URL or header. First take it over with a new secret.",
-        )
-
-
-def grants_more(webhook: Webhook, request: schemas.WebhookChange) -> bool:
-    """Return whether a change sends events to a new receiver, or sends more types of event."""
-    added = set(request.events).difference(webhook.events)
-    # An added type is nothing new if the webhook already follows that type's whole service.
-    adds_events = not all(map(webhook.subscribes_to, added))
-    return _redirects(webhook, request) or adds_events
-
-
-def _redirects(webhook: Webhook, request: schemas.WebhookChange) -> bool:
-    # A new header can also mean a new receiver. A hosted product may have one URL for all its
-    # customers, and choose the account by the API key in the header.
-    sets_header = request.header is not UNSET and request.header is not None
-    return request.url != webhook.url or sets_header
-
-
-def check_not_suspended(webhook: Webhook) -> None:
-    if webhook.suspended_at is not None:
-        raise Conflict("webhook_suspended", "The webhook is suspended. Give it a new secret.")
 
 
 def create(
@@ -101,7 +49,7 @@ def create(
     starts: Mapping[str, FeedStart],
 ) -> str:
     """Give the connection `name` a webhook that the caller owns, and return its signing secret."""
-    lock_and_authorise(session, caller, ())
+    lock_and_authorise(session, caller, scopes=())
     check_party_wide(get_connection(session, name))
     if session.get(Webhook, name) is not None:
         raise Conflict(
@@ -203,7 +151,7 @@ def _decrypt(cipher: Cipher, webhook: Webhook) -> signing_secrets.SigningSecrets
 
 def get_for_change(session: Session, caller: Caller, name: str) -> Webhook:
     """Lock and return a webhook, after checking the caller's role and recent authentication."""
-    lock_and_authorise(session, caller, ())
+    lock_and_authorise(session, caller, scopes=())
     webhook = session.get(Webhook, name, with_for_update=True)
     if webhook is None:
         raise NotFound("There is no webhook with this name. List the webhooks.")
@@ -253,19 +201,14 @@ def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.Webh
     ]
     # Leave out stored event types that are no longer public, and so are no longer sent.
     events = [event_type for event_type in webhook.events if event_type in schemas.EVENT.choices]
-    has_operator_events = _has_operator_events(events)
     return from_attributes(
         schemas.WebhookResponse,
         webhook,
         events=events,
         feeds=feeds,
         header_name=_header_name(cipher, webhook),
-        has_operator_events=has_operator_events,
+        has_operator_events=includes_operator_events(events),
     )
-
-
-def _has_operator_events(events: Iterable[str]) -> bool:
-    return any(event.startswith(OPERATOR_EVENTS) for event in events)
 
 
 def _feeds_of(session: Session, name: str) -> Collection[FeedPosition]:

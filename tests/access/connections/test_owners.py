@@ -25,7 +25,7 @@ from services.access.members.changes import erase_members
 from services.access.members.owners import GRACE_PERIOD, count_suspended, sync_suspensions
 from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
-from services.access.webhooks import signing_secrets, use_cases
+from services.access.webhooks import permissions, signing_secrets, use_cases
 from services.access.webhooks.models import Webhook
 from services.access.webhooks.schemas import WebhookChange
 from tests.access.connections.token_requests import FEES, OPERATOR, SECRET, ask
@@ -188,15 +188,15 @@ def test_chair_cannot_redirect_the_active_webhook_of_another(session: Session) -
     webhook = owner.add_webhook()
     url = "https://home.example/"
     for caller, wanted in ((owner.caller, url), (OPERATOR, url), (other.caller, webhook.url)):
-        use_cases.check_may_redirect(caller, webhook, WebhookChange(url=wanted, events=[]))
+        permissions.check_may_redirect(caller, webhook, WebhookChange(url=wanted, events=[]))
     with pytest.raises(Conflict):
-        use_cases.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
+        permissions.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
     owner.step_down()
     # The owner may still be re-elected, and would then own a webhook that goes to the other chair.
     with pytest.raises(Conflict):
-        use_cases.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
+        permissions.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
     pass_grace_period(session)
-    use_cases.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
+    permissions.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
 
 
 def test_former_owners_secret_stops_signing_at_the_takeover(session: Session) -> None:

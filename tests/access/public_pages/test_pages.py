@@ -16,7 +16,8 @@ from infra.localisation.texts import CATALOGUES
 from infra.programme.tree import Node, Tree
 from services.access.pages.branding import OrganisationResponse
 from services.access.pages.files import load_web_files
-from services.access.public_pages.rendering import Html, Renderer, choose_page, next_milestone
+from services.access.public_pages.page_choice import choose_page
+from services.access.public_pages.rendering import Html, Renderer, next_milestone
 from services.access.public_pages.wording import Wording, choose_language
 from tests.access.client import ok
 from tests.conftest import System

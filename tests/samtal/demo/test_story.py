@@ -11,7 +11,7 @@ import orjson
 import pytest
 
 from infra.localisation import clock
-from samtal.demo import conversations, members, organisation, people, profiles, story
+from samtal.demo import conversations, goal_targets, members, organisation, people, profiles, story
 from samtal.demo.check import Expected
 from samtal.demo.plan import BUSY_DISTRICTS, Plan, is_holiday
 from samtal.demo.state import PARTY_NAME
@@ -83,7 +83,7 @@ def test_no_branch_is_behind_on_2_january() -> None:
         has_recruited = board(NEW_YEAR).value("members_recruited", unit, NEW_YEAR.year)
         assert status == ("on_pace" if has_recruited else "too_early")
     for key in ("members_recruited", "conversations"):
-        target = organisation.party_targets(plan_of(NEW_YEAR), 2027)[key]
+        target = goal_targets.party_targets(plan_of(NEW_YEAR), 2027)[key]
         value = board(NEW_YEAR).value(key, "SE", 2027)
         assert pace_of_goal(GOALS[key], value, target, 2027, NEW_YEAR).status == "on_pace"
         assert board(NEW_YEAR).value(key, DEMO_BRANCH, 2027)
@@ -221,7 +221,7 @@ def test_full_scale_has_the_programmes_figures() -> None:
     assert sum(members.yearly_new_members(plan, 2026).values()) == 9_237
     totals = [sum(conversations.yearly_totals(plan, year).values()) for year in plan.years]
     assert totals == [212_000, 1_600_000]
-    assert organisation.party_targets(plan, 2025)["members_recruited"] == 10_000
+    assert goal_targets.party_targets(plan, 2025)["members_recruited"] == 10_000
 
 
 def test_every_text_has_english() -> None:

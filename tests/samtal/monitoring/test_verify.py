@@ -14,7 +14,7 @@ from infra import config
 from infra.config import SERVICES, Config
 from infra.localisation import clock
 from samtal.doctor.counters import read_verification
-from samtal.monitoring import verify
+from samtal.monitoring import uncounted_events, verify
 from tests.access.client import ok
 from tests.conftest import System
 from tests.samtal.in_process import operate
@@ -112,12 +112,14 @@ def test_corrections_merges_and_erasures_are_no_difference(party: ServiceProcess
 
 
 def test_events_on_their_way_are_no_difference(party: ServiceProcess, settings: Config) -> None:
-    with verify.open_snapshots(settings) as before:
+    with uncounted_events.open_snapshots(settings) as before:
         work(party, "1283")
-        with verify.open_snapshots(settings) as after:
+        with uncounted_events.open_snapshots(settings) as after:
             sessions = after | {"metrics": before["metrics"]}
             assert list(verify.compare(sessions, []))
-            assert not list(verify.compare(sessions, verify.list_uncounted(sessions) or []))
+            assert not list(
+                verify.compare(sessions, uncounted_events.list_uncounted(sessions) or [])
+            )
 
 
 @pytest.mark.parametrize(

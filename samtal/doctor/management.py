@@ -103,6 +103,8 @@ def _format(bindings: set[Binding]) -> str:
 def _check_cluster(management: ManagementApi, hosts: Sequence[str]) -> str:
     """Check that the nodes on `hosts` are running and form one cluster."""
     nodes = {node["name"]: node["running"] for node in management.get("nodes") or []}
+    if not nodes:
+        return "not checked: the management API lists no nodes"
     if len(nodes) < len(hosts):
         first = next(iter(nodes))
         strays = [host for host in hosts if f"rabbit@{host}" not in nodes]

@@ -14,7 +14,7 @@ from samtal.broker.rabbitmq_subscribers import (
     SubscriberQueue,
     read_grants,
 )
-from samtal.doctor.management import check_overflow
+from samtal.doctor.management import _check_cluster, check_overflow
 from samtal.doctor.subscribers import check_users, find_cut_off
 
 
@@ -103,3 +103,8 @@ def test_foreign_queue_that_refuses_events_is_named() -> None:
     queues.append({"name": "b", "arguments": refusing})
     with pytest.raises(click.ClickException, match="the queue 'b' has x-overflow"):
         check_overflow(management_with(answers))
+
+
+def test_cluster_is_not_checked_if_the_broker_lists_no_nodes() -> None:
+    text = _check_cluster(management_with({"nodes": []}), ["first", "second"])
+    assert text.startswith("not checked")

@@ -147,7 +147,9 @@ class Expected:
 
     def _total(self, name: str, unit: str, year: int) -> int:
         totals = self._totals[name, unit]
-        return sum(n for y, n in totals.items() if y <= year) if name in STOCKS else totals[year]
+        if name not in STOCKS:
+            return totals[year]
+        return sum(change for changed_in, change in totals.items() if changed_in <= year)
 
 
 def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:

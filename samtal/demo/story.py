@@ -24,6 +24,7 @@ from samtal.demo import (
     member_events,
     members,
     organisation,
+    panel_waves,
     proposals,
     replies,
     roles,
@@ -57,7 +58,7 @@ def stages(plan: Plan) -> list[Stage]:
     calendar = activity_calendar.generate(plan)
     reports = list(conversations.reports(plan, cast.by_branch))
     areas = list(doors.areas(plan))
-    waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
+    waves = [panel_waves.Wave(plan, number) for number in range(len(panel_waves.WAVES))]
     first_members = members.earlier_in_demo(plan, cast.everybody)
     other_members = cast.everybody[len(first_members) :]
     all_stages = [
@@ -118,7 +119,7 @@ def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) 
     ]
 
 
-def _roles_and_calls(plan: Plan, cast: Cast, waves: list[replies.Wave]) -> Stage:
+def _roles_and_calls(plan: Plan, cast: Cast, waves: list[panel_waves.Wave]) -> Stage:
     other_roles = [held_role for held_role in cast.all_roles if held_role not in cast.sign_in_roles]
     return _stage(
         "Roles and calls",

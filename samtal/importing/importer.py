@@ -88,7 +88,7 @@ class Importer:
                 continue
             try:
                 body = self._body(row, columns)
-                check_not_repeated(first_rows, row.number, body)
+                remember_or_reject_repeat(first_rows, row.number, body)
             except Invalid as error:
                 yield Item(row, body={}, error=describe_errors(error.detail, error.errors))
             else:
@@ -169,7 +169,7 @@ def build_body(
     return body
 
 
-def check_not_repeated(
+def remember_or_reject_repeat(
     first_rows: dict[RecordKey, int], number: int, body: Mapping[str, Any]
 ) -> None:
     """Add row `number` to `first_rows`, or raise Invalid if an earlier row has the same record.

@@ -12,7 +12,7 @@ import structlog
 from hypothesis import HealthCheck, settings
 
 from infra.config import SERVICES
-from infra.observability import outages
+from infra.observability import outage_tracker, outages
 from tests.servers import (
     PostgresServer,
     RabbitServer,
@@ -175,7 +175,7 @@ def system(request: pytest.FixtureRequest) -> System:
 @pytest.fixture(autouse=True)
 def _no_earlier_outages(monkeypatch: pytest.MonkeyPatch) -> None:
     """Forget the outages of earlier tests, whose reminders would appear in this test's log."""
-    monkeypatch.setattr(outages, "_down", set())
+    monkeypatch.setattr(outage_tracker, "_down", set())
     for dependencies in (
         outages.database,
         outages.broker,

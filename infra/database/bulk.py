@@ -8,27 +8,24 @@ These statements bypass the ORM. Each function therefore tells `changes.py` whic
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cache
 from operator import itemgetter
-from typing import Any, cast
+from typing import Any
 
 import orjson
 from sqlalchemy import (
-    Table,
-    TableValuedAlias,
-    Text,
-    bindparam,
-    column,
-    func,
     inspect,
-    or_,
-    select,
-    update,
 )
-from sqlalchemy.dialects import postgresql, sqlite
 from sqlalchemy.orm import Session
 from sqlalchemy.orm.attributes import set_committed_value
 
+from infra.database.bulk_statements import (
+    insert_ignore_statement,
+    insert_statement,
+    postgresql_update_statement,
+    primary_key_names,
+    sqlite_update_statement,
+    upsert_statement,
+)
 from infra.database.changes import note_written
 from infra.database.columns import Base
 
@@ -53,10 +50,12 @@ def insert_ignore(
     if not rows:
         return set()
     ordered = _flush_and_sort(session, model, rows)
-    statement = _insert_ignore(model, tuple(ordered[0]), returning, _is_postgresql(session))
+    statement = insert_ignore_statement(
+        model, tuple(ordered[0]), returning, _is_postgresql(session)
+    )
     connection = session.connection()
     inserted: set[Any] = set()
-    for batch in _batches(session, ordered):
+    for batch in _parameter_batches(session, ordered):
         inserted.update(connection.scalars(statement, batch))
     note_written(session, model, (row for row in ordered if row[returning] in inserted))
     return inserted
@@ -66,8 +65,8 @@ def insert_all(session: Session, model: type[Base], rows: Sequence[Row]) -> None
     """Insert rows in this order. Their primary keys must be new."""
     if rows:
         note_written(session, model, rows)
-        statement = _insert(model, tuple(rows[0]), _is_postgresql(session))
-        for batch in _batches(session, rows):
+        statement = insert_statement(model, tuple(rows[0]), _is_postgresql(session))
+        for batch in _parameter_batches(session, rows):
             session.connection().execute(statement, batch)
 
 
@@ -108,12 +107,12 @@ def update_all(
         note_written(session, model, rows, columns)
     ordered = _flush_and_sort(session, model, rows)
     if _is_postgresql(session):
-        for batch in _batches(session, ordered):
-            session.connection().execute(_update_from_json(model, columns), batch)
+        for batch in _parameter_batches(session, ordered):
+            session.connection().execute(postgresql_update_statement(model, columns), batch)
     else:
-        names = (*_keys(model), *columns)
+        names = (*primary_key_names(model), *columns)
         values = [{f"new_{name}": row[name] for name in names} for row in ordered]
-        session.connection().execute(_update_one(model, columns), values)
+        session.connection().execute(sqlite_update_statement(model, columns), values)
 
 
 def flush_all(session: Session, model: type[Base], changed: Iterable[Base], *columns: str) -> None:
@@ -123,7 +122,7 @@ def flush_all(session: Session, model: type[Base], changed: Iterable[Base], *col
     """
     rows = []
     for record in changed:
-        row = {name: getattr(record, name) for name in (*_keys(model), *columns)}
+        row = {name: getattr(record, name) for name in (*primary_key_names(model), *columns)}
         rows.append(row)
         # Tell the ORM that the values are saved. Otherwise its next flush would write them again.
         for name in columns:
@@ -147,15 +146,17 @@ def _upsert_all(
     note_written(session, model, ordered)  # As inserted.
     note_written(session, model, ordered, columns)  # As updated.
     inserted_columns = tuple(ordered[0])
-    statement = _upsert(model, inserted_columns, columns, stamps, add, _is_postgresql(session))
-    for batch in _batches(session, ordered):
+    statement = upsert_statement(
+        model, inserted_columns, columns, stamps, add=add, is_postgresql=_is_postgresql(session)
+    )
+    for batch in _parameter_batches(session, ordered):
         session.connection().execute(statement, batch)
 
 
 def _flush_and_sort(session: Session, model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
     """Flush the session, and sort the rows by primary key so that all writers lock in one order."""
     session.flush()
-    return sorted(_as_dicts(model, rows), key=itemgetter(*_keys(model)))
+    return sorted(_as_dicts(model, rows), key=itemgetter(*primary_key_names(model)))
 
 
 def _as_dicts(model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
@@ -179,7 +180,7 @@ def _as_dicts(model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
     return [as_dict(row) if isinstance(row, Base) else row for row in rows]
 
 
-def _batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
+def _parameter_batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
     """Yield the parameters for each statement.
 
     PostgreSQL gets the rows as JSON, which it reads twice as fast as arrays.
@@ -195,77 +196,6 @@ def _batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
 def _bytea_literal(value: Any) -> str:
     """Encode bytes, which JSON lacks, in the text form of PostgreSQL's type `bytea`."""
     return f"\\x{bytes(value).hex()}"
-
-
-def _from_json(model: type[Base], names: Sequence[str]) -> TableValuedAlias:
-    """Return a table expression over the JSON bind parameter `rows`."""
-    columns = [column(name, _table(model).c[name].type) for name in names]
-    rows = func.json_to_recordset(bindparam("rows", type_=Text))
-    return rows.table_valued(*columns).render_derived("new", with_types=True)
-
-
-# These statements use Core tables, because mapped classes double the time of a transaction.
-@cache
-def _insert(model: type[Base], names: tuple[str, ...], is_postgresql: bool) -> Any:
-    table = _table(model)
-    if not is_postgresql:
-        return sqlite.insert(table)
-    return postgresql.insert(table).from_select(names, select(*_from_json(model, names).c))
-
-
-@cache
-def _insert_ignore(model: type[Base], names: tuple[str, ...], key: str, is_postgresql: bool) -> Any:
-    insert = _insert(model, names, is_postgresql)
-    return insert.on_conflict_do_nothing().returning(_table(model).c[key])
-
-
-@cache
-def _upsert(
-    model: type[Base],
-    names: tuple[str, ...],
-    columns: tuple[str, ...],
-    stamps: tuple[str, ...],
-    add: bool,
-    is_postgresql: bool,
-) -> Any:
-    """Insert the columns in `names`. On a conflict, add to `columns`, or else overwrite them."""
-    table = _table(model)
-    insert = _insert(model, names, is_postgresql)
-    values = {name: insert.excluded[name] for name in columns + stamps}
-    if add:
-        sums = {name: table.c[name] + value for name, value in values.items()}
-        return insert.on_conflict_do_update(index_elements=_keys(model), set_=sums)
-    # Update only the rows that differ. Compare as text, because PostgreSQL cannot compare JSON.
-    differs_condition = or_(
-        *(table.c[name].cast(Text).is_distinct_from(values[name].cast(Text)) for name in columns)
-    )
-    return insert.on_conflict_do_update(
-        index_elements=_keys(model), set_=values, where=differs_condition
-    )
-
-
-@cache
-def _update_one(model: type[Base], columns: tuple[str, ...]) -> Any:
-    table = _table(model)
-    same_key = [table.c[name] == bindparam(f"new_{name}") for name in _keys(model)]
-    return update(table).where(*same_key).values({n: bindparam(f"new_{n}") for n in columns})
-
-
-@cache
-def _update_from_json(model: type[Base], columns: tuple[str, ...]) -> Any:
-    table = _table(model)
-    new = _from_json(model, (*_keys(model), *columns))
-    same_key = [table.c[name] == new.c[name] for name in _keys(model)]
-    return update(table).where(*same_key).values({name: new.c[name] for name in columns})
-
-
-@cache
-def _keys(model: type[Base]) -> list[str]:
-    return [column.name for column in inspect(model).primary_key]
-
-
-def _table(model: type[Base]) -> Table:
-    return cast("Table", inspect(model).local_table)
 
 
 def _is_postgresql(session: Session) -> bool:

@@ -186,27 +186,17 @@ def create_all(
     A replayed request gets the existing object. If a different request or caller has used the id,
     the CreateResult holds a Conflict.
 
-    `check(request)` raises a Problem if the request is invalid.
-
-    `insert(requests)` maps each id to the new object, or to a Problem. It omits ids that already
-    exist.
-
-    `stored(ids)` loads the existing objects.
-
-    `is_replay(item, request)` returns True if an identical request created the item.
+    - `check(request)` raises a Problem if the request is invalid.
+    - `insert(requests)` maps each id to the new object or a Problem, and omits ids that exist.
+    - `stored(ids)` loads the existing objects.
+    - `is_replay(item, request)` returns True if an identical request created the item.
 
     If an id occurs several times in the batch, only its first valid request is inserted. For
     example, (id 1, "a"), (id 1, "a") and (id 1, "b") give "created", "exists" and a Conflict.
     """
-    # `problems` has the errors from `check`, with None for a valid request. `refusals`, further
-    # down, has the errors from `insert`.
-    problems = [_find_problem(check, request) for request in requests]
-    first_valid: dict[UUID, Request] = {}
-    for request, problem in zip(requests, problems, strict=True):
-        if problem is None:
-            first_valid.setdefault(request.id, request)
-
-    created, refusals = _split_outcomes(insert(list(first_valid.values())))
+    check_problems = [_find_problem(check, request) for request in requests]
+    to_insert = _first_valid_by_id(requests, check_problems)
+    created, insert_problems = _split_outcomes(insert(list(to_insert.values())))
     other_ids = {request.id for request in requests} - created.keys()
     items = dict(created)
     if other_ids:
@@ -214,23 +204,33 @@ def create_all(
 
     results: list[CreateResult[Item]] = []
     answered_as_created: set[UUID] = set()
-    for request, problem in zip(requests, problems, strict=True):
+    for request, check_problem in zip(requests, check_problems, strict=True):
         key = request.id
         item = items.get(key)
-        if problem is None and key in created and key not in answered_as_created:
+        if check_problem is None and key in created and key not in answered_as_created:
             answered_as_created.add(key)
             result = CreateResult(key, item, created=True)
         elif item is not None and was_created_by_caller(item) and is_replay(item, request):
             # A replay succeeds even if `check` refuses it now, because it was valid the first time.
             result = CreateResult(key, item)
-        elif problem is not None:
-            result = CreateResult(key, problem=problem)
-        elif key in refusals and request == first_valid[key]:
-            result = CreateResult(key, problem=refusals[key])
+        elif check_problem is not None:
+            result = CreateResult(key, problem=check_problem)
+        elif key in insert_problems and request == to_insert[key]:
+            result = CreateResult(key, problem=insert_problems[key])
         else:
             result = CreateResult(key, problem=Conflict("id_in_use", ID_IN_USE))
         results.append(result)
     return results
+
+
+def _first_valid_by_id(
+    requests: Sequence[Request], problems: Sequence[Problem | None]
+) -> dict[UUID, Request]:
+    first_valid: dict[UUID, Request] = {}
+    for request, problem in zip(requests, problems, strict=True):
+        if problem is None:
+            first_valid.setdefault(request.id, request)
+    return first_valid
 
 
 def _split_outcomes(

@@ -19,7 +19,7 @@ from infra.database import Database
 from infra.events import feed_table
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
-from infra.observability.outages import Dependency
+from infra.observability.outage_tracker import Dependency
 
 STREAM_BATCH_SIZE = 1000
 TIMEOUT_SECONDS = 10

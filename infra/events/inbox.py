@@ -26,10 +26,10 @@ MAX_SKIPPED_BLOCKS = 100
 
 _BLANK = bytes(BLOCK_POSITIONS // 8)
 
-Feed = tuple[str, str]
-"""Identifies an event feed by its source service and its epoch (generation)."""
+SourceEpoch = tuple[str, str]
+"""A publishing service and one epoch of its feed. Each such pair has its own markers."""
 
-Key = tuple[str, str, int]
+BlockKey = tuple[str, str, int]
 """The key of a row that marks a block of events as processed: (source, epoch, block number)."""
 
 
@@ -85,7 +85,7 @@ def mark_processed(
     keys = {key for _, key, _, _ in markers}
     blocks = _lock_or_create_blocks(session, subscription, keys)
     new: list[Event[Any]] = []
-    changed: set[Key] = set()
+    changed: set[BlockKey] = set()
     for event, key, byte, mask in markers:
         if not blocks[key][byte] & mask:
             blocks[key][byte] |= mask
@@ -100,17 +100,19 @@ def mark_processed(
     return new
 
 
-def processed(
+def lock_and_list_processed(
     session: Session, subscription: str, events: Sequence[Event[Any]]
 ) -> list[Event[Any]]:
-    """Return the events that are already processed. This locks the marker rows that it reads."""
+    """Lock the rows with these events' markers, and return the events that are processed."""
     keys = {_locate_bit(event.source, event.epoch, event.position)[0] for event in events}
     blocks = _lock_stored_blocks(session, subscription, keys)
-    return [e for e in events if is_processed(blocks, e.source, e.epoch, e.position)]
+    return [
+        event for event in events if is_processed(blocks, event.source, event.epoch, event.position)
+    ]
 
 
 def is_processed(
-    blocks: Mapping[Key, bytes | bytearray], source: str, epoch: str, position: int
+    blocks: Mapping[BlockKey, bytes | bytearray], source: str, epoch: str, position: int
 ) -> bool:
     key, byte, mask = _locate_bit(source, epoch, position)
     return key in blocks and bool(blocks[key][byte] & mask)
@@ -120,14 +122,16 @@ def unprocessed(
     session: Session, subscription: str, source: str, entries: Sequence[Entry]
 ) -> list[Entry]:
     """Return the entries that have not been processed. `entries` is a page of the source's feed."""
-    blocks: dict[Key, bytes] = {}
+    blocks: dict[BlockKey, bytes] = {}
     for epoch in {entry.epoch for entry in entries}:
         positions = range(entries[0].position, entries[-1].position + 1)
         blocks |= _read_blocks(session, subscription, (source, epoch), positions)
-    return [e for e in entries if not is_processed(blocks, source, e.epoch, e.position)]
+    return [
+        entry for entry in entries if not is_processed(blocks, source, entry.epoch, entry.position)
+    ]
 
 
-def marked_until(session: Session, subscription: str, feed: Feed, after: int) -> int:
+def marked_until(session: Session, subscription: str, feed: SourceEpoch, after: int) -> int:
     """Return the last of the processed positions that follow `after` without a gap.
 
     If 4, 5 and 7 are processed, that is 5 for `after=3`. If 4 is not processed, it is 3. A very
@@ -140,7 +144,7 @@ def marked_until(session: Session, subscription: str, feed: Feed, after: int) ->
     return after
 
 
-def count_after(session: Session, subscription: str, feed: Feed, after: int) -> int:
+def count_after(session: Session, subscription: str, feed: SourceEpoch, after: int) -> int:
     """Return how many positions beyond `after` have been processed."""
     count = 0
     blocks = _read_blocks(session, subscription, feed, range(after + 1, END_OF_FEED))
@@ -152,16 +156,16 @@ def count_after(session: Session, subscription: str, feed: Feed, after: int) -> 
 
 
 def lock_markers(session: Session) -> None:
-    """Lock the deduplication table against other writers until the commit."""
+    """Lock the table of markers against other writers until the commit."""
     if session.get_bind().dialect.name == "postgresql":
         session.execute(text("LOCK TABLE processed_events IN EXCLUSIVE MODE"))
 
 
-def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
+def last_positions(session: Session, subscription: str) -> dict[SourceEpoch, int]:
     """Return the highest processed position for each source and epoch."""
     # Walk the index backwards, from each feed's last row to the previous feed's last row. A GROUP
     # BY would make PostgreSQL read all rows.
-    positions: dict[Feed, int] = {}
+    positions: dict[SourceEpoch, int] = {}
     row = session.execute(LAST_BLOCK, {"subscription": subscription}).first()
     while row is not None:
         last_bit = int.from_bytes(row.bits, "little").bit_length()
@@ -172,9 +176,9 @@ def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
 
 
 def merge_markers(session: Session, subscription: str, rows: Sequence[ProcessedEvents]) -> None:
-    """Merge the given deduplication bitmaps into those of `subscription`.
+    """Set each marker of `subscription` that is set in `rows`, and keep its other markers.
 
-    The bitmaps can come from another subscription. Call `lock_markers` first.
+    The rows can come from another subscription. Call `lock_markers` first.
     """
     added = {(row.source, row.epoch, row.block): row.bits for row in rows}
     blocks = _lock_stored_blocks(session, subscription, set(added))
@@ -187,15 +191,15 @@ def merge_markers(session: Session, subscription: str, rows: Sequence[ProcessedE
     upsert_all(session, ProcessedEvents, changed, overwrite=["bits"])
 
 
-def _locate_bit(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
+def _locate_bit(source: str, epoch: str, position: int) -> tuple[BlockKey, int, int]:
     """Return the block key, byte index and bit mask for a feed position."""
     block, bit = divmod(position - 1, BLOCK_POSITIONS)
     return (source, epoch, block), bit // 8, 1 << (bit % 8)
 
 
 def _read_blocks(
-    session: Session, subscription: str, feed: Feed, positions: range
-) -> dict[Key, bytes]:
+    session: Session, subscription: str, feed: SourceEpoch, positions: range
+) -> dict[BlockKey, bytes]:
     """Return the stored bitmaps that cover these positions, without locking them."""
     source, epoch = feed
     first = (positions[0] - 1) // BLOCK_POSITIONS
@@ -206,8 +210,8 @@ def _read_blocks(
 
 
 def _lock_or_create_blocks(
-    session: Session, subscription: str, keys: set[Key]
-) -> dict[Key, bytearray]:
+    session: Session, subscription: str, keys: set[BlockKey]
+) -> dict[BlockKey, bytearray]:
     blocks = _lock_stored_blocks(session, subscription, keys)
     if missing := keys - blocks.keys():
         rows = [_row(subscription, key, _BLANK) for key in sorted(missing)]
@@ -217,12 +221,12 @@ def _lock_or_create_blocks(
 
 
 def _lock_stored_blocks(
-    session: Session, subscription: str, keys: set[Key]
-) -> dict[Key, bytearray]:
-    by_feed: dict[Feed, list[int]] = defaultdict(list)
+    session: Session, subscription: str, keys: set[BlockKey]
+) -> dict[BlockKey, bytearray]:
+    by_feed: dict[SourceEpoch, list[int]] = defaultdict(list)
     for source, epoch, block in keys:
         by_feed[source, epoch].append(block)
-    blocks: dict[Key, bytearray] = {}
+    blocks: dict[BlockKey, bytearray] = {}
     for (source, epoch), numbers in sorted(by_feed.items()):
         feed = {"subscription": subscription, "source": source, "epoch": epoch}
         for row in session.execute(LOCK_BLOCKS, {**feed, "numbers": numbers}):
@@ -230,7 +234,7 @@ def _lock_stored_blocks(
     return blocks
 
 
-def _row(subscription: str, key: Key, bits: bytes | bytearray) -> ProcessedEvents:
+def _row(subscription: str, key: BlockKey, bits: bytes | bytearray) -> ProcessedEvents:
     source, epoch, block = key
     return ProcessedEvents(
         subscription=subscription, source=source, epoch=epoch, block=block, bits=bytes(bits)

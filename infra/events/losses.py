@@ -72,7 +72,7 @@ class LossFinder:
         self._name = subscription.name
         self._database = subscription.database
         self._feeds = feeds
-        self._ends: dict[tuple[inbox.Feed, str], int] = {}
+        self._ends: dict[tuple[inbox.SourceEpoch, str], int] = {}
         """The end of each earlier epoch. It can change only when the current epoch does."""
 
     def find(self) -> None:

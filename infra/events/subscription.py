@@ -145,7 +145,7 @@ class Subscription:
         """Retry those of the dead letters that are due, and return how many ids were considered.
 
         `dead_letter_ids` defaults to the 100 most overdue, so a result of 0 then means that nothing
-        was due. To retry a dead letter before it is due, call `dead_letters.schedule_retry` first.
+        was due. To retry one before it is due, call `dead_letter_admin.schedule_retry` first.
         """
         if dead_letter_ids is None:
             with self.database.read_only() as session:

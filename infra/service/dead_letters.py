@@ -12,8 +12,9 @@ from marshmallow.validate import Length
 
 from infra.database import Database
 from infra.database.paging import Page
-from infra.events import dead_letters
-from infra.events.dead_letters import DeadLetter, Selection
+from infra.events import dead_letter_admin, dead_letters
+from infra.events.dead_letter_admin import Selection
+from infra.events.dead_letters import DeadLetter
 from infra.observability.correlation_ids import split_into_lines
 from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.http.entrypoint import http
@@ -111,7 +112,7 @@ class DeadLetters:
     def list_dead_letters(self, query: DeadLettersQuery) -> Page[DeadLetter]:
         """List the events that this service could not handle, the newest first."""
         with self.database.read_only() as session:
-            return dead_letters.list_dead_letters(
+            return dead_letter_admin.list_dead_letters(
                 session, self.name, query, query.type, query.exhausted
             )
 
@@ -119,7 +120,7 @@ class DeadLetters:
     def get_dead_letter(self, dead_letter_id: UUID) -> DeadLetterResponse:
         """Get a dead letter with its error and message. The log has the traceback."""
         with self.database.read_only() as session:
-            dead_letter = dead_letters.get(session, self.name, dead_letter_id)
+            dead_letter = dead_letter_admin.get(session, self.name, dead_letter_id)
         body = _as_text(dead_letter.body)
         return from_attributes(
             DeadLetterResponse, dead_letter, body=body.text, body_is_base64=body.is_base64
@@ -129,7 +130,7 @@ class DeadLetters:
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Retry dead letters now. Safe to repeat, because a handled one is deleted."""
         with self.database.transaction() as session:
-            due = dead_letters.schedule_retry(session, self.name, _selection(body))
+            due = dead_letter_admin.schedule_retry(session, self.name, _selection(body))
         log.info("dead_letters_scheduled", count=len(due), subscription=self.name)
         self.subscription.retry(due[:IMMEDIATE_RETRIES])
         return {"retried": len(due)}
@@ -141,7 +142,9 @@ class DeadLetters:
         # `discard` reads the events with this, to keep those that remove a right or erase a person.
         read = self.subscription.subscription.read
         with self.database.transaction() as session:
-            total, kept, correlation_ids = dead_letters.discard(session, self.name, selection, read)
+            total, kept, correlation_ids = dead_letter_admin.discard(
+                session, self.name, selection, read
+            )
         # One log line holds only so many ids.
         for count, ids in split_into_lines(correlation_ids, total):
             log.info(

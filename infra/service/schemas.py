@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any, Literal
 from uuid import UUID
 
-from infra.observability.outages import Outage
+from infra.observability.outage_tracker import Outage
 from infra.validation.schema import UNSET
 
 

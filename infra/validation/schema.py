@@ -12,7 +12,6 @@ outside must have no unknown fields. Events and internal calls are loaded with `
 because their sender may already run a newer version.
 """
 
-import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import MISSING, dataclass, is_dataclass
@@ -34,11 +33,10 @@ from marshmallow import (
     fields,
     missing,
     post_load,
-    validate,
 )
 
 from infra.core.errors import Invalid
-from infra.core.green_threads import cooperative_yield
+from infra.validation.cost_limits import limit_cost
 from infra.validation.fields import (
     ChoiceField,
     Id,
@@ -132,7 +130,7 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     # consumer could take the batch to which the event was about to be added, and lose the event.
     is_from_outside = not ignore_unknown
     for field in schema.fields.values():
-        _limit_cost(field, lets_others_run=is_from_outside)
+        limit_cost(field, lets_others_run=is_from_outside)
     return schema
 
 
@@ -201,57 +199,6 @@ def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     if hint not in PLAIN_FIELDS:
         raise TypeError(f"There is no field for {hint}. Name one with Annotated.")
     return PLAIN_FIELDS[hint]()
-
-
-def _limit_cost(field: fields.Field[Any], *, lets_others_run: bool) -> None:
-    """Modify a field, and those inside it, so that a huge input cannot stall the process.
-
-    marshmallow checks a list's length only after it has validated every item, so the maximum length
-    is also checked beforehand. With `lets_others_run`, other requests can run between two values.
-    """
-    for inner in _inner_fields(field):
-        _limit_cost(inner, lets_others_run=lets_others_run)
-    first_steps = [
-        _early_length_check(field, validator)
-        for validator in field.validators
-        if isinstance(validator, validate.Length)
-    ]
-    if lets_others_run:
-        first_steps.append(_let_others_run)
-    field.pre_load = [*first_steps, *field.pre_load]
-
-
-def _inner_fields(field: fields.Field[Any]) -> list[fields.Field[Any]]:
-    if isinstance(field, fields.List):
-        return [field.inner]
-    if isinstance(field, fields.Dict):
-        return [inner for inner in (field.key_field, field.value_field) if inner is not None]
-    return []
-
-
-def _let_others_run(value: Any) -> Any:
-    cooperative_yield()
-    return value
-
-
-def _early_length_check(field: fields.Field[Any], length: validate.Length) -> Callable[[Any], Any]:
-    """Return a `pre_load` step that refuses a value which is longer than `length` allows."""
-    expected_type: type[Any]
-    if isinstance(field, fields.List):
-        expected_type = list
-    elif isinstance(field, fields.Dict):
-        expected_type = dict
-    else:
-        expected_type = str
-    max_length = sys.maxsize if length.max is None else length.max
-
-    def check(value: Any) -> Any:
-        # A value of another type is left to the field, which has a better message for it.
-        if isinstance(value, expected_type) and len(value) > max_length:
-            length(value)  # This raises the validator's own ValidationError.
-        return value
-
-    return check
 
 
 def load(cls: type[Loaded], values: Any, *, ignore_unknown: bool = False) -> Loaded:

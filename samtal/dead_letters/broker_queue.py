@@ -14,7 +14,7 @@ from pika.exceptions import ChannelClosedByBroker, NackError, UnroutableError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.core.errors import DecodeError
-from infra.events.dead_letters import REMOVAL_EVENTS
+from infra.events.dead_letter_admin import REMOVAL_EVENTS
 from infra.events.event import decode
 from infra.transport.rabbitmq.topology import dead_letter_queue_of, queue_of
 from samtal.broker.amqp import ACCESS_REFUSED, connect, queue_counts

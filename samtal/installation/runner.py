@@ -26,7 +26,7 @@ from nameko.containers import ServiceContainer  # noqa: E402
 from infra.config import Config  # noqa: E402
 from infra.core.errors import DeclarationConflict  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
-from infra.observability import logging, outages, telemetry, tracing  # noqa: E402
+from infra.observability import logging, outage_tracker, outages, telemetry, tracing  # noqa: E402
 from infra.programme.faults import ProgrammeError  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.service.requirements import check_requirements  # noqa: E402
@@ -81,7 +81,7 @@ class Runner:
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, self._request_stop)
         _raise_file_limit()
-        outages.note_startup()
+        outage_tracker.note_startup()
         gc.freeze()
         gc.enable()  # samtal/main.py disabled it while the modules were imported.
         # Loop over a copy, because `_remove` can drop a service while the next ones start.

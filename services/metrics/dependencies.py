@@ -13,7 +13,7 @@ from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
 from services.metrics.counting.sources import counted_part
 from services.metrics.goals.lag import LagMonitor
-from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
+from services.metrics.rebuilds.job import REBUILT_TABLES, Plan
 from services.metrics.rebuilds.use_cases import Rebuilds
 
 REFRESH_SECONDS = 5.0

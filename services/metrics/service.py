@@ -9,6 +9,7 @@ Its own main event is `GoalStatusChanged`, in `goals/statuses.py`. A job publish
 
 from services.metrics.counting.entrypoints import CountingEntrypoints
 from services.metrics.goals.entrypoints import GoalEntrypoints
+from services.metrics.goals.targets.entrypoints import TargetEntrypoints
 from services.metrics.members.entrypoints import MemberEntrypoints
 from services.metrics.rebuilds.entrypoints import RebuildEntrypoints
 from services.metrics.reports.entrypoints import ReportEntrypoints
@@ -18,6 +19,7 @@ from services.metrics.trends.entrypoints import TrendEntrypoints
 class MetricsService(
     CountingEntrypoints,
     GoalEntrypoints,
+    TargetEntrypoints,
     TrendEntrypoints,
     ReportEntrypoints,
     RebuildEntrypoints,

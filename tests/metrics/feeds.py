@@ -13,7 +13,7 @@ from infra.events.event import Event
 from infra.events.feed_table import Entry, Page
 from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Handler
-from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
+from services.metrics.rebuilds.job import REBUILT_TABLES, Plan
 from services.metrics.service import MetricsService
 from tests.infra.fake_subscriber import handle_messages
 from tests.support.handlers import subscription_of

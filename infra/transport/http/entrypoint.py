@@ -1,7 +1,7 @@
 """The `@http` decorator, which exposes a method over HTTP, and a stable one over RPC too."""
 
 from collections.abc import Callable
-from dataclasses import is_dataclass
+from dataclasses import is_dataclass, replace
 from typing import Any, get_args, get_origin, get_type_hints
 
 from nameko.extensions import register_entrypoint
@@ -53,63 +53,72 @@ def http(
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
-    `scope` is the OAuth scope that the caller's token needs, or None if no token is needed.
-
+    `scope` is the OAuth scope that the caller's token needs, or None if no token is needed. The
+    request and response classes come from the method's type hints, unless `response` names one.
     A stable operation that needs a token and returns JSON is also an RPC method of the same name.
 
-    The request and response classes come from the method's type hints. Pass `response` to override
-    the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
-    `writes` defaults to true for every method but GET.
-
-    By default, a change gets a long entry in the change log, and a person who makes it must have
-    used their passkey recently. `change_log_retention="short"` and `needs_recent_passkey=False`
-    relax these safeguards. Both arguments are ignored, and neither safeguard applies, for a GET, an
-    untraced route, and what visitors (no scope) and members (scope `me`) do for themselves.
+    `needs_recent_passkey` and `change_log_retention` are safeguards for what officers and systems
+    change. Neither applies to a GET, an untraced route, or what visitors (no scope) and members
+    (scope `me`) do for themselves.
     """
     if method == "GET" or scope in (None, "me") or untraced:
         needs_recent_passkey = False
         change_log_retention = None
+    route = Route(
+        method,
+        url,
+        scope=scope,
+        in_stable_api=in_stable_api,
+        untraced=untraced,
+        logs_only_failures=logs_only_failures,
+        takes_link_token=takes_link_token,
+        writes=method != "GET" if writes is None else writes,
+        handler_authorises=handler_authorises,
+        needs_recent_passkey=needs_recent_passkey,
+        change_log_retention=change_log_retention,
+    )
+    return lambda function: _expose(function, _with_type_hints(route, function, response, max_body))
 
-    def register(function: Method) -> Method:
-        hints = get_type_hints(function)
-        container, content = _split_result(hints["return"])
-        declared = Route(
-            method,
-            url,
-            scope=scope,
-            body=hints.get("body"),
-            query=hints.get("query"),
-            headers=hints.get("headers"),
-            response=response or (content if _has_schema(content) else None),
-            many=container is Page,
-            creates=container is Created,
-            in_stable_api=in_stable_api,
-            untraced=untraced,
-            logs_only_failures=logs_only_failures,
-            takes_link_token=takes_link_token,
-            has_parameters="parameters" in hints,
-            max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
-            writes=method != "GET" if writes is None else writes,
-            handler_authorises=handler_authorises,
-            needs_recent_passkey=needs_recent_passkey,
-            change_log_retention=change_log_retention,
-        )
-        arguments = Arguments(function, declared)
-        function = arguments.wrap()
-        # `with_event_wait` runs the whole method again if a late event may have caused a refusal.
-        # A batch has committed some parts by then, so `store_items` repeats only the refused items.
-        if not _is_batch(declared.body):
-            function = with_event_wait(function)
-        # Any argument can be personal data, and so can a member's id in a path.
-        sensitive = tuple(arguments.request_names)
-        options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
-        register_entrypoint(function, HttpEntrypoint(declared, **options))
-        returns_json = content is not RawResponse or response is not None
-        if in_stable_api and scope is not None and returns_json:
-            register_entrypoint(function, RpcEntrypoint(declared, **options))
-        return function
 
-    return register
+def _with_type_hints(
+    route: Route, function: Method, response: type[Any] | None, max_body: int | None
+) -> Route:
+    """Complete a route with what the method's type hints say, unless `@http` has overridden it.
+
+    The body's limit defaults to MAX_BODY for a batch, and to SMALL_BODY otherwise.
+    """
+    hints = get_type_hints(function)
+    container, content = _split_result(hints["return"])
+    return replace(
+        route,
+        body=hints.get("body"),
+        query=hints.get("query"),
+        headers=hints.get("headers"),
+        has_parameters="parameters" in hints,
+        max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
+        response=response or (content if _has_schema(content) else None),
+        many=container is Page,
+        creates=container is Created,
+    )
+
+
+def _expose(function: Method, route: Route) -> Method:
+    """Register the method's entrypoints, and return it wrapped so that it gets its arguments."""
+    _, content = _split_result(get_type_hints(function)["return"])
+    returns_json = content is not RawResponse or route.response is not None
+    arguments = Arguments(function, route)
+    wrapped = arguments.wrap()
+    # `with_event_wait` runs the whole method again if a late event may have caused a refusal.
+    # A batch has committed some parts by then, so `store_items` repeats only the refused items.
+    if not _is_batch(route.body):
+        wrapped = with_event_wait(wrapped)
+    # Any argument can be personal data, and so can a member's id in a path.
+    sensitive = tuple(arguments.request_names)
+    options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
+    register_entrypoint(wrapped, HttpEntrypoint(route, **options))
+    if route.in_stable_api and route.scope is not None and returns_json:
+        register_entrypoint(wrapped, RpcEntrypoint(route, **options))
+    return wrapped
 
 
 def _split_result(result: Any) -> tuple[Any, Any]:

@@ -21,7 +21,8 @@ from infra.formats import json
 from infra.observability import outages
 from infra.transport.rabbitmq.connections import AMQP_ERRORS, ChannelPool
 from infra.transport.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE
-from infra.transport.rpc.server import embedded_servers, publish_json
+from infra.transport.rpc.messages import publish_json
+from infra.transport.rpc.server import embedded_servers
 from infra.transport.workers import Resources
 from infra.validation.schema import dump, schema_of
 

@@ -13,7 +13,6 @@ unresponsive broker, and crashes on a malformed call.
 """
 
 import errno
-import re
 import time
 from collections.abc import Mapping
 from contextlib import suppress
@@ -24,12 +23,9 @@ import eventlet
 import structlog
 from amqp.spec import Basic
 from eventlet.semaphore import Semaphore
-from kombu import Producer
-from nameko.exceptions import MethodNotFound, serialize
+from nameko.exceptions import MethodNotFound
 from nameko.extensions import SharedExtension
 
-from infra.config import SERVICES
-from infra.core.errors import PROBLEMS, Problem
 from infra.formats import json
 from infra.observability import outages
 from infra.security import context
@@ -41,11 +37,15 @@ from infra.transport.rabbitmq.connections import (
     time_limit,
 )
 from infra.transport.rabbitmq.topology import (
-    INTERNAL_PREFIX,
     RPC_EXCHANGE,
-    SUBSCRIBER_RPC_EXCHANGE_PATTERN,
 )
 from infra.transport.rpc.call_queues import CallQueues
+from infra.transport.rpc.messages import (
+    has_valid_reply_address,
+    permitted_method,
+    publish_json,
+    serialise_error,
+)
 from infra.transport.workers import Resources, spawn_thread
 
 log = structlog.get_logger(__name__)
@@ -56,7 +56,6 @@ embedded_servers: dict[str, "RpcServer"] = {}
 MAX_CALLS = 500
 """The maximum number of unanswered RPC calls that a service takes from the broker."""
 
-CONTENT_TYPE = "application/json"
 HEARTBEAT_SECONDS = 10
 RETRY_SECONDS = 1.0
 REPLY_TIMEOUT_SECONDS = 60.0
@@ -79,8 +78,8 @@ class RpcServer(SharedExtension):
         self.calls = eventlet.GreenPool(MAX_CALLS)
         self._replying = Semaphore(MAX_CONCURRENT_REPLIES)
         self._stopping = False
-        self._last_tag = 0
-        """The delivery tag of the last call received. Tags count from 1 on each new channel."""
+        self._last_delivery_tag = 0
+        """The broker's number for the last call received. It counts from 1 on each new channel."""
 
     def start(self) -> None:
         uri = self.resources.settings.amqp_uri
@@ -90,7 +89,7 @@ class RpcServer(SharedExtension):
             self._nodes = Nodes(uri)
             self._channels = ChannelPool(uri)
             self._queues = CallQueues(self.container.service_name, self._channels)
-            self._thread = spawn_thread(self.container, self._run)
+            self._thread = spawn_thread(self.container, self._consume_and_reconnect)
 
     def stop(self) -> None:
         """Answer the calls in progress, then disconnect."""
@@ -106,7 +105,7 @@ class RpcServer(SharedExtension):
     def answer(self, method: str | None, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run a call, and return the reply in nameko's format. Errors are part of the reply.
 
-        `method` is None if `_permitted_method` has refused the call. It then counts as unknown.
+        `method` is None if `permitted_method` has refused the call. It then counts as unknown.
         """
         context.begin(context.Context(service=self.container.service_name))
         try:
@@ -115,10 +114,10 @@ class RpcServer(SharedExtension):
                 raise MethodNotFound("The service has no such method. See its /docs.")
             result = self.methods[method].handle_call(payload, headers)
         except Exception as error:
-            return json.dumps({"result": None, "error": _serialise(error)})
+            return json.dumps({"result": None, "error": serialise_error(error)})
         return b'{"error":null,"result":%s}' % result  # `result` is JSON already.
 
-    def _run(self) -> None:
+    def _consume_and_reconnect(self) -> None:
         while not self._stopping:
             try:
                 connection = self._nodes.connect(HEARTBEAT_SECONDS)
@@ -134,7 +133,7 @@ class RpcServer(SharedExtension):
         """Take calls on this connection, until the service stops or has to reconnect."""
         is_main_usable = self._queues.try_declare_main()
         queue = self._queues.main if is_main_usable else self._queues.spare
-        self._last_tag = 0
+        self._last_delivery_tag = 0
         with time_limit():
             control_channel = _open_control_channel(connection)
             channel = connection.channel()
@@ -203,20 +202,20 @@ class RpcServer(SharedExtension):
         """Reject the call that py-amqp could not decode, so that it is not redelivered."""
         log.warning("call_dropped", reason="Its headers cannot be decoded.")
         # The call never reached `_receive`, so it is the one after the last that did.
-        channel.basic_reject(self._last_tag + 1, requeue=False)
+        channel.basic_reject(self._last_delivery_tag + 1, requeue=False)
         self.calls.waitall()
         eventlet.sleep(RETRY_SECONDS)
 
     def _receive(self, message: amqp.Message) -> None:
-        self._last_tag = message.delivery_tag
+        self._last_delivery_tag = message.delivery_tag
         # A message that stays unacknowledged is redelivered to another replica.
         if not self._stopping:
-            self.calls.spawn(self._handle, message)
+            self.calls.spawn(self._answer_and_acknowledge, message)
 
-    def _handle(self, message: amqp.Message) -> None:
+    def _answer_and_acknowledge(self, message: amqp.Message) -> None:
         context.begin(context.Context(service=self.container.service_name))
-        if _has_valid_reply_address(message):
-            method = _permitted_method(message, self.container.service_name)
+        if has_valid_reply_address(message):
+            method = permitted_method(message, self.container.service_name)
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
             self._reply(message, body)
         else:
@@ -261,38 +260,6 @@ def _open_control_channel(connection: amqp.Connection) -> amqp.Channel:
     return channel
 
 
-def _has_valid_reply_address(call: amqp.Message) -> bool:
-    """Whether it is safe to publish a reply to the call's exchange, with its `reply_to` as key."""
-    reply_to = call.properties.get("reply_to")
-    if not reply_to:
-        return False
-    if str(reply_to).partition(".")[0] in SERVICES:
-        # A key such as `membership.list_members` would turn the reply into a call to that service.
-        return False
-    exchange = str(call.delivery_info["exchange"])
-    return exchange == RPC_EXCHANGE or bool(re.fullmatch(SUBSCRIBER_RPC_EXCHANGE_PATTERN, exchange))
-
-
-def _permitted_method(call: amqp.Message, service: str) -> str | None:
-    """Return the method that a call names, or None if the call may have evaded access control.
-
-    The routing key is `<service>.<method>`. The broker checks that the sender may use that key, but
-    an external system has three ways around the check.
-    """
-    addressee, _, method = str(call.delivery_info["routing_key"]).partition(".")
-    if addressee != service:
-        # The header `CC: mail.x` also delivers a call with the key `campaign.x` to mail.
-        return None
-    if "x-death" in (call.headers or {}):
-        # The message was dead-lettered from the sender's own queue, which can give it any key.
-        return None
-    if method.startswith(INTERNAL_PREFIX) and call.delivery_info["exchange"] != RPC_EXCHANGE:
-        # An external system controls the exchange through which it calls, so only Samtal's own
-        # exchange is trusted with internal calls.
-        return None
-    return method
-
-
 def _is_decoding_error(error: Exception) -> bool:
     """Whether py-amqp failed on a message's headers, rather than on the connection.
 
@@ -305,28 +272,6 @@ def _is_decoding_error(error: Exception) -> bool:
     return is_huge_timestamp or isinstance(error, amqp.FrameSyntaxError)
 
 
-def publish_json(
-    channel: amqp.Channel, body: bytes, exchange: str, key: str, **options: Any
-) -> None:
-    """Publish a call or a reply, as a transient message, since it may hold personal data."""
-    options |= {"content_type": CONTENT_TYPE, "content_encoding": "utf-8"}
-    Producer(channel).publish(body, key, exchange=exchange, delivery_mode="transient", **options)
-
-
 def _check_confirm(method: tuple[int, int], *_: object) -> None:
     if method == Basic.Nack:
         raise amqp.exceptions.MessageNacked
-
-
-def _serialise(error: Exception) -> Any:
-    """Return an error in nameko's format. A Problem also gets its document, under `problem`."""
-    if not isinstance(error, Problem):
-        return serialize(error)
-    # nameko's clients show only the type and the text, so the text has the code and the fields.
-    fields = [f"{name}: {' '.join(texts)}" for name, texts in error.errors.items()]
-    extra_values = [f"{name}: {value}" for name, value in error.more.items()]
-    text = "\n".join([f"{error.code}: {error}", *fields, *extra_values])
-    # The name of a subclass, such as Erased, could say more than the HTTP response does.
-    kind = PROBLEMS.get(error.status, Problem)
-    names = {"exc_type": kind.__name__, "exc_path": f"{kind.__module__}.{kind.__name__}"}
-    return serialize(Exception(text)) | names | {"problem": error.document()}

@@ -1,38 +1,32 @@
-"""Counts members with an elected office, and how many of them were offered leader education.
+"""Applies events about elected offices, offers and merged members to leader education's counters.
 
-The three measures are stocks: DUE counts the members in office, and OFFERED and TOOK_PART count
-those among them who have had an offer or completed the course. A new officer is left out until
-they have had an offer, or their deadline has passed. For example, with a deadline of six months:
+`leader_increments` returns all that some members' stored offices and offers add to the counters.
+Events can arrive in any order, so each `apply_...` function takes the same three steps:
 
-    10 January    Anna is elected.              Nothing is counted yet.
-    11 July       Her deadline has passed.      DUE +1
-    1 September   She is offered the course.    OFFERED +1
-    1 December    She leaves office.            DUE -1, OFFERED -1
-
-Events can arrive in any order. Each `apply_...` function therefore subtracts all that the affected
-members counted before the change, and adds all that they count afterwards.
+1. It calls `leader_increments` for the affected members, and reverses the result.
+2. It stores the events.
+3. It calls `leader_increments` again, and returns both lists. What has not changed cancels out.
 """
 
-from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
-from datetime import date, timedelta
-from typing import Self
+from collections.abc import Collection, Sequence
 from uuid import UUID
 
 from sqlalchemy import select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy.orm import Session
 
 from infra.database import Base
-from infra.database.queries import among_condition
 from infra.domain.organisation.held_roles import RoleData, may_owe_training
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges, store_merges
-from infra.domain.organisation.time_in_office import offer_deadlines
 from infra.events.event import Event
-from services.metrics.counting import obligations
 from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
-from services.metrics.counting.latest_state import LatestState, store_latest
-from services.metrics.counting.measures import Measure
-from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
+from services.metrics.counting.latest_state import store_latest
+from services.metrics.counting.leader_counts import (
+    DUE,
+    OFFERED,
+    TOOK_PART,
+    CountedOffer,
+    leader_increments,
+)
 from services.metrics.counting.officers import CountedRole, apply_officers, lock_roles, store_roles
 from services.metrics.counting.schemas import ObligationData
 
@@ -47,31 +41,6 @@ def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID
     return {member_id: end.last_id for member_id, end in ends.items()}
 
 
-DUE = obligations.DUE.of(LEADER_EDUCATION)
-OFFERED = obligations.ON_TIME.of(LEADER_EDUCATION)
-"""Includes late offers. It is stored as `.on_time`, which is every training goal's numerator."""
-TOOK_PART = obligations.TOOK_PART.of(LEADER_EDUCATION)
-
-
-class CountedOffer(LatestState):
-    __tablename__ = "counted_offer"
-
-    member_id: Mapped[UUID] = mapped_column(index=True)
-    offered_on: Mapped[date | None]
-    completed_on: Mapped[date | None]
-
-    @classmethod
-    def from_event(cls, event: Event[ObligationData]) -> Self:
-        data = event.data
-        return cls(
-            id=data.obligation_id,
-            version=data.version,
-            member_id=data.member_id,
-            offered_on=None if event.type == CANCELLED_EVENT else data.offered_on,
-            completed_on=None if event.type == CANCELLED_EVENT else data.completed_on,
-        )
-
-
 def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
     """Store the events about roles, and return the increments of two counts that are based on them.
 
@@ -84,12 +53,12 @@ def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Inc
     lock_roles(session)
     current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
     members = {*current_ids.values(), *_members_of_stored_roles(session, elected)}
-    before = counted_leaders(session, members)
+    before = leader_increments(session, members)
     # `apply_officers` stores a chair's role without its holder. `store_roles` then adds the holder,
     # and also stores the offices that `apply_officers` does not count, such as a councillor's.
     filled_roles = apply_officers(session, events)
     store_roles(session, elected, current_ids)
-    after = counted_leaders(session, members)
+    after = leader_increments(session, members)
     return [*filled_roles, *reversed_increments(before), *after]
 
 
@@ -99,9 +68,9 @@ def apply_offers(session: Session, events: Sequence[Event[ObligationData]]) -> l
         return []
     lock_roles(session)
     members = {event.data.member_id for event in events}
-    before = counted_leaders(session, members)
+    before = leader_increments(session, members)
     store_latest(session, CountedOffer, events)
-    after = counted_leaders(session, members)
+    after = leader_increments(session, members)
     return [*reversed_increments(before), *after]
 
 
@@ -120,9 +89,9 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
     survivors_after = resolve_merged_ids(session, named_ids).values()
     members = {*named_ids, *survivors_before, *survivors_after}
     # Storing the merges changed no count, because the offices have not moved yet.
-    before = counted_leaders(session, members)
+    before = leader_increments(session, members)
     new_holders = _move_offices_to_survivors(session, members)
-    after = counted_leaders(session, members | new_holders)
+    after = leader_increments(session, members | new_holders)
     return [*reversed_increments(before), *after]
 
 
@@ -155,78 +124,7 @@ def recount_leaders(session: Session) -> list[Increment]:
         DayCounter.measure.in_((DUE, OFFERED, TOOK_PART)),
     )
     before = [Increment._make(row) for row in session.execute(counted)]
-    return [*reversed_increments(before), *counted_leaders(session, members)]
-
-
-def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increment]:
-    """Return everything that these members' stored offices and offers add to the counters."""
-    first_days = _first_days(session, members)
-    return [
-        increment
-        for member_id, offices in _offices(session, members).items()
-        for increment in _increments(offices, first_days[member_id])
-    ]
-
-
-def _first_days(session: Session, members: Collection[UUID]) -> dict[UUID, dict[Measure, date]]:
-    """Return the day of each member's first offer (OFFERED) and first completion (TOOK_PART)."""
-    first_days: dict[UUID, dict[Measure, date]] = defaultdict(dict)
-    query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
-    query = query.where(among_condition(session, CountedOffer.member_id, members))
-    for member_id, offered_on, completed_on in session.execute(query):
-        earliest = first_days[member_id]
-        for measure, day in ((OFFERED, offered_on), (TOOK_PART, completed_on)):
-            if day is not None:
-                earliest[measure] = min(day, earliest.get(measure, day))
-    return first_days
-
-
-def _counted_on(
-    day: date,
-    offices: Sequence[CountedRole],
-    first_days: dict[Measure, date],
-    deadlines: dict[date, date],
-) -> set[tuple[str, Measure]]:
-    """Return the (unit, measure) pairs in which one member counts on `day`.
-
-    A member with several offices is counted in the unit of the office that started first.
-    `deadlines` maps the first day of each unbroken time in office to its deadline for an offer.
-    """
-    held_offices = [office for office in offices if office.is_held(day)]
-    if not held_offices:
-        return set()
-    achieved = [measure for measure, first_day in first_days.items() if first_day <= day]
-    in_office_since = max(start for start in deadlines if start <= day)
-    can_still_be_offered = OFFERED not in achieved and day <= deadlines[in_office_since]
-    if can_still_be_offered:
-        return set()
-    return {(held_offices[0].unit, measure) for measure in (DUE, *achieved)}
-
-
-def _increments(
-    offices: Sequence[CountedRole], first_days: dict[Measure, date]
-) -> Iterator[Increment]:
-    """Yield one member's increments, by visiting each day on which their counts can change."""
-    deadlines = offer_deadlines(offices)
-    days = {day for office in offices for day in office.change_days}
-    days.update(first_days.values())
-    days.update(deadline + timedelta(days=1) for deadline in deadlines.values())
-    before: set[tuple[str, Measure]] = set()
-    for day in sorted(days):
-        after = _counted_on(day, offices, first_days, deadlines)
-        yield from (Increment(unit, measure, day, -1) for unit, measure in before - after)
-        yield from (Increment(unit, measure, day, 1) for unit, measure in after - before)
-        before = after
-
-
-def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[CountedRole]]:
-    """Return each member's elected offices, in the order in which they started."""
-    offices: dict[UUID, list[CountedRole]] = defaultdict(list)
-    query = select(CountedRole).where(among_condition(session, CountedRole.member_id, members))
-    for office in session.scalars(query.order_by(CountedRole.started_on, CountedRole.id)):
-        if office.member_id is not None:
-            offices[office.member_id].append(office)
-    return offices
+    return [*reversed_increments(before), *leader_increments(session, members)]
 
 
 def _members_of_stored_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:

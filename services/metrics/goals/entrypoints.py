@@ -1,12 +1,9 @@
-"""The routes for goals and targets, and the job that publishes changes of goal status.
+"""The routes for goals, and the job that publishes changes of goal status.
 
 A caller with `metrics:read` may read the goals of any unit, which is why those routes switch off
 the usual check of the unit with ANY_UNIT. The only exception is the goal about members who left,
 which could reveal that somebody died or was expelled. `departures.check_read` and `may_read`
 therefore check the caller's access for that goal, and allow every other goal.
-
-The URLs have two similar words. A goal's `breakdown` lists the results of the units below, whereas
-a target's `break-down` divides the target among those units.
 """
 
 from typing import Any
@@ -14,22 +11,16 @@ from typing import Any
 from prometheus_client import Gauge
 from sqlalchemy.orm import Session
 
-from infra.contracts.weeks import (
-    GET_METRICS_WEEK,
-    GoalPaces,
-    WeekRequest,
-)
+from infra.contracts.weeks import GET_METRICS_WEEK, GoalPaces, WeekRequest
 from infra.core.chunks import in_chunks
-from infra.core.errors import Forbidden, invalid, recheck_after_pending_events
 from infra.database.job_records import job_has_failed_records, skip_failed_records
 from infra.database.paging import Page
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.localisation import clock
-from infra.programme.tree import ROOT, Tree
+from infra.programme.tree import ROOT, Node, Tree
 from infra.service import Shared, http, internal_rpc, timer
 from infra.transport.http import RawResponse, exports
-from infra.validation.query_strings import UnitQuery
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import from_attributes
 from services.metrics.counting.commitments import open_commitments
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import departures, statuses
@@ -39,32 +30,16 @@ from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import Period, requested_period
 from services.metrics.goals.programme import get_goal
 from services.metrics.goals.schemas import (
-    FIRST_YEAR,
-    LAST_YEAR,
     BoardQuery,
     BoardResponse,
     BreakdownQuery,
     BreakdownResponse,
+    GoalResponse,
     GoalsQuery,
     MemberCountsResponse,
     OneGoalResponse,
     OpenCommitment,
     OpenCommitmentsResponse,
-)
-from services.metrics.goals.targets import breakdown, queries
-from services.metrics.goals.targets.schemas import (
-    BreakDownRequest,
-    BreakDownResponse,
-    ChangedGoals,
-    ChangesQuery,
-    HistoryResponse,
-    PartsRequest,
-    TargetRequest,
-    TargetResponse,
-    TargetsChange,
-    TargetsResponse,
-    TargetsStatus,
-    WithdrawalQuery,
 )
 from services.metrics.reports.week import describe_week
 
@@ -74,9 +49,6 @@ EXPORTED_GOAL = (
 )  # fmt: skip
 EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
 UNITS_PER_EXPORT_PAGE = 20
-
-
-TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
 UNITS_PER_STATUS_BATCH = 40
@@ -167,102 +139,6 @@ class GoalEntrypoints(WithLag):
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @http("GET", "/targets", "metrics:read", handler_authorises=ANY_UNIT, in_stable_api=True)
-    def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
-        """Every goal's targets and baseline, for a unit and year."""
-        reader = GoalReader(session, tree, requested_period(query.year))
-        return queries.describe_targets(reader, query.unit)
-
-    @http("GET", "/targets/status", "metrics:read")
-    def get_targets_status(self, session: Session, query: UnitQuery) -> TargetsStatus:
-        """Whether a unit has been given a target for any goal and year."""
-        return TargetsStatus(has_targets=queries.has_targets(session, query.unit))
-
-    @http("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", needs_recent_passkey=False)
-    def change_targets(
-        self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
-    ) -> ChangedGoals:
-        """Change several targets and baselines of a unit. If one is refused, none is stored.
-
-        A baseline is a goal's value before the programme began, so it applies to every year.
-        """
-        reader = _year_reader(session, tree, year)
-        changes_more_than_local_targets = any(
-            change.target is not UNSET or change.baseline is not UNSET for change in body.goals
-        )
-        if changes_more_than_local_targets:
-            self._check_access_to_parent(tree, unit)
-        breakdown.change_targets(reader, unit, body, by=self._author())
-        return ChangedGoals(keys=[change.key for change in body.goals])
-
-    @http("PUT", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
-    def set_target(
-        self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
-    ) -> TargetResponse:
-        """Assign a target to a unit. The caller needs access to the unit's parent.
-
-        The target carries over to later years, until another one is set. With `local`, set the
-        separate target that the unit chooses for itself instead.
-        """
-        goal = get_goal(key)
-        by = self._author()
-        reader = _year_reader(session, tree, year)
-        if not body.local:
-            self._check_access_to_parent(tree, unit)
-        return breakdown.give_target(reader, goal, unit, body, by=by)
-
-    @http("DELETE", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
-    def withdraw_target(
-        self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
-    ) -> TargetResponse:
-        """Withdraw a unit's assigned target, so that the goal's default target, if any, applies.
-
-        This also ends a target that carried over from an earlier year. With `local`, withdraw the
-        target that the unit chose for itself instead.
-        """
-        goal = get_goal(key)
-        local = query.local
-        by = self._author()
-        reader = _year_reader(session, tree, year)
-        if not local:
-            self._check_access_to_parent(tree, unit)
-        return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
-
-    @http("GET", f"{TARGET_URL}/break-down", "metrics:read")
-    def get_target_parts(
-        self, session: Session, tree: Tree, key: str, year: int, unit: str
-    ) -> BreakDownResponse:
-        """Show how a unit's target is divided among its child units, and the remainder."""
-        goal = get_goal(key)
-        return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
-
-    @http("POST", f"{TARGET_URL}/break-down", "metrics:targets", needs_recent_passkey=False)
-    def break_target_down(
-        self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
-    ) -> BreakDownResponse:
-        """Divide a unit's target among its child units, replacing their targets."""
-        goal = get_goal(key)
-        by = self._author()
-        reader = _year_reader(session, tree, year)
-        return breakdown.break_target_down(reader, goal, unit, body, by=by)
-
-    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", needs_recent_passkey=False)
-    def set_target_parts(
-        self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
-    ) -> BreakDownResponse:
-        """Replace the targets of all of a unit's child units with the given values."""
-        goal = get_goal(key)
-        by = self._author()
-        return breakdown.set_parts(_year_reader(session, tree, year), goal, unit, body, by=by)
-
-    @http("GET", "/target-changes", "metrics:read")
-    def list_target_changes(
-        self, session: Session, tree: Tree, query: ChangesQuery
-    ) -> HistoryResponse:
-        """The changes of a unit's baselines and of its targets for one year, newest first."""
-        year = requested_period(query.year).year
-        return queries.list_changes(_year_reader(session, tree, year), query)
-
     @internal_rpc(GET_METRICS_WEEK, "metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
         """Get a unit's progress on its main goals, for the weekly suggestions to its officers.
@@ -341,10 +217,8 @@ class GoalEntrypoints(WithLag):
             next_first = first + UNITS_PER_EXPORT_PAGE
             with self.database.read_only() as session:
                 goals = GoalReader(session, tree, period).goals(units[first:next_first])
-            nodes = {unit: tree.check_known(unit) for unit in goals}
             rows = [
-                [unit, nodes[unit].name, nodes[unit].kind, nodes[unit].parent, period.year]
-                + [getattr(goal, name) for name in EXPORTED_GOAL]
+                _exported_row(tree.check_known(unit), period.year, goal)
                 for unit, goals_of_unit in goals.items()
                 for goal in goals_of_unit
                 if departures.may_read(caller, goal.counts, tree.path(unit))
@@ -353,21 +227,6 @@ class GoalEntrypoints(WithLag):
             return Page(rows, str(next_first) if has_next_page else None)
 
         return read
-
-    def _author(self) -> str:
-        """Return who is changing a target: an officer's unit and session, or a system's name."""
-        caller = self.caller
-        is_officer = bool(caller.person)
-        return f"officer:{caller.unit}:{caller.logged_as}" if is_officer else caller.logged_as
-
-    def _check_access_to_parent(self, tree: Tree, unit: str) -> None:
-        """Raise Forbidden unless the caller has access to the unit's parent, or to the party."""
-        if not self.caller.can_access(tree, tree.check_known(unit).parent or ROOT):
-            raise recheck_after_pending_events(
-                Forbidden(
-                    "Only the unit above can set this. Send `local` to set the unit's own target."
-                )
-            )
 
     def _publish_all_statuses(self) -> None:
         """Check the units in batches.
@@ -390,10 +249,10 @@ class GoalEntrypoints(WithLag):
                 statuses.publish_changes(session, changes)
 
 
-def _year_reader(session: Session, tree: Tree, year: int) -> GoalReader:
-    if not FIRST_YEAR <= year <= LAST_YEAR:
-        raise invalid("year", f"Must be from {FIRST_YEAR} to {LAST_YEAR}.")
-    return GoalReader(session, tree, Period(year, clock.today()))
+def _exported_row(unit: Node, year: int, goal: GoalResponse) -> list[Any]:
+    """Return the values of EXPORTED_COLUMNS."""
+    goal_values = [getattr(goal, name) for name in EXPORTED_GOAL]
+    return [unit.code, unit.name, unit.kind, unit.parent, year, *goal_values]
 
 
 def _set_gauge(gauge: Gauge, goal: str, unit: str, value: float | None) -> None:

@@ -3,7 +3,7 @@
 from sqlalchemy import select
 
 from infra.contracts.export_sections import Section
-from services.metrics.counting.leader_education import CountedOffer
+from services.metrics.counting.leader_counts import CountedOffer
 from services.metrics.counting.officers import CountedRole
 from services.metrics.counting.prospects_asked import CountedAsk
 

@@ -17,9 +17,10 @@ from infra.events import losses
 from infra.localisation import clock
 from infra.observability.error_text import summary
 from services.metrics.rebuilds import lock, models
+from services.metrics.rebuilds.job import Plan, RebuildJob
 from services.metrics.rebuilds.lock import Release
 from services.metrics.rebuilds.models import Rebuild
-from services.metrics.rebuilds.replay import Plan, RebuildFailed, RebuildJob
+from services.metrics.rebuilds.replay import RebuildFailed
 
 log = structlog.get_logger(__name__)
 

@@ -10,7 +10,8 @@ from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.reports import schemas
-from services.metrics.reports.annual_report import default_year, first_year, write_annual_report
+from services.metrics.reports.annual_report import build_annual_report
+from services.metrics.reports.years import default_year, first_year
 
 
 class ReportEntrypoints(WithLag):
@@ -26,7 +27,7 @@ class ReportEntrypoints(WithLag):
             tree = self.units.tree(session)
             year = query.year or default_year(session, tree, query.unit, clock.today())
             period = requested_period(year)
-            report = write_annual_report(
+            report = build_annual_report(
                 session, tree, query.unit, period, since=query.first_year, lagging=lagging
             )
         path = tree.path(query.unit)

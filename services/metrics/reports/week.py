@@ -15,7 +15,7 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.programme import goals_of
 from services.metrics.goals.schemas import GoalResponse
 from services.metrics.goals.targets import queries
-from services.metrics.reports.annual_report import has_last_report
+from services.metrics.reports.years import has_last_report
 
 
 def describe_week(reader: GoalReader, request: WeekRequest) -> GoalPaces:

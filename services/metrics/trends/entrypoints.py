@@ -15,7 +15,8 @@ from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.programme import Goal, get_goal
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
-from services.metrics.trends.series import goal_series, series_table, values_by_day
+from services.metrics.trends.series import goal_series, series_table
+from services.metrics.trends.step_values import values_by_day
 
 
 class TrendEntrypoints(Service):

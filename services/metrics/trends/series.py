@@ -1,47 +1,23 @@
-"""Time series of a goal by day, week or month.
+"""Time series of a goal. The period is cut into days, weeks or months, each giving one point."""
 
-The period is cut into steps, and each step becomes one point. Counters are stored as changes per
-day, so `StepReader` first accumulates them. The sum of any range of days is then the difference
-between two accumulated values.
-"""
-
-from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
 from datetime import date, timedelta
-from typing import Any, NamedTuple
+from typing import Any
 
-from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.programme.counters import Kind
 from infra.programme.tree import Tree
-from services.metrics.counting.counters import DayCounter, YearCounter
-from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import Period, expected_value
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.effective import effective_targets
-from services.metrics.goals.waiting import last_settled_day
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
+from services.metrics.trends.step_values import ONE_DAY, Step, StepReader
 
 MAX_POINTS = 3_660  # ten years of daily points
-ONE_DAY = timedelta(days=1)
 COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time_count", "expected")
 """The header of the exported table. It must follow the order of `PointResponse`'s fields."""
-
-
-@dataclass(frozen=True)
-class Step:
-    label: str
-    first: date
-    last: date
-
-
-class StepValues(NamedTuple):
-    value: float | None = None
-    total: int | None = None
-    due: int | None = None
-    on_time_count: int | None = None
 
 
 def goal_series(
@@ -105,139 +81,8 @@ def cut_into_steps(first: date, last: date, length: str) -> list[Step]:
     return steps
 
 
-def values_by_day(
-    session: Session, unit: str, measures: Collection[str], first: date, last: date
-) -> dict[date, int]:
-    """Return the daily sums of the matching measures. Days without data are omitted."""
-    query = (
-        select(DayCounter.day, func.sum(DayCounter.value))
-        .where(
-            DayCounter.unit == unit,
-            DayCounter.measure.in_(_matching(session, unit, measures)),
-            DayCounter.day.between(first, last),
-        )
-        .group_by(DayCounter.day)
-    )
-    return {day: int(value) for day, value in session.execute(query)}
-
-
-def _matching(session: Session, unit: str, names: Collection[str]) -> list[str]:
-    """Return the unit's stored measure names that match these names or prefixes.
-
-    Querying by full name instead of by prefix lets the database use its index.
-    """
-    query = select(YearCounter.measure).where(YearCounter.unit == unit).distinct()
-    return [measure for measure in session.scalars(query) if matches(measure, names)]
-
-
-@dataclass(frozen=True)
-class StepReader:
-    session: Session
-    unit: str
-    steps: Sequence[Step]
-    today: date
-
-    def values(self, goal: Goal) -> list[StepValues]:
-        """Return the goal's values, one for each step."""
-        if goal.kind is Kind.STOCK:
-            return [StepValues(value) for value in self._stock(*goal.measures)]
-        if goal.kind is Kind.SHARE:
-            return self._share_values(goal)
-        return self._flow_values(goal)
-
-    def _flow_values(self, goal: Goal) -> list[StepValues]:
-        accumulated = self._accumulate(*goal.measures)
-        values = []
-        for step in self.steps:
-            if step.first > self.today:
-                values.append(StepValues())
-                continue
-            last_new_years_eve = date(step.last.year - 1, 12, 31)
-            in_step = accumulated[step.last] - accumulated[step.first - ONE_DAY]
-            in_year = accumulated[step.last] - accumulated[last_new_years_eve]
-            values.append(StepValues(value=in_step, total=in_year))
-        return values
-
-    def _share_values(self, goal: Goal) -> list[StepValues]:
-        """Return the share of members for whom an obligation, such as a welcome call, was met."""
-        obligation = goal.part
-        if goal.stocks:
-            # Leader education is a share of those in office on a day, so both numbers are stocks.
-            dues = self._stock(f"{obligation}.due")
-            on_times = self._stock(f"{obligation}.on_time")
-        else:
-            dues = self._due_without_waiting(obligation)
-            on_times = self._sums(f"{obligation}.on_time")
-        return [
-            StepValues(ratio(on_time or 0, due or 0), due=due, on_time_count=on_time)
-            for due, on_time in zip(dues, on_times, strict=True)
-        ]
-
-    def _due_without_waiting(self, obligation: str) -> list[int | None]:
-        """Count the members due in each step, except those who can still be reached in time.
-
-        A day is "settled" once the deadlines of the members counted on it have passed. For example,
-        a welcome call is due within seven days of joining, so on 20 May the days up to 12 May are
-        settled. May's count is then everybody who joined on 1 to 12 May, plus those who joined
-        later and have already been called.
-        """
-        due = self._accumulate(f"{obligation}.due")
-        on_time = self._accumulate(f"{obligation}.on_time")
-        counts: list[int | None] = []
-        for step in self.steps:
-            day_before = step.first - ONE_DAY
-            # Clamp the day to the step. It is `day_before` if none of the step's days is settled,
-            # and `step.last` if all of them are.
-            last_settled = min(max(last_settled_day(obligation), day_before), step.last)
-            due_on_settled_days = due[last_settled] - due[day_before]
-            met_on_later_days = on_time[step.last] - on_time[last_settled]
-            counts.append(due_on_settled_days + met_on_later_days)
-        return counts
-
-    def _sums(self, *measures: str) -> list[int | None]:
-        totals = self._accumulate(*measures)
-        return [totals[step.last] - totals[step.first - ONE_DAY] for step in self.steps]
-
-    def _stock(self, *measures: str) -> list[int | None]:
-        """Return a stock's value at the end of each step, including all earlier years' changes.
-
-        The current step ends today. Future steps get None.
-        """
-        opening = select(func.sum(YearCounter.value)).where(
-            YearCounter.unit == self.unit,
-            YearCounter.measure.in_(_matching(self.session, self.unit, measures)),
-            YearCounter.year < self.steps[0].first.year,
-        )
-        from_earlier_years = int(self.session.scalar(opening) or 0)
-        accumulated = self._accumulate(*measures)
-        values: list[int | None] = []
-        for step in self.steps:
-            if step.first > self.today:
-                values.append(None)
-            else:
-                values.append(from_earlier_years + accumulated[min(step.last, self.today)])
-        return values
-
-    def _accumulate(self, *measures: str) -> dict[date, int]:
-        """Map each day to the sum of these measures' changes up to and including that day.
-
-        The sums start on 1 January of the year in which the series begins. The result also maps
-        the day before that to 0.
-        """
-        first = date(self.steps[0].first.year, 1, 1)
-        last = self.steps[-1].last
-        amounts = values_by_day(self.session, self.unit, measures, first, last)
-        day = first - ONE_DAY
-        total = 0
-        totals = {day: total}
-        while day < last:
-            day += ONE_DAY
-            total += amounts.get(day, 0)
-            totals[day] = total
-        return totals
-
-
 def _step_of(day: date, length: str) -> tuple[str, date]:
+    """Return the label and the last day of the step that contains `day`."""
     if length == "day":
         return day.isoformat(), day
     if length == "week":

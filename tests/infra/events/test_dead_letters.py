@@ -13,8 +13,9 @@ from structlog.testing import capture_logs
 
 from infra.core.errors import DecodeError, NotFound
 from infra.database import Database
-from infra.events import dead_letters
-from infra.events.dead_letters import RETRY_DELAYS, DeadLetter, Selection
+from infra.events import dead_letter_admin, dead_letters
+from infra.events.dead_letter_admin import Selection
+from infra.events.dead_letters import RETRY_DELAYS, DeadLetter
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
@@ -60,13 +61,13 @@ def exhaust_retries(
 
 def due(database: Database, selection: Selection, subscription: str = "sub") -> int:
     with database.transaction() as session:
-        return len(dead_letters.schedule_retry(session, subscription, selection))
+        return len(dead_letter_admin.schedule_retry(session, subscription, selection))
 
 
 def discarded(database: Database, selection: Selection, subscription: str = "sub") -> int:
     read = FakeSubscriber(database).subscription.read
     with database.transaction() as session:
-        return dead_letters.discard(session, subscription, selection, read).discarded
+        return dead_letter_admin.discard(session, subscription, selection, read).discarded
 
 
 def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLetter]:
@@ -75,7 +76,7 @@ def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLe
     paging = Paging(limit=limit, cursor=None)
     with database.read_only() as session:
         while True:
-            page = dead_letters.list_dead_letters(session, "sub", paging, **selected)
+            page = dead_letter_admin.list_dead_letters(session, "sub", paging, **selected)
             assert len(page.items) <= limit
             found += page.items
             if page.next is None:
@@ -271,17 +272,19 @@ def test_dead_letters_are_isolated_per_subscription(
     with database.read_only() as session:
         assert dead_letters.count(session, "other") == (0, 0)
         assert (
-            dead_letters.list_dead_letters(session, "other", request_of(Paging, EVERYTHING)).items
+            dead_letter_admin.list_dead_letters(
+                session, "other", request_of(Paging, EVERYTHING)
+            ).items
             == []
         )
         with pytest.raises(NotFound):
-            dead_letters.get(session, "other", dead_letter.id)
+            dead_letter_admin.get(session, "other", dead_letter.id)
 
 
 def test_readable_removal_is_kept_however_it_is_selected(
     database: Database, fake_subscriber: FakeSubscriber, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(dead_letters, "REMOVAL_EVENTS", {TYPE})
+    monkeypatch.setattr(dead_letter_admin, "REMOVAL_EVENTS", {TYPE})
     [body] = create_dead_letters(database, fake_subscriber, 1)
     [dead_letter] = stored_dead_letters(database)
     wrong_data = orjson.dumps(orjson.loads(body) | {"data": {}, "position": 2})
@@ -289,7 +292,7 @@ def test_readable_removal_is_kept_however_it_is_selected(
     selections = [Selection(ids=[dead_letter.id]), Selection(type=TYPE), Selection()]
     with database.transaction() as session:
         outcomes = [
-            dead_letters.discard(session, "sub", selection, fake_subscriber.subscription.read)
+            dead_letter_admin.discard(session, "sub", selection, fake_subscriber.subscription.read)
             for selection in selections
         ]
     assert [(outcome.discarded, outcome.kept) for outcome in outcomes] == [(0, 1), (1, 1), (1, 1)]
@@ -356,9 +359,9 @@ def test_get_returns_dead_letter_with_original_bytes(
     handle_messages(fake_subscriber.subscription, [UNREADABLE])
     (dead_letter,) = stored_dead_letters(database)
     with database.read_only() as session:
-        assert dead_letters.get(session, "sub", dead_letter.id).body == UNREADABLE
+        assert dead_letter_admin.get(session, "sub", dead_letter.id).body == UNREADABLE
         with pytest.raises(NotFound):
-            dead_letters.get(session, "sub", uuid4())
+            dead_letter_admin.get(session, "sub", uuid4())
 
 
 def _another_error(_session: object, _events: object) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy.exc import ProgrammingError
 from structlog.testing import capture_logs
 
 from infra.database import Database
-from infra.events import dead_letters, feed_repair, inbox, outbox
+from infra.events import dead_letter_admin, feed_repair, inbox, outbox
 from infra.events.event import Event
 from infra.events.feed import LocalFeed
 from infra.events.feed_repair import SUSPECT_ATTEMPTS, FeedRepair
@@ -127,7 +127,7 @@ def test_discarded_dead_letter_is_not_revived(
     handle_messages(fake_subscriber.subscription, publish_bodies(database, 1, 2, 3)[1:2])
     with database.transaction() as session:
         read = fake_subscriber.subscription.read
-        dead_letters.discard(session, "sub", dead_letters.Selection(), read)
+        dead_letter_admin.discard(session, "sub", dead_letter_admin.Selection(), read)
     fake_subscriber.poison.clear()
     find_and_repair(repair)
     assert fake_subscriber.handled == [1, 3]

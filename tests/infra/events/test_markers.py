@@ -19,7 +19,9 @@ def marked(database: Database, subscription: str, *positions: int, epoch: str = 
     """Return the subset of `positions` that the subscription has already handled."""
     with database.transaction() as session:
         events = [event(position, epoch=epoch) for position in positions]
-        return [found.position for found in inbox.processed(session, subscription, events)]
+        return [
+            found.position for found in inbox.lock_and_list_processed(session, subscription, events)
+        ]
 
 
 def test_processed_events_are_tracked_per_subscription_and_epoch(database: Database) -> None:

@@ -7,8 +7,8 @@ from uuid import uuid4
 import pytest
 
 from infra.database import Database
-from infra.events import dead_letters, inbox
-from infra.events.dead_letters import Selection
+from infra.events import dead_letter_admin, inbox
+from infra.events.dead_letter_admin import Selection
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Entry
@@ -44,12 +44,12 @@ def receive(fake_subscriber: FakeSubscriber, body: bytes, sent_as: str) -> None:
 def discard_all(database: Database) -> None:
     read = FakeSubscriber(database).subscription.read
     with database.transaction() as session:
-        dead_letters.discard(session, "sub", Selection(), read)
+        dead_letter_admin.discard(session, "sub", Selection(), read)
 
 
 def make_all_due(database: Database) -> None:
     with database.transaction() as session:
-        dead_letters.schedule_retry(session, "sub", Selection())
+        dead_letter_admin.schedule_retry(session, "sub", Selection())
 
 
 @pytest.mark.parametrize("sent_as", FORGED_TYPES)

@@ -9,8 +9,8 @@ from psycopg2.errors import DeadlockDetected, LockNotAvailable, ReadOnlySqlTrans
 from sqlalchemy.exc import IntegrityError, OperationalError
 from structlog.testing import capture_logs
 
-from infra.observability import outages
-from infra.observability.outages import Dependency
+from infra.observability import outage_tracker, outages
+from infra.observability.outage_tracker import Dependency
 
 REFUSED = ConnectionError("Connection refused")
 LOCKED = OperationalError("INSERT", {}, LockNotAvailable("lock timeout"))
@@ -21,8 +21,9 @@ Lines = list[Any]
 def clock(monkeypatch: pytest.MonkeyPatch) -> Mock:
     monotonic = Mock(return_value=1000.0)
     monkeypatch.setattr(outages, "time", Mock(monotonic=monotonic))
-    monkeypatch.setattr(outages, "_down", set())
-    monkeypatch.setattr(outages, "_startup", outages.Startup())
+    monkeypatch.setattr(outage_tracker, "time", Mock(monotonic=monotonic))
+    monkeypatch.setattr(outage_tracker, "_down", set())
+    monkeypatch.setattr(outage_tracker, "_startup", outage_tracker.Startup())
     return monotonic
 
 
@@ -83,7 +84,7 @@ def test_alternating_failures_and_successes_are_one_outage(
         dependency.failed(REFUSED)
         clock.return_value += 1
         dependency.succeeded()
-    clock.return_value += outages.SETTLE_SECONDS
+    clock.return_value += outage_tracker.SETTLE_SECONDS
     dependency.succeeded()
     assert summary(lines) == [("started", None), ("ended", 10)]
 
@@ -152,7 +153,7 @@ def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
     full = OperationalError("INSERT", {}, Exception("No space left on device"))
     outages.database("campaign").failed(full, "request")
     outages.calls("access", "mail").failed(REFUSED)
-    clock.return_value += outages.EXPIRY_SECONDS - 1
+    clock.return_value += outage_tracker.EXPIRY_SECONDS - 1
     outages.database("campaign").failed(full, "request")
     assert [listed_outage.down for listed_outage in outages.list_current("access")] == ["mail"]
     clock.return_value += 1
@@ -160,12 +161,12 @@ def test_service_lists_its_own_outages_while_work_fails(clock: Mock) -> None:
     [outage] = outages.list_current("campaign")
     assert outage.down == "database"
     assert outage.error == "No space left on device"
-    assert outage.seconds == outages.EXPIRY_SECONDS
+    assert outage.seconds == outage_tracker.EXPIRY_SECONDS
 
 
 def test_outage_is_lasting_once_its_failures_span_some_time(clock: Mock) -> None:
     outages.database("mail").failed(LOCKED, "request")
-    clock.return_value += outages.LASTING_SECONDS
+    clock.return_value += outage_tracker.LASTING_SECONDS
     assert [outage.is_lasting for outage in outages.list_current("mail")] == [False]
     outages.database("mail").failed(LOCKED, "request")
     assert [outage.is_lasting for outage in outages.list_current("mail")] == [True]
@@ -192,7 +193,10 @@ def test_lock_lasts_until_the_blocked_work_succeeds(clock: Mock, lines: Lines) -
 
 @pytest.mark.parametrize(
     ("error", "seconds", "end"),
-    [(LOCKED, outages.EXPIRY_SECONDS, "expired"), (REFUSED, outages.SETTLE_SECONDS, "ended")],
+    [
+        (LOCKED, outage_tracker.EXPIRY_SECONDS, "expired"),
+        (REFUSED, outage_tracker.SETTLE_SECONDS, "ended"),
+    ],
 )
 def test_request_that_is_not_repeated_leaves_no_outage_open(
     error: Exception, seconds: float, end: str, clock: Mock, lines: Lines
@@ -209,7 +213,7 @@ def test_request_that_is_not_repeated_leaves_no_outage_open(
 def test_reminders_name_only_the_cause(clock: Mock, lines: Lines) -> None:
     outages.feed("metrics", "campaign").failed(TimeoutError())
     outages.database("metrics").failed(REFUSED, "relay")
-    clock.return_value += outages.REMINDER_INTERVAL_SECONDS
+    clock.return_value += outage_tracker.REMINDER_INTERVAL_SECONDS
     outages.log_reminders()
     assert [line["down"] for line in lines if line["event"] == "outage_continued"] == ["database"]
 
@@ -217,17 +221,17 @@ def test_reminders_name_only_the_cause(clock: Mock, lines: Lines) -> None:
 def test_advice_to_start_a_dependency_waits_until_it_has_had_time_to_start(
     dependency: Dependency, clock: Mock, lines: Lines
 ) -> None:
-    outages.note_startup()
+    outage_tracker.note_startup()
     dependency.failed(REFUSED, "relay")
-    clock.return_value += outages.STARTING_SECONDS
+    clock.return_value += outage_tracker.STARTING_SECONDS
     dependency.failed(REFUSED, "relay")
     assert [line["log_level"] for line in lines] == ["info", "warning"]
-    assert [line["remedy"] for line in lines] == [outages.STARTING_REMEDY, "Start it."]
+    assert [line["remedy"] for line in lines] == [outage_tracker.STARTING_REMEDY, "Start it."]
 
 
 def test_container_that_has_no_address_yet_may_still_be_starting(
     dependency: Dependency, lines: Lines
 ) -> None:
-    outages.note_startup()
+    outage_tracker.note_startup()
     dependency.failed(OSError(113, "EHOSTUNREACH"), "relay")
-    assert [line["remedy"] for line in lines] == [outages.STARTING_REMEDY]
+    assert [line["remedy"] for line in lines] == [outage_tracker.STARTING_REMEDY]

@@ -10,7 +10,7 @@ from sqlalchemy.exc import OperationalError
 
 from infra.database import Database, job_records
 from infra.localisation import clock
-from infra.observability import outages
+from infra.observability import outage_tracker, outages
 from infra.service import timers
 from infra.service.job_monitor import JobMonitor
 
@@ -56,7 +56,7 @@ def _isolated(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
     monkeypatch.setattr(job_records, "RETRY_SECONDS", 0)
     monkeypatch.setattr(outages, "database", outages.database.__wrapped__)
-    monkeypatch.setattr(outages, "_down", set())
+    monkeypatch.setattr(outage_tracker, "_down", set())
 
 
 def time_out() -> None:

@@ -92,7 +92,7 @@ def filled_session(database: Database) -> Iterator[Session]:
         days = ((date(2025, 2, 1), 100), (date(2025, 5, 1), 20), (date(2025, 10, 1), 300))
         increments = [Increment("1001", SPLIT, day, amount) for day, amount in days]
         fill(session, increments, [unit_event("1001", 1, None, DAYS[0])])
-        set_target(session, CONVERSATIONS, 2025, "1001", 365, local=False, by="a")
+        set_target(session, CONVERSATIONS, 2025, "1001", 365, local=False, author="a")
         yield session
 
 

@@ -127,10 +127,10 @@ def test_board_follows_targets_and_baselines(metrics: Metrics, watcher: Watcher)
     goal = GOALS["members_recruited"]
     for target in (5, 6, None):
         with metrics.database.transaction() as session:
-            set_targets(session, goal, 2026, {"1001": target}, local=False, how="set", by="a")
+            set_targets(session, goal, 2026, {"1001": target}, local=False, how="set", author="a")
         watcher.expect_change()
     with metrics.database.transaction() as session:
-        set_baseline(session, goal, "1001", BaselineRequest(value=3, source="a"), by="a")
+        set_baseline(session, goal, "1001", BaselineRequest(value=3, source="a"), author="a")
     watcher.expect_change()
 
 

@@ -11,7 +11,7 @@ from services.metrics.goals.lapses import status_without_lapsed
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.annual_report import write_annual_report
+from services.metrics.reports.annual_report import build_annual_report
 from tests.metrics.factories import TODAY, board, deliver, increment
 from tests.metrics.feeds import Metrics
 
@@ -31,9 +31,9 @@ def count(metrics: Metrics, year: int, unrenewed: int, lapsed: int) -> None:
 def _targets(metrics: Metrics) -> None:
     with metrics.database.transaction() as session:
         increment(session, "1001", "members", date(2020, 3, 1), 100)
-        set_target(session, MEMBERS, TODAY.year, "north", 91, local=False, by="test")
+        set_target(session, MEMBERS, TODAY.year, "north", 91, local=False, author="test")
         for year in (LAST_YEAR, TODAY.year):
-            set_target(session, LEFT, year, "north", 9, local=False, by="test")
+            set_target(session, LEFT, year, "north", 9, local=False, author="test")
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ def test_annual_report_keeps_the_marks(metrics: Metrics) -> None:
     count(metrics, TODAY.year, 5, 2)
     with metrics.database.read_only() as session:
         period = Period(TODAY.year, TODAY)
-        report = write_annual_report(session, load_tree(session), "north", period)
+        report = build_annual_report(session, load_tree(session), "north", period)
 
     marked = {g.key: (g.lapsed, g.provisional) for g in report.goals if g.lapsed or g.provisional}
     assert marked == {MEMBERS.key: (2, False), LEFT.key: (2, True)}

@@ -29,7 +29,7 @@ def test_unit_starts_with_a_member_or_a_result(
     metrics: Metrics, measure: str, day: date, status: str
 ) -> None:
     with metrics.database.transaction() as session:
-        set_target(session, GOAL, TODAY.year, "1001", 100, local=False, by="test")
+        set_target(session, GOAL, TODAY.year, "1001", 100, local=False, author="test")
         increment(session, "south", "members", EARLIER, 1)  # The party's first chair.
         increment(session, "1001", measure, day, 1)
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
@@ -48,7 +48,7 @@ def test_party_is_set_up_with_members_and_a_target(
     with metrics.database.transaction() as session:
         increment(session, "1001", "members", EARLIER, members)
         if has_target:
-            set_target(session, GOAL, 2021, "SE", 100, local=False, by="test")
+            set_target(session, GOAL, 2021, "SE", 100, local=False, author="test")
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
         assert is_set_up(reader) == (members == 2 and has_target)
 

@@ -20,7 +20,7 @@ from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.queries import list_changes, list_targets
 from services.metrics.goals.targets.schemas import ChangesQuery
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.annual_report import write_annual_report
+from services.metrics.reports.annual_report import build_annual_report
 from services.metrics.trends.series import goal_series
 from tests.metrics.factories import (
     TODAY,
@@ -146,7 +146,7 @@ def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
     ]
     with added_goals(*goals), metrics.database.read_only() as session:
         tree = load_tree(session)
-        report = write_annual_report(session, tree, "SE", Period(2026, TODAY))
+        report = build_annual_report(session, tree, "SE", Period(2026, TODAY))
         for goal in goals:
             if goal.kind is not Kind.PANEL:
                 goal_series(session, tree, goal, "SE", (TODAY, TODAY, "day"), TODAY)
@@ -200,7 +200,7 @@ def test_removed_goal_leaves_no_targets_changes_or_statuses(metrics: Metrics) ->
     with metrics.database.transaction() as session:
         tree = load_tree(session)
         for key in ("members_total", "conversations"):
-            set_target(session, GOALS[key], 2026, "north", 5, local=False, by="anna")
+            set_target(session, GOALS[key], 2026, "north", 5, local=False, author="anna")
         statuses.publish_changes(session, statuses.find_changes(session, tree, ["north"], TODAY))
     kept = {"conversations": GOALS["conversations"]}
     with patch.dict(GOALS, kept, clear=True), metrics.database.read_only() as session:

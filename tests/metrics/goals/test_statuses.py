@@ -26,7 +26,7 @@ from services.metrics.goals.statuses import (
     watched_units,
 )
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.rebuilds.replay import REBUILT_TABLES
+from services.metrics.rebuilds.job import REBUILT_TABLES
 from services.metrics.service import MetricsService
 from tests.metrics.factories import (
     deliver,
@@ -49,7 +49,7 @@ def set_recruitment_target(database: Database, value: int, year: int = 2025) -> 
     """Set the branch's recruitment target, and give it a member."""
     with database.transaction() as session:
         increment(session, "1280", "members", date(2020, 1, 1), 1)
-        set_target(session, RECRUITED, year, "1280", value, local=False, by="a")
+        set_target(session, RECRUITED, year, "1280", value, local=False, author="a")
 
 
 def recruit(database: Database, amount: int, day: date) -> None:

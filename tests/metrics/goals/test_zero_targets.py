@@ -16,7 +16,7 @@ def test_zero_target_is_shown_as_none(database: Database, key: str) -> None:
     tree = Tree([Node("SE", "Partiet", "party", None, None, True, date(1900, 1, 1))])
     with database.transaction() as session:
         for local in (False, True):
-            set_target(session, GOALS[key], 2023, "SE", 0, local=local, by="anna")
+            set_target(session, GOALS[key], 2023, "SE", 0, local=local, author="anna")
         reader = GoalReader(session, tree, Period(2023, date(2024, 1, 1)))
         (goal,) = reader.goals(["SE"], GOALS[key])["SE"]
     assert goal.status == "no_target"

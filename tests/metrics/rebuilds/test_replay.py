@@ -56,6 +56,7 @@ FEEDS_ALONE = pytest.mark.parametrize("empty_metrics", ["sqlite"], indirect=True
 def small_pages(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make rebuilds read the feeds in small pages, without pauses."""
     monkeypatch.setattr("services.metrics.rebuilds.replay.BATCH_SIZE", 50)
+    monkeypatch.setattr("services.metrics.rebuilds.job.ROWS_PER_READ", 50)
     monkeypatch.setattr("services.metrics.rebuilds.replay.BATCH_PAUSE_SECONDS", 0.0)
 
 

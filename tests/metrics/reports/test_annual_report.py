@@ -11,8 +11,9 @@ from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.annual_report import first_year, write_annual_report
+from services.metrics.reports.annual_report import build_annual_report
 from services.metrics.reports.schemas import AnnualReport, AnnualReportGoal
+from services.metrics.reports.years import first_year
 from tests.metrics.factories import (
     ONCE,
     TODAY,
@@ -38,7 +39,7 @@ def count(metrics: Metrics, *increments: tuple[str, str, date, int]) -> None:
 
 def report_of(metrics: Metrics, unit: str, year: int = 2025) -> AnnualReport:
     with metrics.database.read_only() as session:
-        return write_annual_report(session, load_tree(session), unit, Period(year, TODAY))
+        return build_annual_report(session, load_tree(session), unit, Period(year, TODAY))
 
 
 def goals_of(report: AnnualReport) -> dict[str, AnnualReportGoal]:
@@ -48,7 +49,7 @@ def goals_of(report: AnnualReport) -> dict[str, AnnualReportGoal]:
 def test_period_has_the_goals_of_each_year_with_data(metrics: Metrics) -> None:
     count(metrics, *(("1001", "conversations.door", date(y, 5, 1), y) for y in (2022, 2024, 2025)))
     with metrics.database.read_only() as session:
-        report = write_annual_report(
+        report = build_annual_report(
             session, load_tree(session), "north", Period(2025, TODAY), since=2021
         )
     earlier = [report_of(metrics, "north", year).goals for year in (2022, 2024)]
@@ -67,7 +68,7 @@ def test_unreported_figures_are_null_and_never_missed(metrics: Metrics) -> None:
     )
     with metrics.database.transaction() as session:
         for key in ("conversations", "members_recruited"):
-            set_target(session, GOALS[key], 2025, "north", 100, local=False, by="anna")
+            set_target(session, GOALS[key], 2025, "north", 100, local=False, author="anna")
     report = report_of(metrics, "north")
     goals = goals_of(report)
     assert goals["conversations"].value is None
@@ -95,7 +96,7 @@ def test_report_marks_targets_that_their_parts_exceed(metrics: Metrics) -> None:
     with metrics.database.transaction() as session:
         for key, whole in {"conversations": 9, "members_recruited": 10}.items():
             for unit, target in {"north": whole, "1001": 6, "1002": 4}.items():
-                set_target(session, GOALS[key], 2025, unit, target, local=False, by="anna")
+                set_target(session, GOALS[key], 2025, unit, target, local=False, author="anna")
     goals = report_of(metrics, "north").goals
     assert [goal.key for goal in goals if goal.parts_exceed_target] == ["conversations"]
 
@@ -216,5 +217,5 @@ def test_first_year_ignores_an_imported_register(metrics: Metrics) -> None:
     count(metrics, ("1001", "conversations.door", date(2022, 3, 10), 1))
     assert first() == 2022
     with metrics.database.transaction() as session:
-        set_target(session, GOALS["conversations"], 2021, "SE", 5, local=False, by="test")
+        set_target(session, GOALS["conversations"], 2021, "SE", 5, local=False, author="test")
     assert first() == 2021

@@ -104,9 +104,9 @@ def test_13_of_24_is_not_clearly_more_than_42_per_cent(metrics: Metrics) -> None
     answer(metrics, SECOND, SE=[4] * 13 + [3] * 11)
     baseline = BaselineRequest(value=0.42, source="Survey")
     with metrics.database.transaction() as session:
-        set_baseline(session, GOALS["voice_matters"], "SE", baseline, by="a")
+        set_baseline(session, GOALS["voice_matters"], "SE", baseline, author="a")
         for key, target in (("influence_local", 0.42), ("influence_regional", 0.3)):
-            set_target(session, GOALS[key], 2026, "SE", target, local=False, by="a")
+            set_target(session, GOALS[key], 2026, "SE", target, local=False, author="a")
     goals = board(metrics, "SE")
     assert [goals[key].status for key in OTHERS[:3]] == ["no_clear_change", "too_close", "met"]
 

@@ -99,7 +99,7 @@ def test_month_steps_handle_leap_years() -> None:
 
 
 def test_series_includes_expected_value_for_future_steps(session: Session) -> None:
-    set_target(session, GOALS["members_recruited"], 2026, "1280", 365, local=False, by="a")
+    set_target(session, GOALS["members_recruited"], 2026, "1280", 365, local=False, author="a")
     series = points(session, "members_recruited", "2025-12-31", "2026-12-31", "month")
     assert [p.expected for p in series[:3]] == [None, 31, 59]
     assert series[-1].expected == 365

@@ -14,7 +14,7 @@ import pytest
 from click.testing import CliRunner
 
 from infra.database import Database
-from infra.events import dead_letters
+from infra.events import dead_letter_admin
 from infra.events.dead_letters import store_suspect
 from samtal.dead_letters.cli import command
 from samtal.dead_letters.sanitize import sanitize
@@ -190,7 +190,7 @@ def test_every_handled_erasure_and_revocation_is_a_removal() -> None:
     named = {
         event_type for event_type in handled if re.search("erased|revoked|withdrawn", event_type)
     }
-    assert named | set(ROLE_AND_DEPARTURE_EVENTS) <= dead_letters.REMOVAL_EVENTS <= handled
+    assert named | set(ROLE_AND_DEPARTURE_EVENTS) <= dead_letter_admin.REMOVAL_EVENTS <= handled
 
 
 def test_discard_asks_for_confirmation_on_terminal(running: ServiceProcess) -> None:

@@ -1,6 +1,7 @@
 """Sets units' targets and baselines (starting values) for goals, and records every change."""
 
 from collections.abc import Mapping
+from datetime import datetime
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -23,10 +24,10 @@ def lock_targets(session: Session) -> None:
 
 
 def set_target(
-    session: Session, goal: Goal, year: int, unit: str, value: float, *, local: bool, by: str
+    session: Session, goal: Goal, year: int, unit: str, value: float, *, local: bool, author: str
 ) -> TargetResponse:
     check_value(goal, value, "target")
-    set_targets(session, goal, year, {unit: value}, local=local, how="set", by=by)
+    set_targets(session, goal, year, {unit: value}, local=local, how="set", author=author)
     return TargetResponse(key=goal.key, year=year, unit=unit, target=as_number(value), local=local)
 
 
@@ -38,12 +39,12 @@ def set_targets(
     *,
     local: bool,
     how: str,
-    by: str,
+    author: str,
 ) -> None:
     """Set a goal's targets from `values`, which maps units to a number, or to None to withdraw.
 
     Withdrawing also ends a target that carried over from an earlier year. `local` means that a unit
-    sets its own target. `how` and `by` are recorded in the history.
+    sets its own target. `how`, such as "broken_down", and `author` are recorded in the history.
     """
     lock_targets(session)
     now = clock.now()
@@ -57,14 +58,10 @@ def set_targets(
         carried_value = earlier_target.value if earlier_target else None
         stored_target = stored.get(unit)
         previous = _previous_value(stored_target, carried_value, is_withdrawal=value is None)
+        target = stored_target or Target(goal=goal.key, year=year, unit=unit, local=local)
         # Withdrawing a target that carries over needs a row with the value None, which stops it.
-        needs_row = value is not None or carried_value is not None
-        if needs_row:
-            target = stored_target or Target(goal=goal.key, year=year, unit=unit, local=local)
-            target.value = value
-            target.set_by = by
-            target.set_at = now
-            session.add(target)
+        if value is not None or carried_value is not None:
+            _store_target(session, target, value, author, now)
         elif stored_target is not None:
             session.delete(stored_target)
         if value == previous:
@@ -77,14 +74,25 @@ def set_targets(
             how=how,
             previous=previous,
             value=value,
-            changed_by=by,
+            changed_by=author,
             changed_at=now,
         )
         session.add(change)
-    has_changes = session.new or session.dirty or session.deleted
-    if has_changes:
-        # Invalidate every cached board, and not only these units' boards, because a merged unit's
-        # target is also part of its successor's.
+    _invalidate_boards_if_changed(session)
+
+
+def _store_target(
+    session: Session, target: Target, value: float | None, author: str, now: datetime
+) -> None:
+    target.value = value
+    target.set_by = author
+    target.set_at = now
+    session.add(target)
+
+
+def _invalidate_boards_if_changed(session: Session) -> None:
+    """Invalidate every cached board, since a merged unit's target is part of its successor's."""
+    if session.new or session.dirty or session.deleted:
         note_changed(session, ALL_UNITS)
 
 
@@ -102,7 +110,7 @@ def _previous_value(
 
 
 def set_baseline(
-    session: Session, goal: Goal, unit: str, request: BaselineRequest | None, *, by: str
+    session: Session, goal: Goal, unit: str, request: BaselineRequest | None, *, author: str
 ) -> None:
     """Set a unit's baseline (starting value) for a goal. None restores the default baseline."""
     lock_targets(session)
@@ -118,7 +126,9 @@ def set_baseline(
     if request is None:
         session.delete(stored)
     else:
-        session.merge(Baseline(goal=goal.key, unit=unit, set_by=by, set_at=now, **vars(request)))
+        session.merge(
+            Baseline(goal=goal.key, unit=unit, set_by=author, set_at=now, **vars(request))
+        )
     change = TargetChange(
         goal=goal.key,
         unit=unit,
@@ -127,7 +137,7 @@ def set_baseline(
         previous=previous,
         value=value,
         source=source,
-        changed_by=by,
+        changed_by=author,
         changed_at=now,
     )
     session.add(change)

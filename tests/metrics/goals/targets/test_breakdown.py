@@ -12,13 +12,8 @@ from infra.programme.tree import Node, Tree
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal
-from services.metrics.goals.targets.breakdown import (
-    break_target_down,
-    change_targets,
-    give_target,
-    set_parts,
-    withdraw_target,
-)
+from services.metrics.goals.targets.assigning import change_targets, give_target, withdraw_target
+from services.metrics.goals.targets.breakdown import break_target_down, set_parts
 from services.metrics.goals.targets.queries import describe_register, list_changes, list_targets
 from services.metrics.goals.targets.schemas import (
     BaselineRequest,
@@ -66,7 +61,7 @@ def assign_target(
 ) -> None:
     with database.transaction() as session:
         give_target(
-            reader(session), RECRUITED, unit, TargetRequest(target=value, force=force), by=by
+            reader(session), RECRUITED, unit, TargetRequest(target=value, force=force), author=by
         )
 
 
@@ -75,7 +70,7 @@ def break_down(
 ) -> dict[str, float]:
     request = BreakDownRequest(by=key, preview=preview)
     with database.transaction() as session:
-        result = break_target_down(reader(session), goal, unit, request, by="bo")
+        result = break_target_down(reader(session), goal, unit, request, author="bo")
     return {child.unit: child.target for child in result.children if child.target is not None}
 
 
@@ -118,7 +113,7 @@ def test_previewing_breakdown_does_not_replace_child_targets(
     any_database: Database,
 ) -> None:
     with any_database.transaction() as session:
-        set_target(session, RECRUITED, YEAR, "closed", 5, local=False, by="anna")
+        set_target(session, RECRUITED, YEAR, "closed", 5, local=False, author="anna")
     assert remainder(any_database, "SE") == 9995
     assert break_down(any_database, "SE", "even", preview=True)["north"] == 3334
     assert remainder(any_database, "SE") == 9995
@@ -143,12 +138,12 @@ def parts_of(*pairs: tuple[str, float]) -> list[PartRequest]:
 def save_parts(database: Database, *pairs: tuple[str, float], force: bool = False) -> float | None:
     request = PartsRequest(parts=parts_of(*pairs), force=force)
     with database.transaction() as session:
-        return set_parts(reader(session), RECRUITED, "SE", request, by="bo").remainder
+        return set_parts(reader(session), RECRUITED, "SE", request, author="bo").remainder
 
 
 def test_fixed_part_is_kept_and_rest_is_divided(session: Session) -> None:
     request = BreakDownRequest(by="population", fixed=parts_of(("north", 2_000)))
-    result = break_target_down(reader(session), RECRUITED, "SE", request, by="bo")
+    result = break_target_down(reader(session), RECRUITED, "SE", request, author="bo")
     targets = {child.unit: child.target for child in result.children}
     assert targets == {"north": 2_000, "south": 6_000, "west": 2_000}
     assert result.remainder == 0
@@ -192,11 +187,11 @@ def test_register_counts_branches_without_members(session: Session) -> None:
 def test_withdrawing_baseline_restores_programme_figure(database: Database) -> None:
     with database.transaction() as session:
         set_baseline(
-            session, RECRUITED, "SE", BaselineRequest(value=90, source="årsmötet"), by="dan"
+            session, RECRUITED, "SE", BaselineRequest(value=90, source="årsmötet"), author="dan"
         )
     for _ in range(2):
         with database.transaction() as session:
-            set_baseline(session, RECRUITED, "SE", None, by="eva")
+            set_baseline(session, RECRUITED, "SE", None, author="eva")
     with database.read_only() as session:
         assert list_targets(reader(session), "SE")[0].baseline == 9_237
     assert history(database, "SE")[:-1] == [("baseline", "withdrawn", 90, None, "eva")]
@@ -225,7 +220,7 @@ def test_target_can_be_lowered_when_parent_is_overallocated(any_database: Databa
 def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Database) -> None:
     def giving(unit: str) -> Any:
         return lambda session: give_target(
-            reader(session), RECRUITED, unit, TargetRequest(target=6_000), by="a"
+            reader(session), RECRUITED, unit, TargetRequest(target=6_000), author="a"
         )
 
     later = run_overlapping(empty_postgresql, giving("north"), giving("south"))
@@ -264,10 +259,10 @@ def test_history_includes_author_and_values_of_each_change(any_database: Databas
     assign_target(any_database, "north", 100, by="nobody")
     assign_target(any_database, "north", 120, by="bo")
     with any_database.transaction() as session:
-        set_target(session, RECRUITED, YEAR, "north", 150, local=True, by="cia")
+        set_target(session, RECRUITED, YEAR, "north", 150, local=True, author="cia")
         baseline = BaselineRequest(value=90, source="årsmötet")
-        set_baseline(session, RECRUITED, "north", baseline, by="dan")
-        left = withdraw_target(reader(session), RECRUITED, "north", local=False, by="eva")
+        set_baseline(session, RECRUITED, "north", baseline, author="dan")
+        left = withdraw_target(reader(session), RECRUITED, "north", local=False, author="eva")
     assert left.target is None
     assert history(any_database, "north") == [
         ("target", "withdrawn", 120, None, "eva"),
@@ -285,7 +280,7 @@ def test_change_sets_withdraws_or_keeps_each_value(database: Database) -> None:
     second = GoalChange(key=key, local_target=None, baseline=BaselineRequest(value=9, source="x"))
     with database.transaction() as session:
         request = TargetsChange(goals=[first, second], force=True)
-        change_targets(reader(session), "north", request, by="anna")
+        change_targets(reader(session), "north", request, author="anna")
         listed = list_targets(reader(session), "north")[0]
     assert listed.target == 20_000
     assert listed.local_target is None
@@ -295,5 +290,5 @@ def test_change_sets_withdraws_or_keeps_each_value(database: Database) -> None:
 def test_withdrawing_target_restores_programme_default(any_database: Database) -> None:
     assign_target(any_database, "SE", 12_000)
     with any_database.transaction() as session:
-        result = withdraw_target(reader(session), RECRUITED, "SE", local=False, by="a")
+        result = withdraw_target(reader(session), RECRUITED, "SE", local=False, author="a")
     assert result.target == 10_000

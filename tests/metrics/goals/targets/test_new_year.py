@@ -12,7 +12,8 @@ from infra.localisation import clock
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
-from services.metrics.goals.targets.breakdown import set_parts, withdraw_target
+from services.metrics.goals.targets.assigning import withdraw_target
+from services.metrics.goals.targets.breakdown import set_parts
 from services.metrics.goals.targets.models import TargetChange
 from services.metrics.goals.targets.queries import (
     has_divided_targets,
@@ -21,7 +22,7 @@ from services.metrics.goals.targets.queries import (
 )
 from services.metrics.goals.targets.schemas import PartRequest, PartsRequest
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.annual_report import default_year, has_last_report
+from services.metrics.reports.years import default_year, has_last_report
 from tests.metrics.factories import (
     added_goals,
     board,
@@ -43,7 +44,7 @@ MORE_MEMBERS = new_goal("members", "more_members", must_grow=True)
 
 def give(metrics: Metrics, key: str, year: int, unit: str, value: float, *, local=False) -> None:
     with metrics.database.transaction() as session:
-        set_target(session, GOALS[key], year, unit, value, local=local, by="a")
+        set_target(session, GOALS[key], year, unit, value, local=local, author="a")
 
 
 def count(metrics: Metrics, measure: str, day: date, **amounts: int) -> None:
@@ -108,7 +109,7 @@ def test_withdrawing_a_carried_target_restores_the_default_for_good(metrics: Met
     for _ in range(2):
         with metrics.database.transaction() as session:
             reader = reader_on(session, NEW_YEAR)
-            left = withdraw_target(reader, GOALS[RECRUITED], "SE", local=False, by="a")
+            left = withdraw_target(reader, GOALS[RECRUITED], "SE", local=False, author="a")
         assert left.target == 10_000
     targets = [target(metrics, RECRUITED, year, "SE").value for year in (2026, 2027, 2028)]
     assert targets == [200, 10_000, 10_000]
@@ -121,7 +122,7 @@ def test_history_records_confirming_and_withdrawing_a_carried_target(metrics: Me
     give(metrics, RECRUITED, 2027, "north", 60)
     with metrics.database.transaction() as session:
         reader = reader_on(session, NEW_YEAR)
-        withdraw_target(reader, GOALS[RECRUITED], "south", local=False, by="a")
+        withdraw_target(reader, GOALS[RECRUITED], "south", local=False, author="a")
 
     query = select(TargetChange.unit, TargetChange.previous, TargetChange.value)
     with metrics.database.read_only() as session:
@@ -137,7 +138,7 @@ def test_saving_a_breakdown_confirms_or_ends_each_carried_part(
     give(metrics, RECRUITED, 2026, "south", 40)
     request = PartsRequest(parts=[PartRequest(unit=u, target=n) for u, n in parts.items()])
     with metrics.database.transaction() as session:
-        saved = set_parts(reader_on(session, NEW_YEAR), GOALS[RECRUITED], "SE", request, by="a")
+        saved = set_parts(reader_on(session, NEW_YEAR), GOALS[RECRUITED], "SE", request, author="a")
     assert {child.unit: child.target for child in saved.children} == {"south": None} | parts
     assert not any(child.carried_from for child in saved.children)
 

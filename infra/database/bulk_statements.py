@@ -81,7 +81,7 @@ def sqlite_update_statement(model: type[Base], columns: tuple[str, ...]) -> Any:
     key_conditions = [
         table.c[name] == bindparam(f"new_{name}") for name in primary_key_names(model)
     ]
-    new_values = {name: bindparam(f"new_{name}") for name in columns}
+    new_values: dict[str, object] = {name: bindparam(f"new_{name}") for name in columns}
     return update(table).where(*key_conditions).values(new_values)
 
 

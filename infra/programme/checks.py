@@ -14,12 +14,11 @@ from zoneinfo import available_timezones
 from phonenumbers import SUPPORTED_REGIONS
 
 from infra.programme.content_checks import find_content_faults
-from infra.programme.counters import COUNTERS, SHARES, available_counts
-from infra.programme.faults import UNITS_FILE, Fault, unknown
-from infra.programme.model import Goal, Programme
+from infra.programme.faults import UNITS_FILE, Fault
+from infra.programme.goal_checks import check_goals, check_main_goals
+from infra.programme.model import Programme
 from infra.programme.vocabulary import (
     BUILT_IN_ROLES,
-    FIGURES,
     LEADERSHIP,
     PARENT_LEVEL,
     TRAINING_OBLIGATIONS,
@@ -29,21 +28,19 @@ from infra.programme.vocabulary import (
 PROJECT = Path(__file__).parents[2]
 CATALOGUES = PROJECT / "infra" / "localisation" / "texts"
 CATALOGUE_FOLDERS = ("web/**/texts", "infra/localisation/texts", "services/mail/texts/data")
-MAX_MAIN_GOALS = 4
-MAX_TARGET = 1_000_000_000
 
 
 def find_faults(programme: Programme) -> list[Fault]:
     checks = (
-        _country,
-        _geography,
-        _map,
-        _levels,
-        _units,
-        _roles,
-        _obligations,
-        _goals,
-        _main_goals,
+        _check_country,
+        _check_geography,
+        _check_map,
+        _check_levels,
+        _check_units,
+        _check_roles,
+        _check_obligations,
+        check_goals,
+        check_main_goals,
         find_content_faults,
     )
     return [fault for check in checks for fault in check(programme)]
@@ -61,7 +58,7 @@ def missing_catalogues(language: str) -> list[str]:
     return [str(path.relative_to(PROJECT)) for path in needed if not path.is_file()]
 
 
-def _country(programme: Programme) -> Iterator[Fault]:
+def _check_country(programme: Programme) -> Iterator[Fault]:
     zone = programme.country.time_zone
     if zone not in available_timezones():
         message = f'There is no time zone "{zone}". Write its IANA name, such as "Europe/Dublin".'
@@ -86,7 +83,7 @@ def _is_number_module(name: str) -> bool:
         return False
 
 
-def _geography(programme: Programme) -> Iterator[Fault]:
+def _check_geography(programme: Programme) -> Iterator[Fault]:
     bounds = programme.country.bounds
     projection = programme.country.projection
     if bounds:
@@ -109,7 +106,7 @@ def _geography(programme: Programme) -> Iterator[Fault]:
         yield Fault("country.projection", message)
 
 
-def _map(programme: Programme) -> Iterator[Fault]:
+def _check_map(programme: Programme) -> Iterator[Fault]:
     path = programme.folder / "map.json"
     if not path.exists():
         return
@@ -123,13 +120,13 @@ def _map(programme: Programme) -> Iterator[Fault]:
         yield Fault("", message, path.name)
 
 
-def _levels(programme: Programme) -> Iterator[Fault]:
+def _check_levels(programme: Programme) -> Iterator[Fault]:
     for level in ("party", "district", "branch"):
         if level not in programme.levels:
             yield Fault(f"levels.{level}", "Is missing. Add it, with your own name for it.")
 
 
-def _units(programme: Programme) -> Iterator[Fault]:
+def _check_units(programme: Programme) -> Iterator[Fault]:
     if sum(unit.kind == "party" for unit in programme.units) != 1:
         yield Fault("kind", "Give exactly one unit the kind party.", UNITS_FILE)
     if not any(unit.kind == "branch" for unit in programme.units):
@@ -161,7 +158,7 @@ def _units(programme: Programme) -> Iterator[Fault]:
             yield Fault(f"{unit.code}.merged_into", message, UNITS_FILE)
 
 
-def _roles(programme: Programme) -> Iterator[Fault]:
+def _check_roles(programme: Programme) -> Iterator[Fault]:
     if not programme.roles_with(LEADERSHIP):
         yield Fault(
             "roles", f'No role can appoint. Add "{LEADERSHIP}" to the responsibilities of one.'
@@ -181,7 +178,7 @@ def _roles(programme: Programme) -> Iterator[Fault]:
             yield Fault(f"roles.{key}.responsibilities", message)
 
 
-def _obligations(programme: Programme) -> Iterator[Fault]:
+def _check_obligations(programme: Programme) -> Iterator[Fault]:
     for key, obligation in programme.obligations.items():
         needed = "within_days" if key == WELCOME_CALL else "within_months"
         for name, value in vars(obligation).items():
@@ -191,62 +188,3 @@ def _obligations(programme: Programme) -> Iterator[Fault]:
                 yield Fault(f"obligations.{key}.{name}", "Does not apply here. Remove it.")
         if key in TRAINING_OBLIGATIONS and key not in programme.course_kinds:
             yield Fault(f"course_kinds.{key}", f"Is missing. Add it, or remove obligations.{key}.")
-
-
-def _goals(programme: Programme) -> Iterator[Fault]:
-    counters = available_counts(programme)
-    for key, goal in programme.goals.items():
-        # A goal that counts all courses has the same value as the figure, so it may share its key.
-        is_same_as_figure = key == "courses_completed" and goal.counts == "courses"
-        if key in FIGURES and not is_same_as_figure:
-            message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
-            yield Fault(f"goals.{key}", message)
-        if goal.counts not in counters:
-            yield Fault(f"goals.{key}.counts", unknown("counter", goal.counts, counters))
-            continue
-        if goal.first_year and goal.last_year and goal.last_year < goal.first_year:
-            yield Fault(f"goals.{key}.last_year", "Is before first_year. Use a later year.")
-        for name, message in (*_goal_levels(programme, goal), *_goal_target(goal)):
-            yield Fault(f"goals.{key}.{name}", message)
-
-
-def _goal_levels(programme: Programme, goal: Goal) -> Iterator[tuple[str, str]]:
-    if goal.counter == "roles" and not goal.levels:
-        yield "levels", 'Is missing. Say which units should have the role, such as ["branch"].'
-    elif goal.counter != "roles" and goal.levels:
-        yield "levels", "Applies only to a goal that counts a role. Remove it."
-    else:
-        for level in goal.levels:
-            if level not in programme.levels:
-                yield "levels", unknown("level", level, programme.levels)
-
-
-def _goal_target(goal: Goal) -> Iterator[tuple[str, str]]:
-    counter = COUNTERS[goal.counter]
-    is_share = counter.kind in SHARES
-    for name, value in (("target", goal.target), ("baseline", goal.baseline)):
-        if value is None:
-            continue
-        if is_share and not 0 <= value <= 1:
-            yield name, "The goal is a share. Write a number from 0 to 1, such as 0.9."
-        elif not is_share and not (0 <= value <= MAX_TARGET and value % 1 == 0):
-            yield name, f"The goal is a count. Write a whole number from 0 to {MAX_TARGET}."
-    if counter.counts_units and goal.target is not None:
-        yield "target", "Does not apply, since the number of units gives the target. Remove it."
-    if goal.must_grow and (is_share or counter.counts_units or goal.counter == "left"):
-        yield "must_grow", "Does not apply to this counter. Remove it."
-    elif goal.must_grow and goal.target is not None:
-        yield "target", "With must_grow, the year before gives the target. Remove one of them."
-
-
-def _main_goals(programme: Programme) -> Iterator[Fault]:
-    main = [goal for goal in programme.goals.values() if goal.main]
-    if not main:
-        yield Fault("goals", "No goal is a main goal. Add main = true to at least one.")
-    # The number of main goals can rise only in a goal's first year, so check only those years.
-    # A goal without a first year has always applied, so it is checked in the year 0.
-    years = {goal.first_year or 0 for goal in main}
-    goals_per_year = [sum(goal.applies_in(year) for goal in main) for year in years]
-    if any(count > MAX_MAIN_GOALS for count in goals_per_year):
-        message = f"A year can have at most {MAX_MAIN_GOALS} main goals. Remove main from some."
-        yield Fault("goals", message)

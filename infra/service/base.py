@@ -29,7 +29,7 @@ from infra.database.change_queries import (
     list_changes,
 )
 from infra.database.queries import subtree_condition
-from infra.events import feed, feed_table
+from infra.events import feed_responses, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.observability import outages
@@ -53,7 +53,7 @@ from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
 from infra.service.timers import timer
 from infra.service.unit_access import UnitAccess
-from infra.transport.http import RawResponse, Route, not_found, openapi
+from infra.transport.http import RawResponse, Route, docs_page, not_found, openapi
 from infra.transport.http.entrypoint import http
 from infra.transport.rpc.internal import internal_rpc
 from infra.validation.fields import QueryInt, QueryNames
@@ -214,13 +214,13 @@ class Service(DeadLetters, UnitAccess):
     @http("GET", "/docs", scope=None)
     def docs(self) -> RawResponse:
         """Show this service's API documentation as a web page."""
-        page = openapi.page(self.name)
-        return RawResponse(page, "text/html; charset=utf-8", headers=openapi.PAGE_HEADERS)
+        page = docs_page.page(self.name)
+        return RawResponse(page, "text/html; charset=utf-8", headers=docs_page.PAGE_HEADERS)
 
     @http("GET", "/docs/<path:name>", scope=None)
     def docs_asset(self, name: str) -> RawResponse:
         """Get a static file of the API documentation page."""
-        return RawResponse.tagged(*openapi.asset(name))
+        return RawResponse.tagged(*docs_page.asset(name))
 
     @http("GET", "/freshness", "events:read", logs_only_failures=True)
     def get_lag(self) -> Lag:
@@ -270,23 +270,25 @@ class Service(DeadLetters, UnitAccess):
 
         The list contains only the event types that the token grants.
         """
-        names = feed.select_names(self.name, self.caller.events, query.names)
+        names = feed_responses.select_names(self.name, self.caller.events, query.names)
         self._require_party_wide_token()
         start = _start_of(query)
         with self.database.read_only() as session:
             page = feed_table.read(session, start.after, query.limit, names, start.epoch)
-        return RawResponse(feed.render(page), "application/json")
+        return RawResponse(feed_responses.render(page), "application/json")
 
     @http("GET", "/events.jsonl", "events:read", in_stable_api=True)
     def export_event_lines(self, query: FeedQuery) -> RawResponse:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
-        names = feed.select_names(self.name, self.caller.events)
+        names = feed_responses.select_names(self.name, self.caller.events)
         self._require_party_wide_token()
         start = _start_of(query)
 
-        def read_chunk(rest: feed.Unread | None) -> tuple[bytes, feed.Unread | None]:
+        def read_chunk(
+            rest: feed_responses.Unread | None,
+        ) -> tuple[bytes, feed_responses.Unread | None]:
             """Return some lines, and where the next ones begin. `rest` is None the first time."""
-            return feed.lines(self.database, rest or start, names)
+            return feed_responses.lines(self.database, rest or start, names)
 
         return RawResponse.streamed(read_chunk, "application/x-ndjson")
 
@@ -295,7 +297,7 @@ class Service(DeadLetters, UnitAccess):
             raise Forbidden("The feed needs a token whose unit is the whole organisation.")
 
 
-def _start_of(query: FeedQuery) -> feed.Unread:
+def _start_of(query: FeedQuery) -> feed_responses.Unread:
     """Return the place in the feed after which the caller wants to read."""
     epoch = None if query.epoch is None else str(query.epoch)
-    return feed.Unread(query.after, epoch)
+    return feed_responses.Unread(query.after, epoch)

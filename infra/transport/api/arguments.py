@@ -137,12 +137,14 @@ class Arguments:
             if self.takes_session:
                 with service.open_session(self.route, values) as session:
                     values["session"] = session
-                    values |= self._authorise(service, session, request, lock=self.route.writes)
+                    values |= self._authorise_and_load_rows(
+                        service, session, request, lock=self.route.writes
+                    )
                     return self._run(service, values, action)
             # This method opens its own transactions, so the checks get a short one before it.
             if self._needs_tree(request):
                 with service.database.read_only() as session:
-                    values |= self._authorise(service, session, request, lock=False)
+                    values |= self._authorise_and_load_rows(service, session, request, lock=False)
             return self._run(service, values, action)
 
     def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
@@ -154,7 +156,7 @@ class Arguments:
         name = self.method.__name__
         return change_entries.begin_action(name, self.route, service.caller, request, units)
 
-    def _authorise(
+    def _authorise_and_load_rows(
         self, service: Any, session: Session, request: Mapping[str, Any], *, lock: bool
     ) -> dict[str, Any]:
         """Check access to a request's units and rows. Returns the tree and the rows, by name."""

@@ -8,11 +8,10 @@ from wsgiref.types import StartResponse, WSGIEnvironment
 
 import structlog
 from eventlet import sleep
-from werkzeug.exceptions import BadHost, HTTPException, MethodNotAllowed
 from werkzeug.routing import Map
 from werkzeug.wrappers import Request, Response
 
-from infra.core.errors import Malformed, NotAllowed, NotFound, Problem
+from infra.core.errors import Problem
 from infra.observability import outages, telemetry, tracing
 from infra.observability.refusals import describe_refusal
 from infra.security import context
@@ -20,40 +19,9 @@ from infra.security.context import Context, use_context
 from infra.transport.api.results import RawResponse, as_problem
 from infra.transport.http import not_found
 from infra.transport.http.responses import problem_response, response_to
+from infra.transport.http.routing import match_endpoint
 
 log = structlog.get_logger("infra.transport.http")
-
-NO_ROUTE = "No route has this path. See /docs."
-
-
-class UnmatchedRoute:
-    """Answers requests that no route matches."""
-
-    url = "unknown"
-    route = None
-    untraced = False
-    logs_only_failures = False
-
-    def __init__(self, error: Exception) -> None:
-        self._error = error
-
-    def handle_request(self, _request: Request) -> Response:
-        raise self._error
-
-
-class WebPage:
-    """Answers a request for the URL of a web page."""
-
-    url = "page"
-    route = None
-    untraced = False
-    logs_only_failures = False
-
-    def __init__(self, page: RawResponse) -> None:
-        self._page = page
-
-    def handle_request(self, request: Request) -> Response:
-        return response_to(request, self._page, None)
 
 
 class Application:
@@ -78,7 +46,7 @@ class Application:
         started = time.perf_counter()
         # eventlet detects the end of a chunked body itself.
         environ["wsgi.input_terminated"] = True
-        endpoint, path_values = self._match(environ)
+        endpoint, path_values = match_endpoint(self._url_map, self._find_page, environ)
         span = None
         if tracing.is_enabled() and not (endpoint.untraced or endpoint.logs_only_failures):
             span = self._start_span(environ, endpoint)
@@ -86,20 +54,24 @@ class Application:
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
         request.path_values = path_values  # type: ignore[attr-defined]
-        request_context = Context(service=self._service)
-        if not endpoint.untraced:
-            ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
-            request_context = context.from_request(self._service, *ids)
+        request_context = self._context_of(environ, endpoint)
         with use_context(request_context):
             response, refusal = self._handle(request, endpoint)
             seconds = time.perf_counter() - started
-            self._record(request.method, endpoint, response.status_code, seconds, refusal)
+            self._count_and_log(request.method, endpoint, response.status_code, seconds, refusal)
         if endpoint.logs_only_failures and response.status_code >= 400:
             # Such a route is traced only if it fails, so its span is started now and backdated.
             span = self._start_span(environ, endpoint, seconds_ago=seconds)
         tracing.finish(span, {"http.response.status_code": response.status_code})
         _add_common_headers(response, request_context.correlation_id)
         return response(environ, start_response)
+
+    def _context_of(self, environ: WSGIEnvironment, endpoint: Any) -> Context:
+        """Return the context for the request's log lines and events. An untraced one has no ids."""
+        if endpoint.untraced:
+            return Context(service=self._service)
+        request_id = environ.get("HTTP_X_REQUEST_ID")
+        return context.from_request(self._service, request_id, environ.get("HTTP_TRACEPARENT"))
 
     def _handle(self, request: Request, endpoint: Any) -> tuple[Response, dict[str, Any]]:
         """Return the response, and the log fields that say why, if the request was refused."""
@@ -144,46 +116,7 @@ class Application:
         parent = environ.get("HTTP_TRACEPARENT")
         return tracing.start(self._service, name, "SERVER", parent, seconds_ago)
 
-    def _match(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
-        """Return the endpoint that matches the request, and the path parameters."""
-        try:
-            return self._match_route(environ)
-        except Problem as error:
-            page = self._find_page(environ["PATH_INFO"])
-            is_page = error.status == 404 and page.status == 200
-            if is_page and environ["REQUEST_METHOD"] in ("GET", "HEAD"):
-                return WebPage(page), {}
-            return UnmatchedRoute(error), {}
-
-    def _match_route(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
-        """As `_match`, but raise a Problem if no route matches."""
-        # Stored text never contains NUL, so such a path cannot match anything.
-        # The gateway resolves `..` before it applies its limits, so `..` would evade them.
-        if "\0" in environ["PATH_INFO"] or ".." in environ["PATH_INFO"].split("/"):
-            raise NotFound(NO_ROUTE)
-        try:
-            # werkzeug would fail later on a query that is not UTF-8.
-            environ.get("QUERY_STRING", "").encode("latin-1").decode()
-        except UnicodeError:
-            raise Malformed("The query is not UTF-8. Percent-encode it.") from None
-        try:
-            urls = self._url_map.bind_to_environ(environ)
-            return urls.match()
-        except BadHost:
-            raise Malformed("The header Host is not the name of a host.") from None
-        except MethodNotAllowed as error:
-            # werkzeug also raises this when a value in the path is malformed, which gets 404.
-            if environ["REQUEST_METHOD"] not in urls.allowed_methods():
-                methods = ", ".join(sorted(error.valid_methods or ()))
-                problem = NotAllowed(f"This path accepts {methods}.")
-                problem.headers["Allow"] = methods
-                raise problem from None
-        except (HTTPException, ValueError):
-            # The path matches no route, or only after a redirect, or has an overlong number.
-            pass
-        raise NotFound(NO_ROUTE)
-
-    def _record(
+    def _count_and_log(
         self, method: str, endpoint: Any, status: int, seconds: float, refusal: dict[str, Any]
     ) -> None:
         telemetry.REQUESTS.labels(self._service, endpoint.url, str(status)).observe(seconds)

@@ -1,8 +1,7 @@
-"""Generates a service's OpenAPI document from its routes, and serves Swagger UI."""
+"""Generates a service's OpenAPI document from its routes."""
 
-import mimetypes
 from functools import cache
-from importlib import metadata, resources
+from importlib import metadata
 from inspect import getdoc
 from pathlib import PurePosixPath
 from typing import Any
@@ -11,9 +10,7 @@ from apispec import APISpec
 from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
-from infra.config import SERVICES
 from infra.core.error_codes import ERROR_CODES
-from infra.core.errors import NotFound
 from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
 from infra.transport.api.declaration import PATH_VARIABLE, Route
 from infra.transport.http.entrypoint import HttpEntrypoint
@@ -21,13 +18,6 @@ from infra.transport.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.transport.http.openapi_examples import add_example
 from infra.transport.http.openapi_schemas import SchemaPlugin, Schemas
 
-FILES = resources.files("infra.transport.http")
-ASSET_FOLDERS = {
-    "swagger-ui.css": "lib/swagger-ui",
-    "swagger-ui-bundle.js": "lib/swagger-ui",
-    "page.css": "reference",
-    "page.js": "reference",
-}
 INTRODUCTION = """
 
 **To get a token**, ask the party's chair to create a connection for your system under "Settings",
@@ -39,15 +29,6 @@ INTRODUCTION = """
 To try a call by hand, ask the operator for a token from `samtal token`, which lasts an hour.
 Samtal's documentation explains the rest in `docs/calling.md`, and the events in `docs/events.md`.
 """
-PAGE_HEADERS = {
-    # Swagger UI needs inline styles, and its icons are data URLs in the style sheet.
-    "Content-Security-Policy": (
-        "default-src 'self'; script-src 'self'; "
-        "style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
-        "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
-    ),
-    "Referrer-Policy": "no-referrer",
-}
 
 TEXT = {"schema": {"type": "string"}}
 BINARY = {"schema": {"type": "string", "format": "binary"}}
@@ -154,21 +135,6 @@ def is_documented(route: Route) -> bool:
     return route.response is not None or PurePosixPath(route.url).suffix in FILE_CONTENT
 
 
-def page(service: str) -> bytes:
-    """Return the HTML of the service's Swagger UI page."""
-    links = "\n".join(f'<a href="/{name}/docs">{name}</a>' for name in SERVICES)
-    template = (FILES / "reference/page.html").read_text("utf-8")
-    return template.format(service=service, links=links).encode()
-
-
-def asset(name: str) -> tuple[bytes, str]:
-    """Return a file of the page and its content type. Raises NotFound for other names."""
-    if name not in ASSET_FOLDERS:
-        raise NotFound("The page has no file of this name.")
-    content = (FILES / ASSET_FOLDERS[name] / name).read_bytes()
-    return content, mimetypes.guess_type(name)[0] or "text/plain"
-
-
 def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
     """Return a (function, route) pair for each route of the service, sorted by URL."""
     routes = []
@@ -186,16 +152,6 @@ def _tag(route: Route) -> str:
 
 def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     summary, _, details = (getdoc(method) or "").partition("\n")
-    access = "Needs no token." if route.scope is None else f"Needs the scope `{route.scope}`."
-    for wider in CONNECTION_SCOPES:
-        if route.scope in INCLUDED_SCOPES.get(wider, ()):
-            access += f" The scope `{wider}` includes it."
-    if route.in_stable_api and route.many:
-        # Other systems page by id or code, because in a list by name, a renamed row could move to a
-        # page that they have already read.
-        access += " A connection gets the rows by id or code if their usual order could change."
-    if route.takes_link_token:
-        access += " A `token` in the query replaces the access token."
     success_statuses = ("201", "200") if route.creates else ("200",)
     done = {"description": "Done", "content": _content(route, schemas)}
     problem = {"application/problem+json": {"schema": "Problem"}}
@@ -203,7 +159,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         "operationId": method.__name__,
         "tags": [_tag(route)],
         "summary": summary,
-        "description": f"{details}\n\n{access}".strip(),
+        "description": f"{details}\n\n{_describe_access(route)}".strip(),
         "parameters": [
             *map(schemas.path_parameter, PATH_VARIABLE.finditer(route.url)),
             *schemas.parameters(route.query, "query"),
@@ -220,6 +176,20 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         content = {"application/json": {"schema": schemas.request(route.body)}}
         operation["requestBody"] = {"required": True, "content": content}
     return operation
+
+
+def _describe_access(route: Route) -> str:
+    access = "Needs no token." if route.scope is None else f"Needs the scope `{route.scope}`."
+    for wider in CONNECTION_SCOPES:
+        if route.scope in INCLUDED_SCOPES.get(wider, ()):
+            access += f" The scope `{wider}` includes it."
+    if route.in_stable_api and route.many:
+        # Other systems page by id or code, because in a list by name, a renamed row could move to a
+        # page that they have already read.
+        access += " A connection gets the rows by id or code if their usual order could change."
+    if route.takes_link_token:
+        access += " A `token` in the query replaces the access token."
+    return access
 
 
 def _content(route: Route, schemas: Schemas) -> dict[str, Any]:

@@ -2,13 +2,9 @@
 
 Publishing and RPC use kombu and py-amqp, the library below it. Consuming events uses pika, which is
 faster (decision 0008). `Nodes` chooses the node for both.
-
-py-amqp's `connection.collect()` drops a connection. Unlike `close()`, it does not wait for the
-broker, which may be unresponsive.
 """
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable
 from typing import TypeVar
 from urllib.parse import urlsplit
 
@@ -30,8 +26,6 @@ FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
 TIMEOUT_STEP_SECONDS = 0.17
 """How much `Nodes.answer_timeout` grows with each reconnection that has got no answer."""
 
-MAX_IDLE = 8
-"""The maximum number of idle connections that a pool keeps open."""
 
 Opened = TypeVar("Opened")
 
@@ -114,52 +108,6 @@ class Nodes:
         """Record that the connected node works, and clear the list of unreachable nodes."""
         self._connects_since_answer = 0
         self._unreachable.clear()
-
-
-class ChannelPool:
-    """Lends channels, each on a connection of its own. Connections are reused."""
-
-    def __init__(self, uri: str) -> None:
-        self._nodes = Nodes(uri)
-        self._idle: list[amqp.Connection] = []
-
-    @contextmanager
-    def borrow(self) -> Iterator[amqp.Channel]:
-        """Yield a new channel. After an error in the block, its connection is dropped."""
-        channel = self._open()
-        connection = channel.connection
-        try:
-            yield channel
-            with suppress(*AMQP_ERRORS), time_limit():
-                channel.close()
-                if len(self._idle) < MAX_IDLE:
-                    self._idle.append(connection)
-        finally:
-            if connection not in self._idle:
-                connection.collect()
-
-    def close(self) -> None:
-        while self._idle:
-            self._idle.pop().collect()
-
-    def _open(self) -> amqp.Channel:
-        if self._idle:
-            with suppress(*AMQP_ERRORS):
-                return _open_channel(self._idle.pop())
-            # The other idle connections are probably dead too.
-            self.close()
-        return _open_channel(self._nodes.connect())
-
-
-def _open_channel(connection: amqp.Connection) -> amqp.Channel:
-    try:
-        with time_limit():
-            channel = connection.channel()
-    except BaseException:
-        connection.collect()
-        raise
-    channel.auto_decode = False
-    return channel
 
 
 def connect(

@@ -2,9 +2,6 @@
 
 On each connection, the consumer declares its queue, handles any messages that may have crashed the
 process, and then takes batches. After an outage of the broker, it connects again.
-
-A new queue lacks all events from before it was bound. The consumer therefore calls `mark_behind`,
-which notes that in the database, and `FeedRepair` then fetches those events from the feeds.
 """
 
 import time
@@ -18,14 +15,9 @@ from infra.events.subscription import Message, Subscription
 from infra.observability import outages, telemetry
 from infra.transport.rabbitmq.connections import SILENCE_TIMEOUT_SECONDS, Nodes, time_limit
 from infra.transport.rabbitmq.consumer_connection import ConsumerConnection
-from infra.transport.rabbitmq.declarations import (
-    bind_queue,
-    declare_subscription,
-    expect_exchange,
-    queue_exists,
-)
 from infra.transport.rabbitmq.deliveries import Deliveries
-from infra.transport.rabbitmq.topology import exchange_of, queue_of
+from infra.transport.rabbitmq.queue_binding import QueueBinder
+from infra.transport.rabbitmq.topology import queue_of
 
 SUSPECT_DELIVERIES = 5
 """The number of redeliveries after which a message is suspected of crashing the process."""
@@ -37,7 +29,6 @@ FIRST_RECONNECT_SECONDS = 0.2
 LATER_RECONNECT_SECONDS = 0.5
 DATABASE_RETRY_SECONDS = 0.5
 DEAD_LETTER_INTERVAL_SECONDS = 1.0
-DECLARE_TIMEOUT_SECONDS = 15.0
 
 
 class Consumer:
@@ -47,15 +38,13 @@ class Consumer:
         self._nodes = Nodes(uri)
         self._subscription = subscription
         self._repair = repair
-        self._reader = repair.reader
+        self._binder = QueueBinder(subscription, repair)
         self._queue = queue_of(subscription.name)
         self._stopping = False
         self._failures_in_a_row = 0
         self._broker_outages = outages.broker(subscription.database.service)
         self._database_outages = outages.database(subscription.database.service)
-        self._last_retry = 0.0
-        self._has_bound = False
-        """Whether this process's last attempt to bind the queue was completed."""
+        self._dead_letters_retried_at = 0.0
         self._count_redelivered = telemetry.REDELIVERED.labels(subscription.name).inc
 
     def stop(self) -> None:
@@ -82,7 +71,7 @@ class Consumer:
             connection, self._queue, self._subscription.read, self._count_redelivered
         )
         try:
-            self._declare_queue(connection)
+            self._binder.ensure_bound(connection, self._nodes.answer_timeout)
             self._handle_suspects(deliveries, connection.check)
             if self._stopping:
                 return
@@ -93,54 +82,12 @@ class Consumer:
             while not self._stopping:
                 messages = deliveries.take(self._subscription.batch_size, IDLE_SECONDS)
                 if messages:
-                    self._handle(messages, connection.check)
+                    self._handle_with_retries(messages, connection.check)
                     deliveries.acknowledge()
                 self._retry_dead_letters()
         finally:
             # Before the process ends, let the last acknowledgement reach the broker.
             connection.close(SILENCE_TIMEOUT_SECONDS if self._stopping else 0)
-
-    def _declare_queue(self, connection: ConsumerConnection) -> None:
-        """Make sure that the queue exists, and is bound to the subscription's event types."""
-        with time_limit(self._nodes.answer_timeout):
-            connection.open_channel()
-            exists = queue_exists(connection, self._queue)
-        if exists and self._can_trust_bindings():
-            return  # A busy cluster would take seconds to repeat them.
-        self._has_bound = False
-        if exists:
-            self._declare_and_bind(connection)
-        else:
-            self._create_queue(connection)
-        self._has_bound = True
-        self._repair.wake()
-
-    def _create_queue(self, connection: ConsumerConnection) -> None:
-        # Mark the feeds first. If we crashed just after creating the queue, the next process would
-        # otherwise find a queue, and not know that it lacks events.
-        self._reader.mark_behind()
-        self._declare_and_bind(connection)
-        # `FeedRepair` may have caught up and removed the marks before the queue was bound. Events
-        # from that gap are not in the queue either, so mark the feeds again.
-        self._reader.mark_behind()
-
-    def _can_trust_bindings(self) -> bool:
-        """Whether this process has bound the queue, and nobody seems to have replaced it since.
-
-        Another replica may have created the queue anew, and crashed before binding it. In that case
-        its `_create_queue` has left the feeds marked as behind.
-        """
-        return self._has_bound and not self._reader.behind()
-
-    def _declare_and_bind(self, connection: ConsumerConnection) -> None:
-        with time_limit(DECLARE_TIMEOUT_SECONDS):
-            # Check the exchanges first, or a missing one could leave behind an unbound queue.
-            for source in self._subscription.sources:
-                expect_exchange(connection, exchange_of(source))
-            declare_subscription(connection, self._subscription.name)
-            for source in self._subscription.sources:
-                routing_keys = sorted(self._subscription.routing_keys(source))
-                bind_queue(connection, self._queue, exchange_of(source), routing_keys)
 
     def _handle_suspects(
         self, deliveries: Deliveries, check_connection: Callable[[], None]
@@ -156,12 +103,14 @@ class Consumer:
             with time_limit(self._nodes.answer_timeout):
                 fetched = deliveries.fetch_one()
             if fetched.messages:
-                self._handle(fetched.messages, check_connection)
+                self._handle_with_retries(fetched.messages, check_connection)
                 deliveries.acknowledge()
             if fetched.earlier_deliveries < SUSPECT_DELIVERIES:
                 return
 
-    def _handle(self, messages: list[Message], check_connection: Callable[[], None]) -> None:
+    def _handle_with_retries(
+        self, messages: list[Message], check_connection: Callable[[], None]
+    ) -> None:
         """Handle the messages, retrying while the database is down.
 
         The messages are not requeued, because each requeue counts towards the broker's delivery
@@ -183,11 +132,11 @@ class Consumer:
 
     def _retry_dead_letters(self) -> None:
         """Retry the dead letters that are due, at most once per DEAD_LETTER_INTERVAL_SECONDS."""
-        if time.monotonic() - self._last_retry < DEAD_LETTER_INTERVAL_SECONDS:
+        if time.monotonic() - self._dead_letters_retried_at < DEAD_LETTER_INTERVAL_SECONDS:
             return
-        if not self._subscription.database.should_poll(self._last_retry):
+        if not self._subscription.database.should_poll(self._dead_letters_retried_at):
             return
-        self._last_retry = time.monotonic()
+        self._dead_letters_retried_at = time.monotonic()
         try:
             self._subscription.retry()
         except DATABASE_ERRORS as error:

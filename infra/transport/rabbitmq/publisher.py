@@ -1,12 +1,10 @@
 """Publishes a service's stored events to RabbitMQ, in order and with publisher confirms."""
 
-import time
 from collections import Counter
 from collections.abc import Sequence
 from typing import cast
 
 import amqp
-import kombu
 import structlog
 from sqlalchemy import BigInteger, Table, select, update
 from sqlalchemy.orm import Mapped, mapped_column
@@ -17,16 +15,14 @@ from infra.events import feed_table, spans
 from infra.events.event import type_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry
-from infra.transport.rabbitmq.connections import Nodes, declare_exchange, time_limit
+from infra.transport.rabbitmq.confirm_channel import ConfirmChannel
+from infra.transport.rabbitmq.connections import Nodes
 from infra.transport.rabbitmq.topology import exchange_of
 
 log = structlog.get_logger(__name__)
 
 BATCH_SIZE = 2000
 """The number of events published and confirmed per transaction."""
-
-MESSAGES_PER_YIELD = 50
-"""Yield to other green threads after this many messages or confirms."""
 
 
 class Published(Base):
@@ -67,7 +63,7 @@ class Publisher:
             self._channel.drop()
             self._channel = None
 
-    def _publish_batch(self, channel: "ConfirmChannel", limit: int) -> int:
+    def _publish_batch(self, channel: ConfirmChannel, limit: int) -> int:
         with self._database.transaction() as session:
             session.info[BACKGROUND] = True
             position = session.execute(LOCK_POSITION).scalar_one()
@@ -81,7 +77,7 @@ class Publisher:
         self._record_published(page.entries)
         return len(page.entries)
 
-    def _publish(self, channel: "ConfirmChannel", entries: Sequence[Entry]) -> None:
+    def _publish(self, channel: ConfirmChannel, entries: Sequence[Entry]) -> None:
         try:
             with spans.publishing(self._service, entries):
                 channel.publish(entries, self._nodes.answer_timeout)
@@ -101,85 +97,3 @@ class Publisher:
             is_anonymous = b'"correlationid"' not in last_bodies[name]
             if not is_anonymous:
                 log.info("events_published", type=type_of(self._service, name), count=count)
-
-
-class ConfirmChannel:
-    """A connection that publishes a whole batch before it waits for the confirms."""
-
-    def __init__(self, connection: amqp.Connection, exchange: str) -> None:
-        self._exchange = exchange
-        self._connection = connection
-        try:
-            with time_limit():
-                self._channel = connection.channel()
-                declare_exchange(self._channel, exchange)
-                self._channel.confirm_select()
-        except BaseException:
-            self.drop()
-            raise
-        self._channel.events["basic_ack"].add(self._on_ack)
-        self._channel.events["basic_nack"].add(self._on_nack)
-        self._producer = kombu.Producer(self._channel, auto_declare=False)
-        connection.on_blocked = self._on_blocked
-        connection.on_unblocked = self._on_unblocked
-        self._is_blocked = False
-        self._published = 0
-        self._confirmed = 0
-        self._unconfirmed: set[int] = set()
-
-    def publish(self, entries: Sequence[Entry], timeout: float) -> None:
-        """Publish the entries and wait for the broker's confirms.
-
-        Raises OSError if no confirm arrives for `timeout` seconds, and PublishRejected if the
-        broker refuses an event.
-        """
-        for start in range(0, len(entries), MESSAGES_PER_YIELD):
-            with time_limit():
-                for entry in entries[start : start + MESSAGES_PER_YIELD]:
-                    self._publish(entry)
-            time.sleep(0)
-        received = 0
-        while self._unconfirmed:
-            try:
-                self._connection.drain_events(timeout=timeout)
-            except TimeoutError:
-                if self._is_blocked:
-                    raise PublishRejected("The broker has a memory or disk alarm.") from None
-                raise
-            received += 1
-            if received % MESSAGES_PER_YIELD == 0:
-                # Reading from a buffer never yields.
-                time.sleep(0)
-
-    def drop(self) -> None:
-        """Close the connection without waiting for the broker, which may be unresponsive."""
-        self._connection.collect()
-
-    def _publish(self, entry: Entry) -> None:
-        self._published += 1
-        self._unconfirmed.add(self._published)
-        self._producer.publish(
-            entry.body,
-            exchange=self._exchange,
-            routing_key=entry.name,
-            content_type="application/json",
-            content_encoding="utf-8",
-            delivery_mode="persistent",
-            message_id=str(entry.event_id),
-        )
-
-    def _on_ack(self, tag: int, multiple: bool) -> None:
-        if multiple:
-            self._unconfirmed.difference_update(range(self._confirmed + 1, tag + 1))
-            self._confirmed = tag
-        else:
-            self._unconfirmed.discard(tag)
-
-    def _on_nack(self, _tag: int, _multiple: bool) -> None:
-        raise PublishRejected("A queue on the broker rejected an event.")
-
-    def _on_blocked(self, _reason: str) -> None:
-        self._is_blocked = True
-
-    def _on_unblocked(self) -> None:
-        self._is_blocked = False

@@ -15,7 +15,8 @@ from contextlib import suppress
 
 import amqp
 
-from infra.transport.rabbitmq.connections import AMQP_ERRORS, ChannelPool, time_limit
+from infra.transport.rabbitmq.channel_pool import ChannelPool
+from infra.transport.rabbitmq.connections import AMQP_ERRORS, time_limit
 from infra.transport.rabbitmq.topology import RPC_EXCHANGE, rpc_queue_of, spare_queue_of
 
 BIND_TIMEOUT_SECONDS = 5.0

@@ -19,7 +19,8 @@ from infra.contracts.call import Call, CallFailed, Request, Response
 from infra.core.errors import PROBLEMS, Conflict, Problem, Unavailable
 from infra.formats import json
 from infra.observability import outages
-from infra.transport.rabbitmq.connections import AMQP_ERRORS, ChannelPool
+from infra.transport.rabbitmq.channel_pool import ChannelPool
+from infra.transport.rabbitmq.connections import AMQP_ERRORS
 from infra.transport.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE
 from infra.transport.rpc.messages import publish_json
 from infra.transport.rpc.server import embedded_servers
@@ -138,18 +139,19 @@ class RpcClient(DependencyProvider):
 
     def _send(self, service: str, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         if self.resources.settings.embedded:
-            if service not in embedded_servers:
-                raise OSError("the service does not run in this process")
-            server = embedded_servers[service]
-            # The call goes on in its own thread if the time limit interrupts this one.
-            return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
+            return _send_in_process(service, method, payload, headers)
+        return self._send_through_broker(service, method, payload, headers)
+
+    def _send_through_broker(
+        self, service: str, method: str, payload: bytes, headers: Mapping[str, Any]
+    ) -> bytes:
         call_id = str(uuid4())
         replies = list[amqp.Message]()
         # The broker drops a call that no service has taken when the time is up.
         options = {"headers": headers, "expiration": self._timeout_seconds, "mandatory": True}
         with self._pools[service].borrow() as channel:
-            key = self._reply_key(channel)
-            channel.basic_consume(self._reply_queue(key), no_ack=True, callback=replies.append)
+            key = self._ensure_reply_queue(channel)
+            channel.basic_consume(self._reply_queue_name(key), no_ack=True, callback=replies.append)
             options |= {"reply_to": key, "correlation_id": call_id}
             publish_json(channel, payload, RPC_EXCHANGE, f"{service}.{method}", **options)
             # The queue may also hold a second reply to an earlier call that was redelivered.
@@ -157,20 +159,30 @@ class RpcClient(DependencyProvider):
                 channel.connection.drain_events()
         return bytes(matching[0].body)
 
-    def _reply_key(self, channel: amqp.Channel) -> str:
-        """Return the routing key of this connection's reply queue.
+    def _ensure_reply_queue(self, channel: amqp.Channel) -> str:
+        """Declare this connection's reply queue if it has none, and return its routing key.
 
         The queue is reused for all calls, because a cluster is slow to declare a queue.
         """
         if channel.connection not in self._reply_keys:
             key = str(uuid4())
-            channel.queue_declare(self._reply_queue(key), exclusive=True, auto_delete=False)
-            channel.queue_bind(self._reply_queue(key), RPC_EXCHANGE, key)
+            channel.queue_declare(self._reply_queue_name(key), exclusive=True, auto_delete=False)
+            channel.queue_bind(self._reply_queue_name(key), RPC_EXCHANGE, key)
             self._reply_keys[channel.connection] = key
         return self._reply_keys[channel.connection]
 
-    def _reply_queue(self, key: str) -> str:
+    def _reply_queue_name(self, key: str) -> str:
         return f"rpc.reply-{self.container.service_name}-{key}"
+
+
+def _send_in_process(
+    service: str, method: str, payload: bytes, headers: Mapping[str, Any]
+) -> bytes:
+    if service not in embedded_servers:
+        raise OSError("the service does not run in this process")
+    server = embedded_servers[service]
+    # The call goes on in its own thread if the time limit interrupts this one.
+    return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
 
 
 def _headers_of(context_data: Mapping[str, Any]) -> dict[str, Any]:

@@ -71,7 +71,7 @@ class RpcEntrypoint(Entrypoint):
         started = time.perf_counter()
         with context.use_context(call_context):
             try:
-                result = self._run(payload, headers)
+                result = self._authorise_and_run(payload, headers)
             except Exception as raised:
                 error = raised if isinstance(raised, NAMEKO_ERRORS) else as_problem(raised, self)
                 seconds = time.perf_counter() - started
@@ -115,7 +115,7 @@ class RpcEntrypoint(Entrypoint):
         labels = (self.container.service_name, self.route.url, str(status))
         telemetry.REQUESTS.labels(*labels).observe(seconds)
 
-    def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+    def _authorise_and_run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         route = self.route
         token = headers.get("nameko.auth_token")
         if not isinstance(token, str) or not token:

@@ -29,13 +29,8 @@ from nameko.extensions import SharedExtension
 from infra.formats import json
 from infra.observability import outages
 from infra.security import context
-from infra.transport.rabbitmq.connections import (
-    AMQP_ERRORS,
-    ChannelPool,
-    Nodes,
-    declare_exchange,
-    time_limit,
-)
+from infra.transport.rabbitmq.channel_pool import ChannelPool
+from infra.transport.rabbitmq.connections import AMQP_ERRORS, Nodes, declare_exchange, time_limit
 from infra.transport.rabbitmq.topology import (
     RPC_EXCHANGE,
 )
@@ -124,7 +119,7 @@ class RpcServer(SharedExtension):
                 try:
                     self._consume(connection)
                 finally:
-                    connection.collect()
+                    connection.collect()  # Drops it, whereas `close` would wait for the broker.
             except AMQP_ERRORS as error:
                 outages.broker(self.container.service_name).failed(error, self)
                 eventlet.sleep(RETRY_SECONDS)

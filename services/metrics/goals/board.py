@@ -157,7 +157,7 @@ class GoalReader:
         pace = self._judge.judge(goal, unit, value, target, measures, targets)
         # Setting a target of 0 is the way to say that a unit has no target.
         target = target or None
-        local_target = targets.local(goal, unit) or None
+        local_target = targets.local_target(goal, unit) or None
         local_carried_from = targets.carried_from(goal, unit, local=True)
         unit_kind = self.tree.check_known(unit).kind
         return schemas.GoalResponse(
@@ -168,7 +168,7 @@ class GoalReader:
             value=value,
             yes_or_no=is_yes_or_no(self.tree, goal, unit),
             target=target,
-            target_from=targets.origin(goal, unit) if target else None,
+            target_from=targets.target_origin(goal, unit) if target else None,
             carried_from=targets.carried_from(goal, unit) if target else None,
             local_target=local_target,
             local_carried_from=local_carried_from if local_target else None,

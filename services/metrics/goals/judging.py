@@ -57,7 +57,7 @@ class GoalJudge:
         # A goal must not look good only because nobody has ended the lapsed memberships, so it is
         # judged again as if they had been ended.
         if target and pace.status in ("met", "on_pace") and lapses.count_lapsed(goal, measures):
-            origin = targets.origin(goal, unit)
+            origin = targets.target_origin(goal, unit)
             status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
             return replace(pace, status=status)
         return pace
@@ -102,7 +102,7 @@ class GoalJudge:
         answers = measures.get(f"{goal.part}.answers", 0)
         has_result_and_target = bool(answers) and bool(pace.expected)
         if has_result_and_target and targets.is_within_margin_of_error(goal, unit, good, answers):
-            is_from_baseline = targets.origin(goal, unit) == "baseline"
+            is_from_baseline = targets.target_origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace
 

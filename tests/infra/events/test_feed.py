@@ -4,7 +4,7 @@ import orjson
 import pytest
 
 from infra.database import Database
-from infra.events import feed, feed_table
+from infra.events import feed, feed_responses, feed_table
 from tests.infra.samples import published
 
 
@@ -27,7 +27,7 @@ def test_empty_page_says_whether_the_feed_has_more(
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 2)
     published(database, 1, 2, 3)
-    page = orjson.loads(feed.render(feed.LocalFeed(database).read(after, 10, ["other"])))
+    page = orjson.loads(feed_responses.render(feed.LocalFeed(database).read(after, 10, ["other"])))
     assert page["items"] == []
     assert page["has_more"] is has_more
 
@@ -35,27 +35,27 @@ def test_empty_page_says_whether_the_feed_has_more(
 def test_stream_leaves_out_events_published_after_its_start(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(feed, "STREAM_BATCH_SIZE", 2)
+    monkeypatch.setattr(feed_responses, "STREAM_BATCH_SIZE", 2)
     published(database, 1, 2, 3)
-    first, rest = feed.lines(database, feed.Unread(0))
+    first, rest = feed_responses.lines(database, feed_responses.Unread(0))
     assert rest is not None
     published(database, 4, 5, 6)
-    second, rest = feed.lines(database, rest)
+    second, rest = feed_responses.lines(database, rest)
     assert first.count(b"\n") == 2
     assert second.count(b"\n") == 1
     assert rest is None
-    assert feed.lines(database, feed.Unread(9)) == (b"", None)
+    assert feed_responses.lines(database, feed_responses.Unread(9)) == (b"", None)
 
 
 def test_filtered_stream_ends_at_its_first_head(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 2)
-    unread = feed.Unread(2, published(database, 1, 2, 3)[0].epoch, 3)
-    assert feed.lines(database, feed.Unread(0), ["other"]) == (b"", unread)
+    unread = feed_responses.Unread(2, published(database, 1, 2, 3)[0].epoch, 3)
+    assert feed_responses.lines(database, feed_responses.Unread(0), ["other"]) == (b"", unread)
     published(database, 4)
     with database.read_only() as session:
         name = feed_table.read(session, 0, 1).entries[0].name
-    last, rest = feed.lines(database, unread, [name])
+    last, rest = feed_responses.lines(database, unread, [name])
     assert last.count(b"\n") == 1
     assert rest is None

@@ -9,9 +9,10 @@ from sqlalchemy import update
 from infra.database import Database, migrate
 from infra.events import feed_table, inbox, losses
 from infra.events.cursor import Cursor
-from infra.events.feed import LocalFeed, parse, render
+from infra.events.feed import LocalFeed, parse
 from infra.events.feed_progress import FeedProgress
 from infra.events.feed_reader import FeedReader
+from infra.events.feed_responses import render
 from infra.events.feed_table import FeedHead
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription

@@ -7,8 +7,9 @@ import pytest
 
 from infra.database import Database
 from infra.events import feed_table, lag_report, outbox
-from infra.events.feed import LocalFeed, parse, render
+from infra.events.feed import LocalFeed, parse
 from infra.events.feed_reader import FeedReader
+from infra.events.feed_responses import render
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler
 from tests.infra.events.feeds import append, sequence

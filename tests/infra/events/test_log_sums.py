@@ -18,8 +18,9 @@ from infra.database import Database
 from infra.events import outbox
 from infra.events.feed_table import Entry
 from infra.security.context import Context, use_context
+from infra.transport.rabbitmq.confirm_channel import ConfirmChannel
 from infra.transport.rabbitmq.connections import connect
-from infra.transport.rabbitmq.publisher import ConfirmChannel, Publisher
+from infra.transport.rabbitmq.publisher import Publisher
 from tests.infra.fake_subscriber import (
     FakeSubscriber,
     handle_messages,

@@ -46,7 +46,7 @@ FIRST_WAVE = "first_wave"
 """The source of a baseline that is the result of the member panel's first survey."""
 
 
-class Resolved(NamedTuple):
+class TargetWithOrigin(NamedTuple):
     """The target that applies to a unit, and its origin."""
 
     value: float
@@ -78,7 +78,7 @@ class EffectiveTargets:
     last_wave_on: date | None = None
     """The day on which the latest survey closed."""
 
-    def assigned(self, goal: Goal, unit: str) -> float | None:
+    def assigned_target(self, goal: Goal, unit: str) -> float | None:
         """Return the target that was assigned to the unit for this year, or that carried over."""
         stored = self.stored_targets.get((goal.key, unit, ASSIGNED))
         return stored.value if stored else None
@@ -88,7 +88,7 @@ class EffectiveTargets:
         stored = self.stored_targets.get((goal.key, unit, local))
         return stored.year if stored and stored.year < self.year else None
 
-    def local(self, goal: Goal, unit: str) -> float | None:
+    def local_target(self, goal: Goal, unit: str) -> float | None:
         """Return the target that the unit set for itself, or None.
 
         This local target is separate from the target assigned to the unit.
@@ -101,43 +101,45 @@ class EffectiveTargets:
         resolved = self._resolve(goal, unit)
         return resolved.value if resolved else None
 
-    def origin(self, goal: Goal, unit: str) -> str | None:
+    def target_origin(self, goal: Goal, unit: str) -> str | None:
         """Return the target's origin, or None if there is no target."""
         resolved = self._resolve(goal, unit)
         return resolved.origin if resolved else None
 
-    def _resolve(self, goal: Goal, unit: str) -> Resolved | None:
+    def _resolve(self, goal: Goal, unit: str) -> TargetWithOrigin | None:
         if not goal.applies_in(self.year):
             return None
-        assigned = self.assigned(goal, unit)
+        assigned = self.assigned_target(goal, unit)
         if assigned is not None:
-            return Resolved(assigned, "carried_over" if self.carried_from(goal, unit) else "set")
+            return TargetWithOrigin(
+                assigned, "carried_over" if self.carried_from(goal, unit) else "set"
+            )
         is_exempt = self.year in goal.years_without_target
         if is_exempt or self.tree.is_closed_on(unit, date(self.year, 12, 31)):
             return None
-        return self._default(goal, unit)
+        return self._default_target(goal, unit)
 
-    def _default(self, goal: Goal, unit: str) -> Resolved | None:
+    def _default_target(self, goal: Goal, unit: str) -> TargetWithOrigin | None:
         # A percentage in the programme applies to every unit, but a count only to the whole party.
         if goal.share_target is not None:
-            return Resolved(as_number(goal.share_target), "programme")
+            return TargetWithOrigin(as_number(goal.share_target), "programme")
         if unit == ROOT and goal.target is not None:
-            return Resolved(as_number(goal.target), "programme")
+            return TargetWithOrigin(as_number(goal.target), "programme")
         if goal.kind in FROM_BASELINE:
             baseline = self.baseline(goal, unit)
             if baseline is None:
                 return None
             value = baseline if goal.kind is Kind.PANEL else max_departures(baseline)
-            return Resolved(value, "baseline")
+            return TargetWithOrigin(value, "baseline")
         if goal.per_unit:
             # `per_unit` is what each kind of unit adds to the target, such as one chair per branch.
             started = (code for code in self.tree.subtree(unit) if code in self.started_units)
             total = sum(goal.per_unit.get(self.tree.check_known(code).kind, 0) for code in started)
-            return Resolved(total, "units") if total else None
+            return TargetWithOrigin(total, "units") if total else None
         last_result = self.last_results.get(goal.key, {}).get(unit)
         # After 27 activities, the target is 28. A result of zero gives no target, because it may
         # only mean that nothing was recorded.
-        return Resolved(last_result + 1, "year_before") if last_result else None
+        return TargetWithOrigin(last_result + 1, "year_before") if last_result else None
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
         """Return the goal's baseline: its value before the party began to work on the goal.
@@ -147,7 +149,7 @@ class EffectiveTargets:
         baseline = self._find_baseline(goal, unit)
         return baseline.value if baseline else None
 
-    def source(self, goal: Goal, unit: str) -> str | None:
+    def baseline_source(self, goal: Goal, unit: str) -> str | None:
         """Return where the goal's baseline comes from."""
         baseline = self._find_baseline(goal, unit)
         return baseline.source if baseline else None

@@ -42,12 +42,12 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
             key=goal.key,
             kind=goal.kind.value,
             target=target,
-            target_from=targets.origin(goal, unit),
+            target_from=targets.target_origin(goal, unit),
             carried_from=targets.carried_from(goal, unit),
-            local_target=targets.local(goal, unit),
+            local_target=targets.local_target(goal, unit),
             local_carried_from=targets.carried_from(goal, unit, local=True),
             baseline=targets.baseline(goal, unit),
-            baseline_source=targets.source(goal, unit),
+            baseline_source=targets.baseline_source(goal, unit),
             divisible=goal.is_divisible,
             broken_down=None if target is None or remainder is None else target - remainder,
             parts_carried_from=max(carried_years, default=None),
@@ -124,13 +124,16 @@ def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None
     goals_to_divide = [goal for goal in goals if targets.target(goal, unit)]
     if kind == "district":
         # A district waits until the party has given it a part for that very year.
-        goals_to_divide = [goal for goal in goals_to_divide if targets.origin(goal, unit) == "set"]
+        goals_to_divide = [
+            goal for goal in goals_to_divide if targets.target_origin(goal, unit) == "set"
+        ]
     if not goals_to_divide:
         return None
     # A unit without children cannot divide anything, so it is done once its own target is set.
     recipients = below or [unit]
     return all(
-        any(targets.origin(goal, code) == "set" for code in recipients) for goal in goals_to_divide
+        any(targets.target_origin(goal, code) == "set" for code in recipients)
+        for goal in goals_to_divide
     )
 
 

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 from infra.core.errors import invalid
 from infra.database import AdvisoryLock, advisory_lock
 from infra.localisation import clock
-from infra.programme.checks import MAX_TARGET
 from infra.programme.counters import SHARES
+from infra.programme.goal_checks import MAX_TARGET
 from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal

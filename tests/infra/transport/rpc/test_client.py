@@ -13,7 +13,7 @@ import requests
 from amqp import Message
 
 from infra.config import SERVICES
-from infra.transport.rabbitmq.connections import MAX_IDLE, ChannelPool
+from infra.transport.rabbitmq.channel_pool import MAX_IDLE, ChannelPool
 from infra.transport.rabbitmq.topology import RPC_EXCHANGE
 from tests.chaos.proxy import Proxy
 from tests.infra.transport.rpc.conftest import VHOST, Callee

@@ -5,8 +5,10 @@ import "./browser.mjs";
 
 // lit-html needs these while it loads.
 Object.assign(document, { createTreeWalker: () => ({}), createComment: () => ({}) });
-const { listAddresses, openAddresses } = await import("../../../web/screens/campaign/import/address_file.js");
-const { divide, planAreas, readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
+const { listAddresses } = await import("../../../web/screens/campaign/import/address_rows.js");
+const { openAddresses } = await import("../../../web/screens/campaign/import/address_file.js");
+const { divide, planAreas } = await import("../../../web/screens/campaign/import/area_plan.js");
+const { readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
 
 const ring = (from, to) => [0, 1, 2, 3, 0].map((corner) => [corner % 3 ? to : from, corner > 1 ? to : from]);
 const WITH_HOLE = [{ type: "Polygon", coordinates: [ring(0, 10), ring(4, 6)] }];

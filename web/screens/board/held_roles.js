@@ -34,10 +34,11 @@ export const chooseMember = (title, unit, purpose) =>
   pickMember(title, { unit: unit.code, purpose, none: t("roles.nobody_found", { unit: placeName(unit) }) });
 
 /**
+ * Starts the role, today unless it says otherwise, and returns the outcome for a form or `act` to show.
  * @param {Start & {started_on?: string}} heldRole
  * @param {Name} name
  */
-export async function start(heldRole, name) {
+export async function startRole(heldRole, name) {
   const { id } = await post("/membership/roles", { body: { id: newId(), started_on: today(), ...heldRole } });
   return {
     done: t("tasks.given", { name: shown(name), title: titleOf(heldRole) }),
@@ -46,12 +47,13 @@ export async function start(heldRole, name) {
 }
 
 /**
+ * Starts the role today, and shows the outcome or the refusal in the notice.
  * @param {Start} heldRole
  * @param {Name} name
  */
-export const give = (heldRole, name) =>
+export const startRoleAndNotify = (heldRole, name) =>
   act(
-    () => start(heldRole, name),
+    () => startRole(heldRole, name),
     ({ code, errors }) => {
       if (errors.member_id) return t("roles.refused.not_member");
       return code === "role_taken" || errors.task_id ? t("tasks.refused.taken") : undefined;
@@ -64,13 +66,13 @@ export const give = (heldRole, name) =>
  * @param {NamedUnit} unit
  * @param {string} purpose
  */
-export async function addTo(role, unit, purpose) {
+export async function addHolder(role, unit, purpose) {
   const member = await chooseMember(t(`tasks.add.${role}`), unit, purpose);
   if (!member) return;
   const seat = { member_id: member.id, unit: unit.code, role };
   await act(async () => {
     const { items } = await get("/membership/roles", { query: { ...seat, own: true, open: true } });
-    return items.length ? { done: t("roles.refused.held") } : start(seat, member.contact.name);
+    return items.length ? { done: t("roles.refused.held") } : startRole(seat, member.contact.name);
   });
 }
 

@@ -12,7 +12,7 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/roles/cells.js";
 import { today } from "../../texts/formats.js";
-import { addTo, endMenu } from "./held_roles.js";
+import { addHolder, endMenu } from "./held_roles.js";
 import { pagedList } from "./sections.js";
 import { t } from "./texts/index.js";
 
@@ -23,7 +23,7 @@ const purpose = PURPOSES.mentors;
 
 /** @type {(unit: NamedUnit) => Parameters<typeof listsScreen>[2]} */
 export function mentorLists(unit) {
-  const actions = button(t("tasks.add.mentor"), () => addTo("mentor", unit, purpose), {
+  const actions = button(t("tasks.add.mentor"), () => addHolder("mentor", unit, purpose), {
     variant: "primary",
     icon: "plus",
   });

@@ -1,4 +1,7 @@
-/** `/roles/nominations`: who is nominated, mandates that end, who will stand, and who is elected today. */
+/**
+ * `/roles/nominations`: four lists for a nominating committee: the nominees, the members willing to stand (`candidates`), the terms
+ * of office (`mandates`) that end, and the elected offices held today. A card has statistics on the holders.
+ */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Resource } from "../../parts/loading.js" */
@@ -6,17 +9,16 @@
 /** @import { NamedUnit, Seat } from "../../subjects/roles/holders.js" */
 /** @import { ListView } from "./sections.js" */
 import { get } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
 import { addressWith } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, countLink, facts, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/roles/cells.js";
 import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/roles/holders.js";
-import { firstDay, formatNumber, formatShare, today } from "../../texts/formats.js";
+import { formatNumber, formatShare } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
-import { chooseMember, endMenu, start, titleOf } from "./held_roles.js";
+import { recordElection } from "./election.js";
+import { endMenu, titleOf } from "./held_roles.js";
 import { contactCell, nominees } from "./nominees.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { t } from "./texts/index.js";
@@ -26,7 +28,6 @@ import { addWilling, willingColumns } from "./willing.js";
 /** @typedef {Membership["Mandate"] | Membership["ListedRole"]} Mandate */
 
 const purpose = PURPOSES.nominations;
-const SPHERES = /** @type {const} */ (["party", "off_board", "public"]);
 const GROUPS = /** @type {const} */ (["women", "young", "union"]);
 const UNKNOWNS = /** @type {const} */ (["gender_unknown", "age_unknown"]);
 
@@ -36,10 +37,11 @@ export default function nominations(context) {
   const canAppoint = session.scopes.includes("membership:appoint");
   // The tab with the board is only for those who can appoint. Others, such as the nominating committee, see it here.
   const board = canAppoint ? () => nothing : boardCard(unit);
+  // Only the totals of this response are used. `endingMandates` reads its rows page by page.
   const summary = load(() => get("/membership/nominations", { query: { unit: unit.code, limit: 1 } }));
   const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
   const elect = canAppoint && button(t("nominations.elect"), () => recordElection(unit), look);
-  const propose = canAppoint && button(t("tasks.add.offices"), () => addWilling(unit, "offices", purpose), look);
+  const addCandidate = canAppoint && button(t("tasks.add.offices"), () => addWilling(unit, "offices", purpose), look);
   return listsScreen(
     context,
     t("nominations.title"),
@@ -48,7 +50,7 @@ export default function nominations(context) {
       {
         name: "candidates",
         open: () => candidates(unit, query.get("competence"), summary, canAppoint),
-        actions: propose,
+        actions: addCandidate,
       },
       { name: "ending_mandates", open: () => endingMandates(unit, canAppoint), actions: elect },
       { name: "elected_offices", open: () => electedOffices(unit, canAppoint), actions: elect },
@@ -132,6 +134,7 @@ function electedOffices(unit, canEnd) {
  */
 function candidates(unit, competence, summary, canChange) {
   const columns = willingColumns(unit);
+  // A column without a label has buttons, and the contact details go before those.
   const dataColumns = columns.filter(({ label }) => label);
   const buttonColumns = canChange ? columns.filter(({ label }) => !label) : [];
   const contact = { label: t("nominees.contact"), cell: contactCell };
@@ -142,11 +145,12 @@ function candidates(unit, competence, summary, canChange) {
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
     [...dataColumns, contact, ...buttonColumns],
   );
-  /** @type {(word: string | null, label: string, count: number) => unknown} */
+  /** A null `word` means all competences. @type {(word: string | null, label: string, count: number) => unknown} */
   const link = (word, label, count) =>
     word === competence
       ? html`<b aria-current="true">${label} (${count})</b>`
       : countLink(count, addressWith({ competence: word }), `${label} (${count})`);
+  // `listsScreen` passes the number of all candidates, once it has loaded.
   return (total) => {
     const groups = summary.value?.candidates ?? [];
     const links = groups.map((group) =>
@@ -157,29 +161,4 @@ function candidates(unit, competence, summary, canChange) {
     const count = competence ? groups.find((group) => group.competence === competence)?.members : total;
     return html`${groups.length || competence ? bar : nothing}${list(count)}`;
   };
-}
-
-/** @param {NamedUnit} unit */
-async function recordElection(unit) {
-  const member = await chooseMember(t("nominations.elect"), unit, purpose);
-  if (!member) return;
-  const { name } = member.contact;
-  const seat = /** @type {const} */ ({ id: newId(), member_id: member.id, unit: unit.code, role: "elected_office" });
-  const spheres = SPHERES.map((value) => ({ value, label: t(`nominations.sphere.${value}`) }));
-  const title = { maxLength: 80, hint: t("nominations.title_hint"), invalid: t("tasks.no_contact") };
-  await openForm({
-    title: t("nominations.elect_title", { name: shown(name) }),
-    fields: (f) => html`
-      ${f.input("title", t("roles.role"), title)}
-      ${f.choices("sphere", t("nominations.sphere"), spheres, {})}
-      ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
-      ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}
-      <p class="soft">${t("nominations.no_rights")}</p>`,
-    explain: ({ code }) => (code === "role_taken" ? t("nominations.refused.taken") : undefined),
-    save: (values) => {
-      const sphere = SPHERES.find((knownSphere) => knownSphere === values.text("sphere")) ?? "party";
-      const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };
-      return start({ ...seat, title: values.text("title"), sphere, ...days }, name);
-    },
-  });
 }

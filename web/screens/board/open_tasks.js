@@ -14,7 +14,7 @@ import { askAndAct } from "../../parts/notice.js";
 import { personQuery, pick } from "../../parts/pickers.js";
 import { InterestsField } from "../../subjects/calls/interests.js";
 import { PURPOSES, shown } from "../../subjects/roles/cells.js";
-import { give } from "./held_roles.js";
+import { startRoleAndNotify } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["OpenTaskResponse"]} Task */
@@ -97,7 +97,7 @@ export const withdrawTask = ({ id, title }) =>
  * @param {Name} name
  */
 const assign = ({ id, unit, title }, member_id, name) =>
-  give({ member_id, unit, role: "local", task_id: id, title }, name);
+  startRoleAndNotify({ member_id, unit, role: "local", task_id: id, title }, name);
 
 /**
  * Returns the newest members who want a task, those who share an interest with this one first.
@@ -116,7 +116,7 @@ async function readSuggestions({ unit, member_ids }) {
     }));
 }
 
-/** @param {Task} task */
+/** Lets the officer choose a member for a task. Until they type, the picker lists suggestions. @param {Task} task */
 export async function chooseHolder(task) {
   /** @type {(text: string) => Promise<Hit[] | null>} */
   const search = async (text) => {
@@ -142,15 +142,16 @@ export async function chooseHolder(task) {
 }
 
 /**
+ * Lets the officer choose an open task for a member, among those of the member's unit and the units above it.
  * @param {Willing} member
- * @param {NamedUnit} top
+ * @param {NamedUnit} unitOnScreen
  */
-export async function chooseTask(member, top) {
+export async function chooseTask(member, unitOnScreen) {
   /** @type {Task[] | undefined} */
   let tasks;
   async function readTasks() {
     const { ancestors } = await getUnit(member.unit);
-    const all = await getAll("/membership/open-tasks", { query: { unit: top.code } });
+    const all = await getAll("/membership/open-tasks", { query: { unit: unitOnScreen.code } });
     return all.filter((task) => task.unit === member.unit || ancestors.includes(task.unit));
   }
   const task = await pick({

@@ -10,21 +10,19 @@
 import { get, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
-import { describeError } from "../../parts/errors.js";
 import { Form, noteChange } from "../../parts/form.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { hasRule } from "../../subjects/activities/details.js";
 import { formatLongDay } from "../../texts/formats.js";
+import { MemberSearch } from "./member_search.js";
 import { postVoid } from "./outcomes.js";
-import { findMembers, idsOf, readParticipants, readRegulars } from "./people.js";
+import { idsOf, readParticipants, readRegulars } from "./people.js";
 import { t } from "./texts/index.js";
 
 await loadStyles(new URL("activities.css", import.meta.url));
 
-const TYPING_PAUSE_MS = 200;
-const MAX_HITS = 8;
 const MAX_GUESTS = 100_000;
 
 /**
@@ -38,10 +36,8 @@ const MAX_GUESTS = 100_000;
  * @property {boolean} [isRegular] Whether this is a member who usually comes, but has not signed up.
  */
 
-class Sheet {
-  /** @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}} */
-  #search = {};
-  #timer = 0;
+class AttendanceSheet {
+  #search = new MemberSearch((member) => this.#add(member));
 
   /**
    * @param {Campaign["ActivityResponse"]} activity
@@ -54,39 +50,28 @@ class Sheet {
     /** @type {Row[]} */
     this.rows = people.map(({ signup, ...person }) => {
       const status = signup?.status;
-      const place = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
-      const about = [place, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
+      const signupText = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
+      const about = [signupText, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
       const isExpected = person.isMember && status === "signed_up";
       return { ...person, about, isTicked: this.isCorrection ? person.came : isExpected };
     });
     for (const regular of regulars.filter(({ id }) => !people.some((person) => person.id === id)))
       this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
     const recorded = idsOf(people.filter((person) => person.came));
-    /** Members who came, and have been erased since. */
-    this.erased = activity.members - recorded.member_ids.length;
+    /** How many members came, but have been erased since. They have no row, but still count. */
+    this.erasedCount = activity.members - recorded.member_ids.length;
     this.unnamedGuests = Math.max(0, activity.guests - recorded.prospect_ids.length);
     this.form = new Form({ fields: (fields) => this.#fields(fields), save: (values) => this.#save(values) });
   }
 
   get #count() {
-    return this.erased + this.rows.filter((row) => row.isTicked).length + this.unnamedGuests;
+    return this.erasedCount + this.rows.filter((row) => row.isTicked).length + this.unnamedGuests;
   }
 
   /** @param {() => Promise<unknown>} close */
   view(close) {
     this.form.options.submit = t("activities.save_count", { count: this.#count });
-    return html`${this.#searchView()}${this.form.view(close)}`;
-  }
-
-  /** @param {HTMLInputElement} input */
-  async #find(input) {
-    const text = input.value;
-    const result = await findMembers(text.trim()).then(
-      (hits) => ({ hits }),
-      (error) => ({ error }),
-    );
-    if (input.value === text) this.#search = result;
-    redraw();
+    return html`${this.#search.view()}${this.form.view(close)}`;
   }
 
   /** @param {{id: string, name: string}} member */
@@ -94,30 +79,7 @@ class Sheet {
     const row = this.rows.find((candidate) => candidate.id === id);
     if (row) row.isTicked = true;
     else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isTicked: true });
-    this.#search = {};
     noteChange();
-    const input = /** @type {HTMLInputElement} */ (document.getElementById("add-member"));
-    input.value = "";
-    input.focus();
-    redraw();
-  }
-
-  #searchView() {
-    const { hits, error } = this.#search;
-    const onInput = (/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#find(target), TYPING_PAUSE_MS);
-    };
-    const found = hits && (hits.length > MAX_HITS ? t("picker.more") : t("picker.hits", { count: hits.length }));
-    const buttons = hits?.slice(0, MAX_HITS).map(
-      (hit) => html`<li><button type="button" @click=${() => this.#add(hit)}>
-        <b>${hit.name}</b> <span class="soft">${hit.unit_name}</span></button></li>`,
-    );
-    return html`<div>
-      <label class="ds-field"><span class="ds-label">${t("activities.add_member")}</span>
-        <input class="ds-input" id="add-member" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
-      <p class="soft" role="status">${error ? describeError(error) : found}</p>
-      <ul class="hits">${buttons}</ul></div>`;
   }
 
   /** @param {Row} row */
@@ -147,7 +109,7 @@ class Sheet {
       redraw();
     };
     /** @type {(label: string, icon: "plus" | "minus", change: number) => unknown} */
-    const step = (label, icon, change) => {
+    const stepButton = (label, icon, change) => {
       const onClick = () => {
         const input = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("guests")));
         input.value = String(Math.max(0, this.unnamedGuests + change));
@@ -171,14 +133,14 @@ class Sheet {
       ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${this.#tickList(regulars)}` : nothing}
       <div class="stepper">
         ${fields.input("guests", t("activities.guests"), { ...count, value: this.unnamedGuests, onChange })}
-        ${step(t("activities.fewer_guests"), "minus", -1)}${step(t("activities.more_guests"), "plus", 1)}
+        ${stepButton(t("activities.fewer_guests"), "minus", -1)}${stepButton(t("activities.more_guests"), "plus", 1)}
       </div>
       ${hasRule(this.activity.kind, "signatures") ? fields.input("signatures", t("activities.signatures"), signatures) : nothing}`;
   }
 
   /** @param {Values} values */
   async #save(values) {
-    const { id, guests: earlier, signatures } = this.activity;
+    const { id, guests: earlierGuests, signatures: earlierSignatures } = this.activity;
     const path = { activity_id: id };
     /** @param {Campaign["AttendanceRequest"]} body */
     const send = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
@@ -187,13 +149,19 @@ class Sheet {
       const { status } = await get("/campaign/activities/{activity_id}", { path });
       if (status === "held") return { done: t("activities.already_reported") };
     }
+    // The request has only the changes: the ids of those who came, and `absent` for those who no longer count.
     const added = this.rows.filter((row) => row.isTicked && !row.came);
     const removed = this.rows.filter((row) => !row.isTicked && row.came);
     const prospects = this.rows.filter((row) => row.isTicked && !row.isMember);
     const guests = this.unnamedGuests + prospects.length;
-    const signed = values.optional("signatures") ? values.number("signatures") : null;
-    const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures: signed });
-    const reversal = { ...idsOf(removed), absent: added.map((row) => row.id), guests: earlier, signatures };
+    const signatures = values.optional("signatures") ? values.number("signatures") : null;
+    const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures });
+    const reversal = {
+      ...idsOf(removed),
+      absent: added.map((row) => row.id),
+      guests: earlierGuests,
+      signatures: earlierSignatures,
+    };
     return {
       done: t("activities.reported", { count: saved.members + saved.guests }),
       rowId: id,
@@ -206,7 +174,7 @@ class Sheet {
 export function reportAttendance({ id, title, starts_at }) {
   const sheet = loadOnce(async () => {
     const activity = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
-    return new Sheet(...(await Promise.all([activity, readParticipants(id), readRegulars(id)])));
+    return new AttendanceSheet(...(await Promise.all([activity, readParticipants(id), readRegulars(id)])));
   });
   return openDialog(
     t("activities.who_came"),

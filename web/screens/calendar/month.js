@@ -34,7 +34,8 @@ wideScreen.addEventListener("change", redraw);
 function weeksOf(month) {
   const first = `${month}-01`;
   const weeks = [];
-  let monday = addDays(first, -((new Date(first).getUTCDay() + 6) % 7));
+  const daysSinceMonday = (new Date(first).getUTCDay() + 6) % 7;
+  let monday = addDays(first, -daysSinceMonday);
   while (monday.slice(0, 7) <= month) {
     weeks.push(Array.from({ length: 7 }, (_, index) => addDays(monday, index)));
     monday = addDays(monday, 7);
@@ -50,22 +51,24 @@ export function monthView(context) {
   const { unit, query } = context;
   const month = /^20\d\d-(0[1-9]|1[0-2])$/.exec(query.get("month") ?? "")?.[0] ?? today().slice(0, 7);
   const weeks = weeksOf(month);
-  // A month with every branch's activities would hide those of the district or the party.
-  const isAbove = unit.kind === "party" || unit.kind === "district";
-  const own = isAbove && !query.has("below");
+  // The branches' activities would hide those of a district or the party, so these show only their `own` unless asked.
+  const isAboveBranches = unit.kind === "party" || unit.kind === "district";
+  const own = isAboveBranches && !query.has("below");
+  // Each kind of entry is a resource of its own, so the month is drawn as soon as one of them has loaded.
   const sources = loadEntries(context, { first: weeks[0][0], last: weeks[weeks.length - 1][6], own });
-  const next = loadEntries(context, { first: today(), last: addDays(today(), NEXT_DAYS), own: isAbove });
-  const below = html`<a href=${addressWith({ month, below: own ? 1 : null })}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
+  const next = loadEntries(context, { first: today(), last: addDays(today(), NEXT_DAYS), own: isAboveBranches });
+  const scopeLink = html`<a href=${addressWith({ month, below: own ? 1 : null })}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
   const title = capitalise(formatDate(`${month}-01`, { month: "long", year: "numeric" }));
 
   return () => {
     const entries = entriesOf(sources);
     const ofMonth = entries.filter(({ days }) => days.some((day) => day.startsWith(month)));
     const days = () => (wideScreen.matches ? weekTable(context, { title, month, weeks }, entries) : list(ofMonth));
+    const loadingOrErrors = sources.map((source) => part(source, () => nothing));
     const content = html`<div class="toolbar month-heading">
-        <h2>${title}</h2>${monthLinks(month)}<span class="buttons">${legend(ofMonth)}${isAbove ? below : nothing}</span>
+        <h2>${title}</h2>${monthLinks(month)}<span class="buttons">${legend(ofMonth)}${isAboveBranches ? scopeLink : nothing}</span>
       </div>
-      ${sources.map((source) => part(source, () => nothing))}
+      ${loadingOrErrors}
       ${sources.some(({ value }) => value) ? days() : nothing}`;
     return html`${wideScreen.matches ? nextCards(entriesOf(next)) : nothing}${card({}, content)}`;
   };
@@ -155,6 +158,7 @@ function dayButton(context, day) {
  * @param {Entry[]} entries
  */
 function dayEntries(day, entries) {
+  // The button for the rest takes the room of one entry.
   const shown = entries.length > MAX_IN_DAY ? entries.slice(0, MAX_IN_DAY - 1) : entries;
   const links = shown.map(
     (entry) => html`<a href=${entry.address} data-kind=${entry.kind} ?data-over=${entry.isOver}>
@@ -174,11 +178,11 @@ function dayEntries(day, entries) {
  * @param {string} day
  */
 async function planOn({ session, unit }, day) {
-  const kind = kindWith("at_doors");
+  const canvassKind = kindWith("at_doors");
   const forms = {
     meeting: () => planActivity(unit, { day }),
     course: session.scopes.includes("training:write") ? () => planSession(unit, undefined, day) : null,
-    canvass: kind ? () => planActivity(unit, { day, kind }) : null,
+    canvass: canvassKind ? () => planActivity(unit, { day, kind: canvassKind }) : null,
   };
   /** @type {Entry["kind"] | undefined} */
   const chosen = await openDialog(t("month.plan_on", { day: formatLongDay(day) }), (close) => {

@@ -76,6 +76,7 @@ export function cancelActivity(activity, hasInvited) {
       html`${isOver ? nothing : signupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}
         ${fields.choices("reason", t("activities.reason"), reasons)}`,
     async save(values) {
+      // `reachField` asks whether to cancel only this date of a series, or the later dates too.
       if (values.text("reach") === "series") return cancelSeries(activity, values.text("reason"));
       await postCancel(activity, values.text("reason"));
       return { done: t("activities.cancelled"), undo: () => postRestore(activity, activity.link) };

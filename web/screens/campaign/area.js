@@ -31,7 +31,7 @@ export default function areaPage({ path: { id = "" } }) {
   const path = { area_id: id };
   const resource = load(() => get("/campaign/areas/{area_id}", { path }));
   const history = load(() => getAll("/campaign/areas/{area_id}/assignments", { path }));
-  const next = load(() => get("/campaign/areas/{area_id}/next", { path, query: { limit: MAX_DOORS } }));
+  const doorsToKnock = load(() => get("/campaign/areas/{area_id}/next", { path, query: { limit: MAX_DOORS } }));
   const back = { label: t("tab.doors"), address: addressOf("/doors") };
   const assignments = assignmentTable();
 
@@ -44,7 +44,7 @@ export default function areaPage({ path: { id = "" } }) {
         part(history, (list) => assignments.view(list)),
       )}
     </div>
-    <div class="area-page">${doorsCard(area, next.value)}${earlierRounds(area)}</div>
+    <div class="area-page">${doorsCard(area, doorsToKnock.value)}${earlierRounds(area)}</div>
   </div>`;
 
   return () => {
@@ -77,10 +77,11 @@ function describeStatus({ status, assignment, doors_left }) {
 /** @param {Area} area */
 function statusButtons(area) {
   if (area.assignment) return button(t("doors.take_back"), () => takeBack(area), { variant: "primary" });
-  const isLeft = area.status === "done" && area.doors_left !== 0;
-  const variant = area.status === "done" && !isLeft ? "primary" : "secondary";
+  // An area can be marked done although doors are left, or uncounted (null).
+  const canReopen = area.status === "done" && area.doors_left !== 0;
+  const variant = area.status === "done" && !canReopen ? "primary" : "secondary";
   return [
-    isLeft ? button(t("doors.reopen"), () => reopen(area), { variant: "primary" }) : nothing,
+    canReopen ? button(t("doors.reopen"), () => reopen(area), { variant: "primary" }) : nothing,
     button(t("doors.next_round"), () => beginRound(area), { variant }),
   ];
 }
@@ -96,16 +97,16 @@ function roundCard(area) {
 
 /**
  * @param {Area} area
- * @param {Campaign["DoorsResponse"] | undefined} next
+ * @param {Campaign["DoorsResponse"] | undefined} toKnock The doors that are left in this round, once they have loaded.
  */
-function doorsCard(area, next) {
+function doorsCard(area, toKnock) {
   const { entrances, door_count, mode, polygon } = area;
   /** Counts an entrance's doors that are left. A door's id begins with its entrance's number. @param {number} index */
-  const left = (index) => next?.doors.filter(({ door }) => door.startsWith(`${index + 1}.`)).length ?? 0;
+  const left = (index) => toKnock?.doors.filter(({ door }) => door.startsWith(`${index + 1}.`)).length ?? 0;
   const addresses = entrances.map((entrance, index) => ({
     title: entrance.label,
     about: describeFloors(entrance),
-    end: next && mode === "visits" ? tag(t("doors.to_knock", { count: left(index) })) : null,
+    end: toKnock && mode === "visits" ? tag(t("doors.to_knock", { count: left(index) })) : null,
   }));
   const details = facts([
     [t("doors.door_count"), door_count ? formatNumber(door_count) : t("doors.unknown")],

@@ -36,7 +36,7 @@ export function openAreaForm(unit, area) {
 }
 
 class Draft {
-  id = newId();
+  newAreaId = newId();
   /** The map, while it is shown. @type {typeof import("./map.js") | null} */
   map = null;
   hasMapFailed = false;
@@ -100,14 +100,14 @@ class Draft {
   doorButtons() {
     const { area, hasOnlyDoorCount, entranceCount } = this;
     /** @param {number} step */
-    const change = (step) => () => this.update({ entranceCount: entranceCount + step });
-    // Without a map, only its addresses tell where a new area is.
-    const canSwitch = (hasMap || area) && !area?.entrances.length;
-    const other = t(hasOnlyDoorCount ? "doors.use_addresses" : "doors.use_number");
+    const addEntrances = (step) => () => this.update({ entranceCount: entranceCount + step });
+    // A new area can do without addresses only if a map can tell where it is. A stored area keeps the addresses it has.
+    const canSwitch = area ? !area.entrances.length : hasMap;
+    const switchLabel = t(hasOnlyDoorCount ? "doors.use_addresses" : "doors.use_number");
     return html`
-      ${hasOnlyDoorCount ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus", isRepeatable: true })}
-      ${hasOnlyDoorCount || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
-      ${canSwitch ? button(other, () => this.update({ hasOnlyDoorCount: !hasOnlyDoorCount }), { variant: "tertiary" }) : nothing}`;
+      ${hasOnlyDoorCount ? nothing : button(t("doors.add_entrance"), addEntrances(1), { icon: "plus", isRepeatable: true })}
+      ${hasOnlyDoorCount || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), addEntrances(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
+      ${canSwitch ? button(switchLabel, () => this.update({ hasOnlyDoorCount: !hasOnlyDoorCount }), { variant: "tertiary" }) : nothing}`;
   }
 
   /** @param {Fields} f */
@@ -126,12 +126,13 @@ class Draft {
 
   async openMap() {
     const loading = Promise.all([import("./map.js"), getAll("/campaign/areas", { query: { unit: this.unit } })]);
-    const [map, areas] = await loading.catch(() => /** @type {const} */ ([null, []]));
-    this.update({ map, hasMapFailed: !map });
-    map?.show(
-      this.area?.polygon,
-      areas.filter(({ id }) => id !== this.area?.id),
-    );
+    const loaded = await loading.catch(() => null);
+    if (!loaded) return this.update({ map: null, hasMapFailed: true });
+    const [map, areas] = loaded;
+    // This puts the map's element on the page, which `show` needs.
+    this.update({ map, hasMapFailed: false });
+    const neighbours = areas.filter(({ id }) => id !== this.area?.id);
+    map.show(this.area?.polygon, neighbours);
   }
 
   /**
@@ -158,7 +159,7 @@ class Draft {
   /** Returns undefined if the map is closed, which leaves a stored border as it is. */
   readBorder() {
     if (!this.map) return undefined;
-    const polygon = this.map.drawnPolygon();
+    const polygon = this.map.finishAndReadBorder();
     if (!polygon) throw new Invalid({ polygon: t("doors.invalid_border") });
     return polygon;
   }
@@ -168,9 +169,9 @@ class Draft {
     const polygon = this.readBorder();
     const body = { ...this.readDoors(values), name: values.text("name"), polygon };
     const done = t("doors.saved", { name: body.name });
-    const path = { area_id: this.area?.id ?? this.id };
+    const path = { area_id: this.area?.id ?? this.newAreaId };
     if (!this.area) {
-      await post("/campaign/areas", { body: { ...body, id: this.id, unit: this.unit } });
+      await post("/campaign/areas", { body: { ...body, id: this.newAreaId, unit: this.unit } });
       return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
     }
     const { name, door_count, entrances, mode } = this.area;
@@ -194,8 +195,10 @@ class Draft {
         "entrances.0.floors": t(error.code === "doors_in_use" ? "refusal.doors_in_use" : "doors.too_many_doors"),
       });
     }
-    if (typeof error.more.area_id !== "string") throw error;
-    const crossed = await get("/campaign/areas/{area_id}", { path: { area_id: error.more.area_id } });
+    // The refusal of a border names the area that it crosses.
+    const crossedId = error.more.area_id;
+    if (typeof crossedId !== "string") throw error;
+    const crossed = await get("/campaign/areas/{area_id}", { path: { area_id: crossedId } });
     this.map?.showCrossing(crossed);
     throw new Invalid({ polygon: t("doors.crosses", { name: crossed.name }) });
   }

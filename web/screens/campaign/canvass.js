@@ -32,14 +32,15 @@ async function readCanvass(unit) {
   // `devices` is how many phones may open a link. A link for a single phone is not a canvass.
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
   const query = /** @type {const} */ ({ unit, status: "assigned" });
-  const [lists, areas] = await Promise.all([
+  const [sessionsByLink, areas] = await Promise.all([
     Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } }))),
     // While campaign is down, `areas` is null, and the phones are listed without their areas.
     links.length ? getAll("/campaign/areas", { query }).catch(() => null) : [],
   ]);
-  // A phone is listed once, however many browsers and codes it has used.
-  const devices = lists.flat().filter((device) => device.state === "open");
-  const phones = [...new Map(devices.map((device) => [device.subject, device])).values()];
+  // A phone has one `subject`, but a session for each browser and code that it has used. List it once.
+  const openSessions = sessionsByLink.flat().filter((session) => session.state === "open");
+  const sessionByPhone = new Map(openSessions.map((session) => [session.subject, session]));
+  const phones = [...sessionByPhone.values()];
   return { links, phones, areas };
 }
 
@@ -75,7 +76,7 @@ const noFreeAreaWarning = (totals) =>
   totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
 
 export class Canvass {
-  /** The link that this page created. No service can show its token again. @type {Access["CanvassLinkResponse"] | null} */
+  /** The link that this page created. No service can show its token again, so after a reload the officer makes a new code. @type {Access["CanvassLinkResponse"] | null} */
   #created = null;
 
   /** @param {Unit} unit */
@@ -140,7 +141,7 @@ export class Canvass {
 
   /**
    * Starts a canvass, or adds a code to the one that ends at `until`.
-   * @param {string | undefined} until
+   * @param {string | undefined} until Undefined if no canvass is on, in which case the form asks for the end.
    * @param {Totals} totals
    */
   async #start(until, totals) {

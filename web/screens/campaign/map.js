@@ -161,7 +161,7 @@ function addCornerInCentre() {
  * Finishes the drawing, and returns the border, or null if it has fewer than three corners.
  * @returns {Campaign["GeoPolygon"] | null}
  */
-export function drawnPolygon() {
+export function finishAndReadBorder() {
   finishDrawing();
   const geometry = state.border?.toGeoJSON(DECIMALS).geometry;
   return geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null;

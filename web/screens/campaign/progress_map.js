@@ -17,57 +17,64 @@ import { t } from "./texts/index.js";
 
 /**
  * An election district with its areas, or one area with a border of its own.
- * @typedef {object} Place
+ * @typedef {object} Region
  * @property {string} key
  * @property {string} name
  * @property {Campaign["GeoPolygon"][]} borders
  * @property {Area[]} areas
- * @property {number | null} potential A district's possible votes.
+ * @property {number | null} potential The votes that the party could gain in an election district. An area has none.
  * @property {() => unknown} open
  */
 
-const LEVELS = /** @type {const} */ (["done", "half", "begun", "waiting", "none"]);
+/** How far a region has come. "waiting" means that nobody has begun on its areas, and "none" that it has no areas. */
+const STAGES = /** @type {const} */ (["done", "half", "begun", "waiting", "none"]);
 const MAX_AREAS = 500;
 const SUGGESTIONS = 3;
 
 /** Returns the share of the doors that are knocked, or null unless all doors are counted. @param {Area[]} areas */
-function shareOf(areas) {
+function knockedShare(areas) {
   if (!areas.length || areas.some(({ door_count }) => !door_count)) return null;
   const sum = (/** @type {"door_count" | "doors_left"} */ name) =>
     areas.reduce((total, area) => total + (area[name] ?? 0), 0);
   return 1 - sum("doors_left") / sum("door_count");
 }
 
-/** @type {(place: Place) => (typeof LEVELS)[number]} */
-function levelOf({ areas }) {
+/** An area whose doors are not counted has only its status to go by. @param {Area} area */
+const isDone = (area) => (area.door_count ? !area.doors_left : area.status === "done");
+
+/** @param {Area} area */
+const isBegun = (area) => Boolean(area.status !== "free" || area.conversations || knockedShare([area]));
+
+/** @type {(region: Region) => (typeof STAGES)[number]} */
+function stageOf({ areas }) {
   if (!areas.length) return "none";
-  if (areas.every((area) => (area.door_count ? !area.doors_left : area.status === "done"))) return "done";
-  if ((shareOf(areas) ?? 0) >= 0.5) return "half";
-  return areas.some((area) => area.status !== "free" || area.conversations || shareOf([area])) ? "begun" : "waiting";
+  if (areas.every(isDone)) return "done";
+  if ((knockedShare(areas) ?? 0) >= 0.5) return "half";
+  return areas.some(isBegun) ? "begun" : "waiting";
 }
 
-/** @param {Place} place */
-function describe(place) {
-  const level = t(`doors.level.${levelOf(place)}`);
-  const share = shareOf(place.areas);
-  return share ? `${level} (${formatShare(share)})` : level;
+/** @param {Region} region */
+function describe(region) {
+  const stage = t(`doors.level.${stageOf(region)}`);
+  const share = knockedShare(region.areas);
+  return share ? `${stage} (${formatShare(share)})` : stage;
 }
 
-/** @type {(area: Area) => Place[]} */
-function placesOfArea(area) {
+/** An area without a border is not on the map. @type {(area: Area) => Region[]} */
+function regionsOfArea(area) {
   const open = () => location.assign(addressOf(`/doors/areas/${area.id}`));
   const { id: key, name, polygon } = area;
   return polygon ? [{ key, name, borders: [polygon], areas: [area], potential: null, open }] : [];
 }
 
-/** @type {(unit: Unit, district: Campaign["DistrictResponse"], all: Area[]) => Place} */
-function placeOfDistrict(unit, district, all) {
+/** @type {(unit: Unit, district: Campaign["DistrictResponse"], all: Area[]) => Region} */
+function regionOfDistrict(unit, district, all) {
   const { code, name, borders, potential } = district;
   const areas = all.filter((area) => area.district === code);
   const list = areas.length ? rows(areas.map((area) => ({ title: areaLink(area), end: statusTag(area) }))) : nothing;
   // The dialog's module needs a programme with elections, so it is loaded only here.
   const open = async () =>
-    (await import("./districts/forms.js")).openDistrict(unit.code, { ...district, areas: areas.length }, list);
+    (await import("./districts/district.js")).openDistrict(unit.code, { ...district, areas: areas.length }, list);
   return { key: code, name, borders, areas, potential: potential ?? null, open };
 }
 
@@ -94,24 +101,24 @@ export function progressMap(unit) {
   return () => {
     const all = areas.value;
     if (!all) return nothing;
-    return part(districts, (known) => {
-      // An area that others may overlap is drawn first, so that it does not cover them.
+    return part(districts, (loadedDistricts) => {
+      // An area that is not `exclusive`, such as a district's outline, can have others inside it. It is drawn first, below them.
       const ordered = [...all].sort((a, b) => Number(a.exclusive) - Number(b.exclusive));
-      const places = [
-        ...known.map((district) => placeOfDistrict(unit, district, all)),
-        ...ordered.flatMap(placesOfArea),
+      const regions = [
+        ...loadedDistricts.map((district) => regionOfDistrict(unit, district, all)),
+        ...ordered.flatMap(regionsOfArea),
       ];
-      if (!places.some(({ borders }) => borders.length)) return nothing;
-      const next = places.filter((place) => place.potential && levelOf(place) !== "done").slice(0, SUGGESTIONS);
-      return next.length ? html`<div class="split">${drawCard(places)}${nextCard(next)}</div>` : drawCard(places);
+      if (!regions.some(({ borders }) => borders.length)) return nothing;
+      const next = regions.filter((region) => region.potential && stageOf(region) !== "done").slice(0, SUGGESTIONS);
+      return next.length ? html`<div class="split">${drawCard(regions)}${nextCard(next)}</div>` : drawCard(regions);
     });
   };
 }
 
-/** Returns the function that draws the places as a map or, if the reader chooses, as a table. */
+/** Returns the function that draws the regions as a map or, if the reader chooses, as a table. */
 function mapCard() {
   const map = new BorderMap();
-  const table = placeTable();
+  const table = regionTable();
   let isTable = false;
   const choice = (/** @type {string} */ label, /** @type {boolean} */ value) => {
     const choose = () => {
@@ -120,46 +127,46 @@ function mapCard() {
     };
     return html`<button type="button" aria-pressed=${isTable === value} @click=${choose}>${label}</button>`;
   };
-  const shape = (/** @type {Place} */ place, /** @type {string} */ path) =>
-    svg`<path d=${path} data-level=${levelOf(place)} @click=${place.open}><title>${place.name}: ${describe(place)}</title></path>`;
-  return (/** @type {Place[]} */ places) => {
+  const shape = (/** @type {Region} */ region, /** @type {string} */ path) =>
+    svg`<path d=${path} data-level=${stageOf(region)} @click=${region.open}><title>${region.name}: ${describe(region)}</title></path>`;
+  return (/** @type {Region[]} */ regions) => {
     const actions = html`${isTable ? nothing : map.buttons()}
       <div class="segments">${choice(t("doors.map"), false)}${choice(t("doors.as_table"), true)}</div>`;
-    const content = isTable ? table.view(places) : html`${map.view(places, shape)}${legend(places)}`;
+    const content = isTable ? table.view(regions) : html`${map.view(regions, shape)}${legend(regions)}`;
     return card({ title: t("doors.progress"), actions }, content);
   };
 }
 
-/** The legend has no counts, since the map mixes districts with the areas inside them. @param {Place[]} places */
-function legend(places) {
-  const used = LEVELS.filter((level) => places.some((place) => levelOf(place) === level));
-  const entries = used.map((level) => html`<li><i data-level=${level}></i>${t(`doors.level.${level}`)}</li>`);
+/** The legend has no counts, since the map mixes districts with the areas inside them. @param {Region[]} regions */
+function legend(regions) {
+  const used = STAGES.filter((stage) => regions.some((region) => stageOf(region) === stage));
+  const entries = used.map((stage) => html`<li><i data-level=${stage}></i>${t(`doors.level.${stage}`)}</li>`);
   return html`<ul class="levels">${entries}</ul>`;
 }
 
-/** @param {Place} place */
+/** @param {Region} region */
 const openButton = ({ name, open }) => button(t("action.open"), open, { variant: "tertiary", about: name });
 
-/** @param {Place[]} places */
-function nextCard(places) {
-  const entries = places.map((place) => ({
-    title: place.name,
-    about: `${t("districts.suggestion", { count: place.potential ?? 0 })} · ${describe(place)}`,
-    end: openButton(place),
+/** @param {Region[]} regions */
+function nextCard(regions) {
+  const entries = regions.map((region) => ({
+    title: region.name,
+    about: `${t("districts.suggestion", { count: region.potential ?? 0 })} · ${describe(region)}`,
+    end: openButton(region),
   }));
   const about = t("districts.potential_about");
   return card({ title: t("doors.most_to_gain") }, html`${rows(entries)}<p class="soft">${about}</p>`);
 }
 
-/** @returns {Table<Place>} */
-const placeTable = () =>
+/** @returns {Table<Region>} */
+const regionTable = () =>
   new Table({
     label: t("doors.progress"),
-    key: (place) => place.key,
+    key: (region) => region.key,
     empty: nothing,
     columns: [
-      { label: t("doors.name"), cell: (place) => place.name, sortBy: (place) => place.name },
-      { label: t("doors.knocked"), cell: describe, sortBy: (place) => LEVELS.indexOf(levelOf(place)) },
+      { label: t("doors.name"), cell: (region) => region.name, sortBy: (region) => region.name },
+      { label: t("doors.knocked"), cell: describe, sortBy: (region) => STAGES.indexOf(stageOf(region)) },
       { cell: openButton },
     ],
   });

@@ -10,7 +10,7 @@ import { load } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { materialOf } from "../../subjects/activities/material.js";
 import { formatTime } from "../../texts/formats.js";
-import { leaderOffer } from "./leading.js";
+import { leaderOffer } from "./leader_offer.js";
 import { t } from "./texts/index.js";
 
 export const loadHosting = () => load(() => get("/campaign/me/hosting", {}));

@@ -1,20 +1,17 @@
-/** The activities that a member is asked to lead, and an elected representative's offer to lead. */
+/** The activities that a member leads or is asked to lead: the card that lists them, and the dialog that answers. */
 
 /** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
-import { get, getAll, post, put } from "../../api/client.js";
+import { getAll, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
-import { load, loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { currentNoticeVersion } from "../../parts/privacy_notice.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
 import { hoursOf } from "../../subjects/activities/times.js";
-import { topicOptions } from "../../subjects/topics.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
-import { topicName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
 import { t } from "./texts/index.js";
 
@@ -56,7 +53,7 @@ export const activityFacts = (activity, dates = [activity]) =>
   ]);
 
 /** The answer is for all `dates`: the activity and the later ones of its series. @type {(activity: Activity, dates?: Activity[]) => unknown} */
-export function answer(activity, dates = [activity]) {
+export function openAnswerDialog(activity, dates = [activity]) {
   const series = dates.length > 1;
   const decline = () =>
     act(async () => {
@@ -74,18 +71,20 @@ export function answer(activity, dates = [activity]) {
     },
   });
   return openDialog(t("leading.question", { title: activity.title }), (close) => {
+    // The button must close this dialog, so it is added to the form only here.
     form.options.secondary = button(t("leading.decline"), () => close().then(decline));
     return form.view(close);
   });
 }
 
-/** @type {(activity: Activity, dates: Activity[]) => unknown} */
-function entry(activity, dates) {
+/** Shows a group of dates by its first. @param {Activity[]} dates */
+function entry(dates) {
+  const [activity] = dates;
   const { title, unit_name: unit, signed_up: count } = activity;
   const day = formatLongDay(activity.starts_at);
   if (activity.leader_answer === "asked")
     return html`<p>${t("leading.asked", { unit, title, day })}</p>
-      <div class="buttons">${button(t("leading.answer"), () => answer(activity, dates), { about: title })}</div>`;
+      <div class="buttons">${button(t("leading.answer"), () => openAnswerDialog(activity, dates), { about: title })}</div>`;
   const isOver = activity.status === "held" || Date.parse(activity.ends_at) <= Date.now();
   const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day, count });
   return html`<p>${text}</p>
@@ -114,59 +113,14 @@ function groupDates(activities) {
 }
 
 /**
- * Shows the first date of each group.
  * @param {{value: Activity[] | undefined}} activities
  * @returns {Card}
  */
 export function leadingCard(activities) {
   return () => {
     const current = (activities.value ?? []).filter(isCurrent);
-    const entries = groupDates(current).map((dates) => entry(dates[0], dates));
+    const entries = groupDates(current).map(entry);
     if (!entries.length) return nothing;
     return card({ title: t("leading.title", { count: entries.length }) }, html`${entries}${guideLink()}`);
-  };
-}
-
-/** @param {Campaign["OwnOfferRequest"]} offer */
-const saveOffer = ({ is_offered, topics }) => put("/campaign/me/leader-offer", { body: { is_offered, topics } });
-
-/** @param {Campaign["OwnOffer"]} stored */
-function changeOffer(stored) {
-  const topics = loadOnce(async () => {
-    const current = (await getAll("/campaign/me/conversation-topics", {})).filter(
-      (topic) => !topic.alias_of && !topic.retired,
-    );
-    return topicOptions([...new Set([...current.map((topic) => topic.word), ...stored.topics])]);
-  });
-  const options = { values: stored.topics, isOptional: true, hint: t("leading.topics_hint") };
-  const form = new Form({
-    fields: (fields) =>
-      html`<div class="many-choices">${fields.choices("topics", t("leading.topics"), topics.value ?? [], options)}</div>`,
-    async save(values) {
-      await saveOffer({ is_offered: true, topics: values.all("topics") });
-      return { done: t("leading.offer_saved"), undo: () => saveOffer(stored) };
-    },
-  });
-  return openDialog(t("leading.offer"), (close) => part(topics, () => form.view(close)));
-}
-
-/** Only a member who holds a public office sees this. @returns {Card} */
-export function leaderOffer() {
-  const offer = load(() => get("/campaign/me/leader-offer", {}));
-  /** @param {Campaign["OwnOffer"]} stored */
-  const withdraw = (stored) =>
-    act(async () => {
-      await saveOffer({ is_offered: false, topics: [] });
-      return { done: t("leading.offer_withdrawn"), undo: () => saveOffer(stored) };
-    });
-  return () => {
-    const stored = offer.value;
-    if (!stored?.can_offer) return nothing;
-    const topics = stored.topics.map(topicName).join(", ") || t("leaders.any_topic");
-    return stored.is_offered
-      ? html`<p>${t("leading.offered", { topics })}</p><div class="buttons">
-          ${button(t("leading.change_topics"), () => changeOffer(stored))}
-          ${button(t("leading.withdraw"), () => withdraw(stored), { variant: "tertiary" })}</div>`
-      : html`<p>${t("leading.offer_about")}</p><div class="buttons">${button(t("leading.offer"), () => changeOffer(stored))}</div>`;
   };
 }

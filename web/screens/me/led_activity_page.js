@@ -8,12 +8,11 @@
  */
 
 /** @import { Screen } from "../../types.js" */
-/** @import { Fields } from "../../parts/fields.js" */
 import { get, post } from "../../api/client.js";
 import { coverPage } from "../../parts/cover.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, deadEnd, empty, page, rows, tag } from "../../parts/layout.js";
+import { button, card, deadEnd, page, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { shareButton } from "../../parts/share.js";
@@ -24,53 +23,22 @@ import { askLine } from "../../subjects/members/contacts.js";
 import { meetingCard as proposalsCard } from "../../subjects/proposals/form.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { showPlan } from "./hosting.js";
-import { activityFacts, answer, canTick, explain, guideLink, postAnswer, readLedActivities } from "./leading.js";
+import { sheetFields, signupList } from "./leader_sheet.js";
+import {
+  activityFacts,
+  canTick,
+  explain,
+  guideLink,
+  openAnswerDialog,
+  postAnswer,
+  readLedActivities,
+} from "./leading.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
-/** @typedef {Membership["NamedSheet"]} Sheet */
 
+/** What the page loads if the member does not lead the activity. */
 const NOT_THE_LEADER = null;
-
-/** The sheet begins with the leader. People of other units have no name on it, and get a number. @param {Sheet} sheet */
-function people({ entries }) {
-  const [leader, ...participants] = entries;
-  const unnamed = participants.filter(({ name }) => name === null || name === undefined);
-  /** @param {Sheet["entries"][number]} person */
-  const nameOf = (person) => person.name ?? t("activities.no_name", { number: unnamed.indexOf(person) + 1 });
-  return entries.map((person) => ({
-    ...person,
-    name: person === leader ? t("leading.self") : nameOf(person),
-    about: [person.is_waiting && t("activities.in_queue"), !person.is_member && t("activities.prospect")]
-      .filter(Boolean)
-      .join(" · "),
-  }));
-}
-
-/** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
-function sheetFields(fields, { status }, sheet) {
-  const isRecorded = status === "held";
-  // Until the attendance is recorded, the members who have a seat are ticked in advance.
-  const ticked = sheet.entries.filter((person) => (isRecorded ? person.came : person.is_member && !person.is_waiting));
-  const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
-  const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
-  const present = {
-    values: ticked.map(({ id }) => id),
-    hint: isRecorded ? null : t("leading.present_hint"),
-    invalid: t("leading.list_changed"),
-  };
-  return html`
-    ${fields.choices("present", t("leading.present"), choices, present)}
-    ${fields.input("guests", t("leading.guests"), guests)}`;
-}
-
-/** @param {Sheet} sheet */
-function signupList(sheet) {
-  const [_leader, ...entries] = people(sheet);
-  return entries.length
-    ? rows(entries.map(({ name, about }) => ({ title: name, about })))
-    : empty(t("leading.no_signups"));
-}
 
 /** Whether the leader's name is public. It also applies to a series' later dates. @param {Activity} activity */
 function publicSwitch(activity) {
@@ -192,7 +160,7 @@ export default function ledActivityPage({ path }) {
     const hasAccepted = activity.leader_answer === "accepted";
     if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, content);
     const canAnswer = isPlanned && !hasAccepted;
-    const actions = canAnswer && button(t("leading.answer"), () => answer(activity), { variant: "primary" });
+    const actions = canAnswer && button(t("leading.answer"), () => openAnswerDialog(activity), { variant: "primary" });
     const more = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];
     return page({ ...heading, title: activity.title, subtitle: statusOf(activity), actions, more }, content);
   };

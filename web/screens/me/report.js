@@ -29,11 +29,15 @@ const ARENAS = [
   ["member_activity", "calendar-days"],
 ];
 const ARENAS_AT_FIRST = 4;
-const OPEN_DAYS = 14;
+const MAX_DAYS_BACK = 14;
 const MAX_PER_DAY = 100;
 const NO_CHOICE = { value: "", label: "–" };
 
-/** A report without a response may have been saved, so the next form sends the same id. @type {string | null} */
+/**
+ * The id of the last report, if it got no response. That report may have been saved, so the next form sends the same id,
+ * and the service then counts it only once.
+ * @type {string | null}
+ */
 let unansweredId = null;
 
 /** @param {string} id */
@@ -93,11 +97,12 @@ function openReport(unit) {
   });
   const campaigns = loadOnce(() => get("/campaign/me/campaigns", {}));
   let isOnline = false;
-  let isWhole = false;
+  /** Whether the member has asked for all the arenas, and for the choice of a day. */
+  let showsAll = false;
 
   /** @param {Fields} fields */
   function arenaField(fields) {
-    const choices = (isWhole ? ARENAS : ARENAS.slice(0, ARENAS_AT_FIRST)).map(([value, name]) => ({
+    const choices = (showsAll ? ARENAS : ARENAS.slice(0, ARENAS_AT_FIRST)).map(([value, name]) => ({
       value,
       label: html`${icon(name)}${t(`own_conversations.arena.${value}`)}`,
     }));
@@ -111,10 +116,10 @@ function openReport(unit) {
 
   /** @param {Fields} fields */
   function dayField(fields) {
-    const days = { type: "date", value: day, min: addDays(day, -OPEN_DAYS), max: day };
-    if (isWhole) return fields.input("held_on", t("own_conversations.day"), days);
+    const days = { type: "date", value: day, min: addDays(day, -MAX_DAYS_BACK), max: day };
+    if (showsAll) return fields.input("held_on", t("own_conversations.day"), days);
     const showAll = () => {
-      isWhole = true;
+      showsAll = true;
       redraw();
       document.getElementById(fields.idOf("arena"))?.focus();
     };
@@ -140,11 +145,13 @@ function openReport(unit) {
 }
 
 /**
- * The button that opens the form. Only confirmed members can report, but it also works while the register is down.
+ * The button that opens the form. Only confirmed members can report, but the button also shows if the member's
+ * details failed to load, because reporting works while the register is down.
  * @param {{value: Membership["MeResponse"] | undefined, error: unknown}} own
  */
 export function reportButton({ value: me, error }, isMain = true) {
-  if (!(me ? me.confirmed_at : error)) return nothing;
+  const mayReport = me ? Boolean(me.confirmed_at) : Boolean(error);
+  if (!mayReport) return nothing;
   const open = () => openReport(me?.unit_name ?? t("own_conversations.unknown_unit"));
   const variant = isMain ? "primary" : "secondary";
   return html`<div class="main-action">${button(t("own_conversations.report"), open, { variant, icon: "messages-square" })}</div>`;

@@ -1,4 +1,4 @@
-/** What `/members` shows: one named list with its filters, or the hits of a search. */
+/** The data behind `/members`: one named list, such as "new" or "unpaid", with its filters, or else the hits of a search. */
 
 import { get, getAll, post } from "../../api/client.js";
 import { hasCode } from "../../api/requests.js";
@@ -16,8 +16,8 @@ import { PURPOSES } from "../../subjects/members/purposes.js";
 import { compareTexts } from "../../texts/formats.js";
 
 /** @typedef {Membership["ListedMember"]} Member */
-/** @typedef {"within" | "interest" | "competence" | "order"} Filter */
-/** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows */
+/** @typedef {"within" | "interest" | "competence" | "order"} Filter `within` is the code of a unit below. An empty value filters nothing. */
+/** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows A list has `next`, the cursor of its next page. A search is `truncated` if it has too many hits. */
 
 const PAGE_ROWS = 50;
 const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
@@ -26,7 +26,7 @@ const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
 const hasLeft = (member) => (member.left_on ? 1 : 0);
 
 export class MemberList {
-  /** The search text. Unlike the filters, it is not put in the URL, since it may be somebody's name. */
+  /** The search text, or "" while the list is shown. Unlike the filters, it is not put in the URL, since it may be somebody's name. */
   text = "";
   /** On a phone, the filters show only when they are asked for or in use. */
   showsFilters = false;
@@ -78,16 +78,17 @@ export class MemberList {
     this.filters[name] = value;
     history.replaceState(history.state, "", addressWith({ [name]: value }));
     this.counts.reload();
-    this.#restart();
+    this.#reloadRows();
   }
 
   /** @param {string} text */
   find(text) {
     this.text = text.trim();
-    this.#restart();
+    this.#reloadRows();
   }
 
-  #restart() {
+  /** Clears the rows first, so that "Loading" replaces them. */
+  #reloadRows() {
     this.rows.value = undefined;
     this.rows.error = null;
     this.rows.reload();
@@ -131,13 +132,14 @@ export class MemberList {
   async #search() {
     const rows = await this.#searchFor(this.#numberQuery() ?? personQuery(this.text));
     if (rows?.items.length || !this.may("membership:personal")) return rows;
-    // Ten digits were first taken for a telephone number. That found nobody, so try them as a personal number.
+    // Ten digits can be a telephone number or a personal number. The first reading found nobody, so try them as a personal number.
     const personal_number = asPersonalNumber(this.text);
     if (!personal_number) return rows;
     return (await this.#searchFor({ personal_number })) ?? rows;
   }
 
   /**
+   * Returns null without `details`, if the user may not search by them, or if the service finds them invalid.
    * @param {Partial<Record<"name" | "email" | "phone" | "personal_number" | "member_number", string>> | null} details
    * @returns {Promise<Rows | null>}
    */

@@ -53,10 +53,12 @@ export function addAgreement(unit) {
 /** Ends an open agreement, or reopens an ended one. @param {Agreement} agreement */
 const toggle = ({ id, ended_on }) =>
   act(async () => {
-    await (ended_on ? reopen(id) : end(id, today()));
-    return ended_on
-      ? { done: t("units.reopened"), undo: () => end(id, ended_on) }
-      : { done: t("units.ended"), undo: () => reopen(id) };
+    if (ended_on) {
+      await reopen(id);
+      return { done: t("units.reopened"), undo: () => end(id, ended_on) };
+    }
+    await end(id, today());
+    return { done: t("units.ended"), undo: () => reopen(id) };
   });
 
 /** @param {Agreement} agreement */
@@ -78,7 +80,7 @@ async function askAndDiscard({ id }) {
  */
 function actions(agreement, session) {
   const about = agreement.text?.slice(0, 60) ?? formatDay(agreement.agreed_on);
-  // Only the district can remove what counts towards its commitment.
+  // An agreement can count towards a district's commitment (`counted_for`). The supported unit cannot then remove it.
   const canDiscard = !agreement.counted_for || agreement.unit !== session.unit.code;
   const remove = () => askAndDiscard(agreement);
   return html`

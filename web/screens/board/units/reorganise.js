@@ -19,7 +19,8 @@ const POLL_MS = 200;
 const MAX_POLLS = 25;
 
 /**
- * Waits until access has the unit's change, since the unit's page reads its heading there.
+ * Membership stores a unit's change, but the unit's page reads its heading from the access service, which learns of the
+ * change a moment later. This waits for that, and gives up silently after five seconds.
  * @param {string} code
  * @param {(unit: Placed) => boolean} isChanged
  */
@@ -122,10 +123,11 @@ async function move({ code, name, ancestors: [parent] }) {
 
 /**
  * @param {Placed} unit
- * @param {string} top The unit of the user's role.
+ * @param {string} roleUnit The unit of the user's role.
  */
-async function merge({ code, kind, name }, top) {
-  const query = top === programme.root ? { kind } : { kind, parent: top };
+async function merge({ code, kind, name }, roleUnit) {
+  // Head office chooses among all units of the kind, and a district among its own branches.
+  const query = roleUnit === programme.root ? { kind } : { kind, parent: roleUnit };
   const target = await pickOther(t("reorganise.merge_into", { name }), query, code);
   if (!target) return;
   const names = { name, other: target.name };
@@ -158,13 +160,13 @@ export function addButton({ code, kind }, variant) {
 /**
  * What the user can do with a district or a branch. A move or a merge needs a role above both units.
  * @param {Placed} unit
- * @param {string} top The unit of the user's role.
+ * @param {string} roleUnit The unit of the user's role.
  */
-export function reorganiseButtons(unit, top) {
+export function reorganiseButtons(unit, roleUnit) {
   if (unit.kind !== "district" && unit.kind !== "branch") return [];
   return [
     button(t("associations.rename"), () => rename(unit)),
-    unit.kind === "branch" && top === programme.root && button(t("reorganise.move"), () => move(unit)),
-    unit.code !== top && button(t("reorganise.merge"), () => merge(unit, top), { isDestructive: true }),
+    unit.kind === "branch" && roleUnit === programme.root && button(t("reorganise.move"), () => move(unit)),
+    unit.code !== roleUnit && button(t("reorganise.merge"), () => merge(unit, roleUnit), { isDestructive: true }),
   ];
 }

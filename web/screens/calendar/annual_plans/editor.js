@@ -15,8 +15,9 @@ import { byStart, canOwnAnnualPlan, months, touchesYear } from "./entries.js";
 import { addEntry, changeEntry, setWithdrawn } from "./entry_forms.js";
 import { addressInYear, yearOf, yearSteps } from "./years.js";
 
-/** @typedef {Campaign["AnnualPlanWhole"]} Whole */
+/** @typedef {Campaign["AnnualPlanWhole"]} PlanWithEntries An annual plan with its entries. */
 
+/** How far ahead of this year a plan can be begun, and how far ahead of its own year a plan can be copied. */
 const MAX_YEARS_AHEAD = 4;
 
 /** @param {AnnualPlan} annualPlan */
@@ -44,6 +45,7 @@ async function getAnnualPlans({ code }, year) {
  * @param {number} year
  */
 async function idOf({ code }, year) {
+  // The last twelve digits of this UUID are eight from a hash of the unit's code, and four from the year.
   const hash = new DataView(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(code)));
   return `5a3e71c2-9d04-4b6f-8e15-${hash.getUint32(0).toString(16).padStart(8, "0")}${year}`;
 }
@@ -70,22 +72,22 @@ function beginAnnualPlan(unit, year, earlier) {
   });
 }
 
-/** @param {Whole} annualPlan */
+/** @param {PlanWithEntries} annualPlan */
 const postPublish = ({ id = "" }) =>
   post("/campaign/annual-plans/{plan_id}/publish", { path: { plan_id: id }, body: {} });
 
-/** @param {Whole} annualPlan */
+/** @param {PlanWithEntries} annualPlan */
 const postUnpublish = ({ id = "" }) =>
   post("/campaign/annual-plans/{plan_id}/unpublish", { path: { plan_id: id }, body: {} });
 
-/** @param {Whole} annualPlan */
+/** @param {PlanWithEntries} annualPlan */
 const publish = (annualPlan) =>
   act(async () => {
     await postPublish(annualPlan);
     return { done: t("annual_plan.published"), undo: () => postUnpublish(annualPlan) };
   });
 
-/** @param {Whole} annualPlan */
+/** @param {PlanWithEntries} annualPlan */
 const unpublish = (annualPlan) =>
   act(async () => {
     await postUnpublish(annualPlan);
@@ -112,7 +114,7 @@ function noAnnualPlan(unit, year, earlier) {
 }
 
 /**
- * @param {Whole} annualPlan
+ * @param {PlanWithEntries} annualPlan
  * @param {number} year
  * @param {Entry} entry
  */
@@ -130,20 +132,20 @@ function row(annualPlan, year, entry) {
 }
 
 /**
- * @param {Whole} annualPlan
+ * @param {PlanWithEntries} annualPlan
  * @param {number} year
  */
 function annualPlanCard(annualPlan, year) {
   const entries = annualPlan.entries.filter((entry) => touchesYear(entry.from, entry.to, year)).sort(byStart);
   const active = entries.filter((entry) => !entry.withdrawn_at);
-  const withdrawn = entries.filter((e) => e.withdrawn_at);
+  const withdrawn = entries.filter((entry) => entry.withdrawn_at);
   const canPublish = !annualPlan.published_at && active.length > 0;
   const variant = canPublish ? "secondary" : "primary";
-  const undo =
+  const unpublishButton =
     annualPlan.published_at && button(t("annual_plan.unpublish"), () => unpublish(annualPlan), { isDestructive: true });
   const actions = html`${button(t("annual_plan.add"), () => addEntry(annualPlan, year), { icon: "plus", variant })}
     ${canPublish ? button(t("annual_plan.publish"), () => publish(annualPlan), { variant: "primary" }) : nothing}
-    ${moreMenu([undo], annualPlan.title)}`;
+    ${moreMenu([unpublishButton], annualPlan.title)}`;
   const status = annualPlan.published_at
     ? html`${tag(t("annual_plan.published_on", { day: formatDay(annualPlan.published_at) }), "success")} ${t("annual_plan.changes_show")}`
     : html`${tag(t("annual_plan.draft"), "warning")} ${t("annual_plan.draft_about")}`;

@@ -17,17 +17,18 @@ import { numbers } from "../figures.js";
 import { reportButton } from "../results/report_form.js";
 import { backTo, isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
-import { changeCampaign, changeOnlineTexts, chooseAreas, deleteCampaign, setGoal } from "./campaign_form.js";
+import { chooseAreas } from "./area_choice.js";
+import { changeCampaign, changeOnlineTexts, deleteCampaign, setGoal } from "./campaign_form.js";
 import { withProgress } from "./list.js";
 import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } from "./progress.js";
 
 /**
  * @typedef {object} Details
- * @property {boolean} isOwn Whether the campaign belongs to a unit within reach, so that the user may change it.
+ * @property {boolean} mayChange Whether the campaign belongs to a unit within reach, so that the user may change it.
  * @property {boolean} isLocal Whether the unit on screen is a branch, or a part of one.
  * @property {Campaign["SilentResponse"][]} silent The branches that have members, but no conversations for two weeks.
  */
-/** @typedef {Row & Details} Shown */
+/** @typedef {Row & Details} Shown A campaign, with the `progress` of the unit on screen. A goal here is a number of conversations. */
 /** @typedef {Campaign["CampaignChildResponse"] & {campaign: Row}} Child */
 
 /**
@@ -40,7 +41,7 @@ async function readCampaign(campaign_id, unitOnScreen, roleUnit) {
   const path = { campaign_id };
   const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), unitOnScreen);
   const query = { unit: campaign.progress.unit };
-  const [isOwn, { kind }, silent, hasMembers] = await Promise.all([
+  const [mayChange, { kind }, silent, hasMembers] = await Promise.all([
     isWithin(campaign.unit, roleUnit),
     get("/access/unit-tree/{code}", { path: { code: query.unit } }),
     get("/campaign/campaigns/{campaign_id}/silent", { path, query }),
@@ -48,22 +49,22 @@ async function readCampaign(campaign_id, unitOnScreen, roleUnit) {
   ]);
   const isLocal = kind !== "party" && kind !== "district";
   const listsSilent = !isLocal && stageOf(campaign) === "open";
-  return { ...campaign, isOwn, isLocal, silent: listsSilent ? silent.items.filter(hasMembers) : [] };
+  return { ...campaign, mayChange, isLocal, silent: listsSilent ? silent.items.filter(hasMembers) : [] };
 }
 
 /** @type {Screen} */
 export default function campaignScreen({ path, unit, session }) {
   const shown = load(() => readCampaign(path.id ?? "", unit.code, session.unit.code));
-  const children = childTable();
-  const silent = silentTable();
+  const tableOfChildren = childTable();
+  const tableOfSilent = silentTable();
   /** @param {Shown} campaign */
   function view(campaign) {
     const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
     rows.sort((a, b) => compareTexts(a.name, b.name));
     return html`<div class="split">${progressCard(campaign)}${aboutCard(campaign)}</div>
       ${onlineCard(campaign)}
-      ${rows.length ? card({ title: t("campaigns.below") }, children.view(rows)) : nothing}
-      ${campaign.silent.length ? card({ title: t("campaigns.silent") }, silent.view(campaign.silent)) : nothing}`;
+      ${rows.length ? card({ title: t("campaigns.below") }, tableOfChildren.view(rows)) : nothing}
+      ${campaign.silent.length ? card({ title: t("campaigns.silent") }, tableOfSilent.view(campaign.silent)) : nothing}`;
   }
   return () => {
     const { value } = shown;
@@ -74,13 +75,13 @@ export default function campaignScreen({ path, unit, session }) {
 
 /** @param {Shown} campaign */
 function buttonsOf(campaign) {
-  const { id, isOwn, isLocal, progress } = campaign;
+  const { id, mayChange, isLocal, progress } = campaign;
   const isOpen = stageOf(campaign) === "open";
   const more = [
     isOpen && isLocal && button(t("campaigns.choose_areas"), () => chooseAreas(id, progress.unit)),
-    isOwn && button(t("doors.change"), () => changeCampaign(campaign)),
-    isOwn && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
-    isOwn && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
+    mayChange && button(t("doors.change"), () => changeCampaign(campaign)),
+    mayChange && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
+    mayChange && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
   ];
   return { actions: isOpen && reportButton({ unit: progress.unit, campaign_id: id }), more };
 }
@@ -123,12 +124,12 @@ function aboutCard(campaign) {
 /** @param {Shown} campaign */
 function onlineCard(campaign) {
   const hasTexts = campaign.share_texts.length + campaign.arguments.length > 0;
-  const canChange = campaign.isOwn && (hasTexts || stageOf(campaign) !== "over");
-  if (!canChange && !hasTexts) return nothing;
+  const canWrite = campaign.mayChange && (hasTexts || stageOf(campaign) !== "over");
+  if (!canWrite && !hasTexts) return nothing;
   /** @type {(title: string, texts: string[]) => unknown} */
   const list = (title, texts) =>
     texts.length ? html`<h3>${title}</h3>${texts.map((text) => html`<p class="text-panel">${text}</p>`)}` : nothing;
-  const actions = canChange && button(t("online.write"), () => changeOnlineTexts(campaign));
+  const actions = canWrite && button(t("online.write"), () => changeOnlineTexts(campaign));
   return card(
     { title: t("online.title"), actions },
     html`<p class="soft">${t("online.about")}</p>

@@ -1,13 +1,13 @@
-/** The dialogs that create or change a campaign, set a goal, and choose its areas. */
+/** The dialogs that create or change a campaign, write its texts for use online, and set a unit's goal in it. */
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
-import { getAll, patch, post, put, remove } from "../../../api/client.js";
+import { patch, post, put, remove } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { difference, openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { act } from "../../../parts/notice.js";
 import { readTopics, topicChoices } from "../../../subjects/topics.js";
-import { compareTexts, today } from "../../../texts/formats.js";
+import { today } from "../../../texts/formats.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["CampaignResponse"]} Stored */
@@ -17,8 +17,9 @@ const TARGET = { type: "number", min: 1, max: 1_000_000_000, isOptional: true };
 const DAY = { type: "date", min: "2015-01-01", max: "2099-12-31" };
 
 /**
+ * The method, start and target are asked only for a new campaign. Once it has ended, only its name and text can change.
  * @param {Fields} fields
- * @param {string[]} words
+ * @param {string[]} words The topics to choose from.
  * @param {Stored} [stored]
  */
 function campaignFields(fields, words, stored) {
@@ -94,6 +95,7 @@ export const changeCampaign = (stored) =>
       title: t("campaigns.change_title"),
       fields: (fields) => campaignFields(fields, words, stored),
       save: async (values) => {
+        // The form of an ended campaign lacks these two fields, which must not count as emptied.
         const fixed = stored.ended_on ? { ends_on: stored.ends_on, topics: stored.topics } : {};
         const { changes, earlier } = difference(before, { ...changeOf(values), ...fixed });
         await patch("/campaign/campaigns/{campaign_id}", { path, body: changes });
@@ -139,42 +141,4 @@ export const setGoal = (campaignId, { unit, name, target }) =>
       await putGoal(campaignId, unit, values.number("target") || null);
       return { done: t("campaigns.goal_saved"), undo: () => putGoal(campaignId, unit, target) };
     },
-  });
-
-/** @param {[string, string | null][]} pairs Areas and their campaigns. */
-async function moveAreas(pairs) {
-  for (const [area_id, campaign_id] of pairs) {
-    await patch("/campaign/areas/{area_id}", { path: { area_id }, body: { campaign_id } });
-  }
-}
-
-/**
- * @param {string} id The campaign.
- * @param {string} unit
- */
-export const chooseAreas = (id, unit) =>
-  act(async () => {
-    const areas = await getAll("/campaign/areas", { query: { unit } });
-    const choices = areas
-      .sort((a, b) => compareTexts(a.name, b.name))
-      .map(({ id: value, name, campaign_id }) => {
-        return { value, label: name, hint: campaign_id && campaign_id !== id ? t("campaigns.in_other") : null };
-      });
-    const values = areas.filter((area) => area.campaign_id === id).map((area) => area.id);
-    const options = { values, isOptional: true, hint: t(areas.length ? "campaigns.areas_hint" : "campaigns.no_areas") };
-    openForm({
-      title: t("campaigns.choose_areas"),
-      fields: (fields) =>
-        html`${areas.length > 1 ? fields.checkbox("all", t("campaigns.all_areas", { count: areas.length })) : nothing}
-          ${fields.choices("areas", t("doors.areas"), choices, options)}`,
-      save: async (form) => {
-        const isChosen = (/** @type {string} */ key) => form.isTicked("all") || form.all("areas").includes(key);
-        const changed = areas.filter((area) => isChosen(area.id) !== (area.campaign_id === id));
-        await moveAreas(changed.map((area) => [area.id, isChosen(area.id) ? id : null]));
-        return {
-          done: t("campaigns.areas_saved"),
-          undo: () => moveAreas(changed.map((area) => [area.id, area.campaign_id])),
-        };
-      },
-    });
   });

@@ -1,12 +1,12 @@
 /** The election districts on a map, shaded by one of their figures. */
 
-/** @import { Measure } from "./forms.js" */
+/** @import { Measure } from "./district.js" */
 /** @import { District } from "./page.js" */
 import { redraw } from "../../../parts/drawing.js";
 import { html, nothing, svg } from "../../../parts/html.js";
 import { BorderMap } from "../border_map.js";
 import { t } from "../texts/index.js";
-import { formatMeasure, MEASURES, measureLabel } from "./forms.js";
+import { formatMeasure, MEASURES, measureLabel } from "./district.js";
 
 const LIGHTEST = 0.08;
 const DARKEST = 0.85;

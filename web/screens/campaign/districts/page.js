@@ -10,7 +10,8 @@ import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../texts/index.js";
 import { elections } from "./borders_file.js";
-import { formatMeasure, MEASURES, measureLabel, openBordersForm, openDistrict, openResultsForm } from "./forms.js";
+import { formatMeasure, MEASURES, measureLabel, openDistrict } from "./district.js";
+import { openBordersForm, openResultsForm } from "./forms.js";
 import { DistrictMap } from "./map.js";
 
 await loadStyles(new URL("../doors.css", import.meta.url));

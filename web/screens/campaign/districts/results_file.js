@@ -19,7 +19,7 @@ const FIGURES = /** @type {const} */ (["eligible", "voted", "valid", "party"]);
 /** A whole number, perhaps with separators between its thousands. Some programs write 810 as `810.0`. */
 const COUNT = /^(\d+(\.0)?|\d{1,3}([\s,.]\d{3})+)$/;
 
-/** @type {Layout} */
+/** The programme's `elections` has, for each figure, the headers or categories that mean it. @type {Layout} */
 export const RESULTS = {
   ...BORDERS,
   eligible: { label: t("districts.eligible"), names: elections.eligible, fits: COUNT },
@@ -48,11 +48,11 @@ function readRows(table, branch) {
   const figuresInRows = hasCategories ? FIGURES.filter((figure) => !has(figure)) : [];
   const figuresInColumns = FIGURES.filter((figure) => !figuresInRows.includes(figure));
   const cell = cellReader(table, RESULTS, ["code", "name", ...figuresInColumns]);
-  const found = [...new Set(table.rows.map((row) => cell(row, "category")))];
-  const missing = figuresInRows.find((figure) => !found.some(isNamed(elections[figure])));
+  const categories = [...new Set(table.rows.map((row) => cell(row, "category")))];
+  const missing = figuresInRows.find((figure) => !categories.some(isNamed(elections[figure])));
   if (missing) {
     const expected = elections[missing].join(" / ");
-    throw new Invalid({ file: t("districts.no_category", { expected, found: listSome(found) }) });
+    throw new Invalid({ file: t("districts.no_category", { expected, found: listSome(categories) }) });
   }
   const districts = table.rows.map((row) => ({ code: cell(row, "code"), name: cell(row, "name"), row }));
   return pickOwn(districts, branch).map(({ code, name, row }) => {
@@ -70,45 +70,60 @@ function readRows(table, branch) {
   });
 }
 
-/**
- * Returns the results of a branch's districts, the number of its votes that were counted in no district, and the
- * number of rows that repeated an earlier row. Raises Invalid if two rows disagree about a district, or if
- * a district lacks its totals.
- * @param {Table} table
- * @param {Branch} branch
- */
-export function readResults(table, branch) {
-  const rows = readRows(table, branch);
-  const withVoters = new Set(rows.filter(({ figures }) => figures.eligible).map(({ code }) => code));
+/** Separates the rows that repeat an earlier row in every respect. @param {Row[]} rows */
+function splitRepeated(rows) {
+  /** @type {Map<string, Row>} */
+  const distinct = new Map();
+  const repeated = [];
+  for (const row of rows) {
+    const key = JSON.stringify([row.code, row.name, row.figures]);
+    if (distinct.has(key)) repeated.push(row);
+    else distinct.set(key, row);
+  }
+  return { distinct: [...distinct.values()], repeated };
+}
+
+/** Returns one row for each district, with all its figures. Raises Invalid if two rows disagree. @param {Row[]} rows */
+function mergeByDistrict(rows) {
   /** @type {Map<string, Row>} */
   const districts = new Map();
-  const seen = new Set();
-  let unplaced = 0;
-  let duplicates = 0;
   for (const { code, name, figures } of rows) {
-    const key = JSON.stringify([code, name, figures]);
-    const isRepeated = seen.has(key);
-    const isUnplaced = !withVoters.has(code);
-    if (isUnplaced && !isRepeated) unplaced += figures.voted ?? 0;
-    // Other parties' votes are not read, so their rows all look alike, and must not count as duplicates.
-    if (isRepeated && "party" in figures) duplicates += 1;
-    seen.add(key);
-    if (isUnplaced) continue;
     const earlier = districts.get(code) ?? { code, name, figures };
     const differs = Object.keys(figures).some(
-      (figureName) => (earlier.figures[figureName] ?? figures[figureName]) !== figures[figureName],
+      (figure) => figure in earlier.figures && earlier.figures[figure] !== figures[figure],
     );
     if (differs || name !== earlier.name) throw new Invalid({ file: t("districts.twice", { name, code }) });
     districts.set(code, { code, name, figures: { ...earlier.figures, ...figures } });
   }
-  const results = [...districts.values()].map(({ code, name, figures }) => {
-    // A party without votes has no row, but a district without totals has not been counted.
-    const { eligible, voted, valid, party = 0 } = figures;
-    const missing = ["voted", "valid"].find((figure) => !(figure in figures));
-    if (missing) throw new Invalid({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
-    return { code, name, votes: { eligible, voted, valid, party } };
-  });
-  return { results: results.filter((result) => !isTotal(result, results)), unplaced, duplicates };
+  return [...districts.values()];
+}
+
+/** A party without votes has no row, but a district without totals has not been counted, and raises Invalid. @param {Row} district */
+function resultOf({ code, name, figures }) {
+  const { eligible, voted, valid, party = 0 } = figures;
+  const missing = ["voted", "valid"].find((figure) => !(figure in figures));
+  if (missing) throw new Invalid({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
+  return { code, name, votes: { eligible, voted, valid, party } };
+}
+
+/**
+ * Returns the `results` of a branch's districts, and the number of rows that were `duplicates`. A code without eligible
+ * voters is not a district, so its votes are only summed, as `unplaced`.
+ * @param {Table} table
+ * @param {Branch} branch
+ */
+export function readResults(table, branch) {
+  const { distinct, repeated } = splitRepeated(readRows(table, branch));
+  const districtCodes = new Set(distinct.filter(({ figures }) => figures.eligible).map(({ code }) => code));
+  const districtRows = distinct.filter(({ code }) => districtCodes.has(code));
+  const unplacedRows = distinct.filter(({ code }) => !districtCodes.has(code));
+  const results = mergeByDistrict(districtRows).map(resultOf);
+  return {
+    results: results.filter((result) => !isTotal(result, results)),
+    unplaced: unplacedRows.reduce((sum, { figures }) => sum + (figures.voted ?? 0), 0),
+    // Other parties' votes are not read, so their rows all look alike, and must not count as duplicates.
+    duplicates: repeated.filter(({ figures }) => "party" in figures).length,
+  };
 }
 
 /**

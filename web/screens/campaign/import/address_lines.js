@@ -9,7 +9,7 @@
  *     Kyrkvägen 3 (II); ?        a second Kyrkvägen 3, which differs only in its position on the map
  */
 
-/** @import { Address } from "./address_file.js" */
+/** @import { Address } from "./address_rows.js" */
 import { compareTexts } from "../../../texts/formats.js";
 import { UNKNOWN } from "./address_list.js";
 

@@ -1,23 +1,21 @@
-/** Reads a list of addresses into entrances, and divides them into areas. */
+/** Reads the text of an address list into entrances. `parseLine` shows the forms that a line can have. */
 
 import { Invalid } from "../../../parts/errors.js";
-import { countDoors, MAX_DOORS, readEntrance } from "../floors.js";
+import { MAX_DOORS, readEntrance } from "../floors.js";
 import { t } from "../texts/index.js";
 /** @import { Entrance } from "../floors.js" */
 import { COUNTED } from "./address_words.js";
 
 /**
- * @typedef {object} Listed
- * @property {number} line
+ * @typedef {object} Listed An entrance of the list.
+ * @property {number} line The number of its first line, for error messages.
  * @property {Entrance} entrance
  * @property {boolean} isDoubtful Whether it is counted as one door, but looks like several, such as "Storgatan 2-10".
  * @property {string[]} flats The numbers of its flats, if each has a line of its own.
  */
-/** @typedef {{doors: number, addresses: number}} Size The most that an area has of doors, or of addresses whose doors are unknown. */
 
 export const MAX_LINES = 5000;
 export const UNKNOWN = "?";
-const MAX_ENTRANCES = 100;
 const MAX_LABEL = 100;
 /** A first line that only names the column, such as "Address" or "Gatuadress". */
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
@@ -35,10 +33,14 @@ const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 const refusal = (problem, line, text) =>
   new Invalid({ list: t(`addresses.${problem}`, { line, text: text.trim().slice(0, MAX_LABEL) }) });
 
-/** A CSV file has no space after its commas, unlike a list of house numbers. @param {string} text */
+/**
+ * Splits a line at semicolons or tabs. A line without them is split at commas only if it looks like CSV, so
+ * "Storgatan 2,3,2" has three cells, but "Storgatan 2, 4, 6" has one.
+ * @param {string} text
+ */
 function cellsOf(text) {
-  const commas = /^([^,]+),(\d*),(.*)$/.exec(text)?.slice(1);
-  const cells = /[;\t]/.test(text) ? text.split(/[;\t]/) : (commas ?? [text]);
+  const csvCells = /^([^,]+),(\d*),(.*)$/.exec(text)?.slice(1);
+  const cells = /[;\t]/.test(text) ? text.split(/[;\t]/) : (csvCells ?? [text]);
   return cells.map((cell) => cell.replaceAll('"', "").replace(/\s+/g, " ").trim());
 }
 
@@ -56,7 +58,7 @@ function entranceOfFlats(label, flats) {
 }
 
 /**
- * Returns an entrance whose floors are unknown. It gets as few floors as can hold its doors.
+ * Returns an entrance of which only the total of doors is known. It fills each floor with `MAX_DOORS` before the next.
  * @param {string} label
  * @param {number} doors
  */
@@ -128,75 +130,4 @@ export function readAddresses(list) {
   }
   if (!listed.size) throw new Invalid({ list: t("addresses.none") });
   return [...listed.values()];
-}
-
-/** The words of an address without its number. @param {Listed} listed */
-const streetOf = ({ entrance }) =>
-  entrance.label
-    .toLowerCase()
-    .split(/[\s,]+/)
-    .filter((word) => word.length > 1 && !/\d/.test(word))
-    .join(" ");
-
-/** Returns the runs of lines that have the same street. @param {Listed[]} listed */
-function streetsOf(listed) {
-  /** @type {Listed[][]} */
-  const streets = [];
-  for (const [index, address] of listed.entries()) {
-    if (!index || streetOf(address) !== streetOf(listed[index - 1])) streets.push([]);
-    streets[streets.length - 1].push(address);
-  }
-  return streets;
-}
-
-/**
- * Divides entrances into areas, in order. Only a street that is larger than an area is divided, and then evenly: with
- * room for 50 doors, a street of 60 houses becomes 30 and 30, not 50 and 10.
- * @param {Listed[]} listed
- * @param {Size} size
- */
-export function divide(listed, size) {
-  // Weights avoid fractions. If an area has room for 50 doors or 10 addresses with unknown doors, its capacity is 500,
-  // a door weighs 10, and such an address weighs 50.
-  const capacity = size.doors * size.addresses;
-  const weigh = (/** @type {Listed[]} */ group) =>
-    group.reduce((sum, { entrance }) => sum + (countDoors(entrance) * size.addresses || size.doors), 0);
-  const fits = (/** @type {Listed[]} */ group) => weigh(group) <= capacity && group.length <= MAX_ENTRANCES;
-  /** @type {Listed[][]} */
-  const areas = [];
-  for (const street of streetsOf(listed)) {
-    const last = areas[areas.length - 1];
-    if (last && fits([...last, ...street])) {
-      last.push(...street);
-      continue;
-    }
-    let restOfStreet = weigh(street);
-    // What the current area still needs to have its even share of the street.
-    let restOfShare = 0;
-    for (const address of street) {
-      if (restOfShare <= 0 || !fits([...areas[areas.length - 1], address])) {
-        areas.push([]);
-        const areasNeeded = Math.ceil(restOfStreet / capacity);
-        restOfShare = restOfStreet / areasNeeded;
-      }
-      areas[areas.length - 1].push(address);
-      restOfStreet -= weigh([address]);
-      restOfShare -= weigh([address]);
-    }
-  }
-  return areas;
-}
-
-/**
- * Divides entrances into areas. With `isByDoor`, entrances whose doors are unknown get areas of their own, so that the
- * other areas can be reported door by door.
- * @param {Listed[]} listed
- * @param {Size} size
- * @param {boolean} isByDoor
- */
-export function planAreas(listed, size, isByDoor) {
-  if (!isByDoor) return divide(listed, size);
-  const counted = listed.filter(({ entrance }) => entrance.floors);
-  const unknown = listed.filter(({ entrance }) => !entrance.floors);
-  return [...divide(counted, size), ...divide(unknown, size)];
 }

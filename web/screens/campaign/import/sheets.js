@@ -14,17 +14,18 @@ import { readText } from "./text_files.js";
 const MAX_PART_BYTES = 450e6;
 /** Reading pauses after this many rows, so that the page does not freeze. */
 const ROWS_AT_A_TIME = 5000;
-const SHEET = /^xl\/worksheets\/[^/]+\.xml$/;
-const STRINGS = "xl/sharedStrings.xml";
+const SHEET_PATH = /^xl\/worksheets\/[^/]+\.xml$/;
+const STRINGS_PATH = "xl/sharedStrings.xml";
 /** @type {Record<string, string>} */
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
 // A country's results have millions of cells, which is too many for DOMParser.
 /** Matches an XML element, and captures its attributes and its content. @param {string} tag */
 const element = (tag) => new RegExp(`<(?:\\w+:)?${tag}(\\s[^>]*?)?(?:/>|>(.*?)</(?:\\w+:)?${tag}>)`, "gs");
-const STRING = element("si");
+const SHARED_STRING = element("si");
 const ROW = element("row");
 const CELL = element("c");
+/** Matches `<t>` for a text, or `<v>` for a value. */
 const VALUE = element("[tv]");
 /** Nearly every cell is a number, or the number of a shared string. */
 const NUMBER = /^<v>(\d+)<\/v>$/;
@@ -64,11 +65,11 @@ function readRow(xml, strings) {
   return Array.from(cells, (cell) => cell ?? "");
 }
 
-/** @param {File} file */
+/** @param {File} file @returns {Promise<Sheet[]>} */
 async function readWorkbook(file) {
   const { unzipSync } = await import("../../../lib/fflate/browser.js");
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {
-    filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS || SHEET.test(part.name)),
+    filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS_PATH || SHEET_PATH.test(part.name)),
   });
   /** @type {(path: string, pattern: RegExp, read: (xml: string) => any) => Promise<any[]>} */
   const readAll = async (path, pattern, read) => {
@@ -79,8 +80,8 @@ async function readWorkbook(file) {
     }
     return all;
   };
-  const strings = await readAll(STRINGS, STRING, textOf);
-  const paths = Object.keys(parts).filter((path) => SHEET.test(path));
+  const strings = await readAll(STRINGS_PATH, SHARED_STRING, textOf);
+  const paths = Object.keys(parts).filter((path) => SHEET_PATH.test(path));
   return Promise.all(paths.map((path) => readAll(path, ROW, (xml) => readRow(xml, strings))));
 }
 
@@ -90,7 +91,8 @@ async function readWorkbook(file) {
  */
 function readCsv(text) {
   const start = text.slice(0, 2000).replace(/"[^"]*"/g, "");
-  // A CSV file's first row has no space after its commas, unlike "Main Street 4, 6, 8" in a plain list.
+  // Commas separate cells if the first line has one without a space after it, or before any digit, as in "Street, Number".
+  // So "Main Street 4, 6, 8" in a plain list stays one cell.
   const hasCommas = /^[^\n]*,(?! )|^[^\n\d]*,/.test(start.trim());
   const separator = ["\t", ";"].find((candidate) => start.includes(candidate)) ?? (hasCommas ? "," : ";");
   // Captures a quoted or a plain cell, and what ends it: the separator, a line break or the end of the text.
@@ -114,6 +116,7 @@ export async function readSheets(file) {
   const text = isZip ? "" : await readText(file);
   const sheets = isZip ? await readWorkbook(file).catch(() => []) : [readCsv(text)];
   const filled = sheets.filter((rows) => rows.some((row) => row.some(Boolean)));
-  if (!filled.length || text.includes("\0")) throw new Invalid({ file: t("columns.not_a_table") });
+  const isBinary = text.includes("\0");
+  if (!filled.length || isBinary) throw new Invalid({ file: t("columns.not_a_table") });
   return filled;
 }

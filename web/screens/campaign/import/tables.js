@@ -12,7 +12,7 @@ import { t } from "../texts/index.js";
  * @property {boolean} [isRepeatable] Whether several columns can hold the field.
  */
 /** @typedef {Record<string, Field>} Layout The fields of one kind of file. */
-/** @typedef {Membership["MappedColumn"][]} Remembered */
+/** @typedef {Membership["MappedColumn"][]} Remembered The `field` that the unit has chosen for each `header` of earlier files. */
 /** @typedef {{name: string, field: string, examples: string[]}} Column An empty `field` leaves the column out. */
 /** @typedef {{columns: Column[], rows: Sheet, features?: any[], lacksHeader?: boolean}} Table GeoJSON has a feature for each row. */
 
@@ -59,6 +59,7 @@ export function proposeColumns(headers, rows, layout, remembered) {
   const columns = headers.map((name, index) => ({ name, field: "", examples: examplesOf(rows, index) }));
   const known = Object.entries(layout).flatMap(([field, { names }]) => names.map((header) => ({ header, field })));
   const undecided = new Set(columns);
+  // The first match decides, so an earlier answer beats a known header, and a certain header a less certain one.
   for (const { header, field } of [...remembered, ...known]) {
     const column = [...undecided].find(({ name }) => isNamed([header])(name));
     if (!column) continue;
@@ -92,17 +93,20 @@ export function findTable(sheets, layout, remembered) {
   const candidates = sheets.flatMap((sheet) =>
     sheet.slice(0, MAX_HEADER_ROW).map((row, index) => {
       const filled = row.filter(Boolean);
-      // A known header such as "Turnout" can also be a cell in a row of data, so a row with numbers scores nothing.
+      // A known header such as "Turnout" can also be a cell in a row of data, so a row with numbers counts as having none.
       const hasNumbers = filled.some((cell) => /^\d+$/.test(cell));
-      const known = hasNumbers ? 0 : filled.filter(isKnown).length;
-      return { sheet, index, known, width: filled.length };
+      const knownCount = hasNumbers ? 0 : filled.filter(isKnown).length;
+      return { sheet, index, knownCount, width: filled.length };
     }),
   );
-  const [{ sheet, index }] = candidates.sort((a, b) => b.known - a.known || b.width - a.width);
+  const [{ sheet, index }] = candidates.sort((a, b) => b.knownCount - a.knownCount || b.width - a.width);
   const rows = sheet.slice(index + 1).filter((row) => row.some(Boolean));
   const headers = sheet[index].map((name, position) => name || t("columns.unnamed", { number: position + 1 }));
   return { columns: proposeColumns(headers, rows, layout, remembered), rows };
 }
+
+/** A feature's properties. OpenStreetMap's own format has them one level down. @param {any} feature */
+export const tagsOf = (feature) => feature?.properties?.tags ?? feature?.properties ?? {};
 
 /**
  * Returns the properties of GeoJSON features as a table.
@@ -113,13 +117,10 @@ export function findTable(sheets, layout, remembered) {
  * @returns {Table}
  */
 export function featureTable(features, layout, remembered, isWanted = () => true) {
-  const properties = features.map((feature) => feature?.properties?.tags ?? feature?.properties ?? {});
-  const headers = [...new Set(properties.flatMap((featureProperties) => Object.keys(featureProperties)))].filter(
-    isWanted,
-  );
-  const rows = properties.map((featureProperties) =>
-    headers.map((name) => String(featureProperties[name] ?? "").trim()),
-  );
+  const tagsByFeature = features.map(tagsOf);
+  const tagNames = new Set(tagsByFeature.flatMap((tags) => Object.keys(tags)));
+  const headers = [...tagNames].filter(isWanted);
+  const rows = tagsByFeature.map((tags) => headers.map((name) => String(tags[name] ?? "").trim()));
   return { columns: proposeColumns(headers, rows, layout, remembered), rows, features };
 }
 

@@ -68,31 +68,32 @@ export const openReportForm = (preset) =>
  */
 function reportFields(fields, draft, { topics, campaigns, workplaces }) {
   // The day, the arena and the campaign decide what other fields offer, so a change is stored in the draft at once.
-  const follow = (/** @type {keyof Draft} */ name) => (/** @type {string} */ value) => {
+  const storeInDraft = (/** @type {keyof Draft} */ name) => (/** @type {string} */ value) => {
     Object.assign(draft, { [name]: value });
     redraw();
   };
   /** @type {(name: "workplace" | "campaign_id", label: string, all: {value: string, label: string}[]) => unknown} */
   const optional = (name, label, all) => {
-    const options = { value: draft[name], isOptional: true, onChange: follow(name) };
+    const options = { value: draft[name], isOptional: true, onChange: storeInDraft(name) };
     return all.length ? fields.select(name, label, [{ value: "", label: "–" }, ...all], options) : nothing;
   };
   const day = draft.held_on ?? "";
-  const running = campaigns.filter(
-    (campaign) => campaign.starts_on <= day && day <= (campaign.ended_on ?? campaign.ends_on ?? day),
-  );
+  const running = campaigns.filter(({ starts_on, ends_on, ended_on }) => {
+    const lastDay = ended_on ?? ends_on;
+    return starts_on <= day && (!lastDay || day <= lastDay);
+  });
   const arenas = ARENAS.map((value) => ({ value, label: t(`goals.name.${value}`) }));
   // A report can name a workplace of another unit, so the draft's workplace is added to the unit's own.
   const names = new Set([...workplaces.map(({ name }) => name), ...(draft.workplace ? [draft.workplace] : [])]);
   const places = draft.arena === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
   const campaignTopics = running.find((campaign) => campaign.id === draft.campaign_id)?.topics;
-  const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: follow("held_on") };
+  const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: storeInDraft("held_on") };
   return html`
     <div class="columns">
       ${fields.input("count", t("reports.count"), { type: "number", min: 1, max: 500, value: draft.count })}
       ${fields.input("held_on", t("reports.day"), dayOptions)}
     </div>
-    ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena, onChange: follow("arena") })}
+    ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena, onChange: storeInDraft("arena") })}
     ${optional("workplace", t("workplaces.workplace"), places)}
     ${optional(
       "campaign_id",
@@ -110,7 +111,7 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
 }
 
 /**
- * @param {string} id
+ * @param {string} id The id of the new report. A correction is a new report too, which replaces `draft.id`.
  * @param {Draft} draft
  * @param {Values} values
  */

@@ -9,20 +9,17 @@ import { logoImage, organisation } from "../../../parts/organisation.js";
 import { capitalise, compareTexts, formatDate, formatDay } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
 import { t } from "../texts/index.js";
+import { goalTable, partsSentence, resultOf, statusOf } from "./goal_table.js";
 import { wholePeriod, yearsOf } from "./period.js";
 import {
   figureTable,
-  goalTable,
   hasResult,
   isBrief,
   keyFigures,
   keyFigureTable,
   notReported,
   partOf,
-  partsSentence,
-  result,
   section,
-  status,
   table,
 } from "./tables.js";
 
@@ -34,7 +31,7 @@ const { colorScheme } = dataset;
 addEventListener("beforeprint", () => Object.assign(dataset, { colorScheme: "light" }));
 addEventListener("afterprint", () => Object.assign(dataset, { colorScheme }));
 
-/** The figures without a target in each chapter. A goal says itself where it belongs. */
+/** The keys of each chapter's figures without a target, separated by spaces. A goal names its own `chapter`. */
 const FIGURES = {
   members: `young_recruited age_unknown_recruited union_active_recruited union_officials_recruited
     union_unknown_recruited prospects prospects_asked prospects_joined mentorships days_to_first_task`,
@@ -45,15 +42,15 @@ const FIGURES = {
 };
 
 /** @param {AnnualReport} report */
-const isOver = ({ as_of }) => as_of.endsWith("-12-31");
+const isYearOver = ({ as_of }) => as_of.endsWith("-12-31");
 
 /** @param {Goal} goal */
 const headline = (goal) => html`<div data-goal=${goal.key}>
   <b>${translate(goal.name)}</b>
-  <p class="large">${result(goal)}</p>
-  ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${status(goal)}</div>`;
+  <p class="large">${resultOf(goal)}</p>
+  ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${statusOf(goal)}</div>`;
 
-/** @param {AnnualReport} report */
+/** Says how many of the branches have reported anything, and how many each kind of data. @param {AnnualReport} report */
 function coverage({ coverage: { branches, anything, ...kinds } }) {
   if (branches < 2) return nothing;
   return html`<li><b>${t("annual_report.coverage", { part: anything, whole: branches })}</b>
@@ -66,7 +63,7 @@ function notes(report) {
   const texts = [
     t("annual_report.about_missing"),
     isBrief(report) && t("annual_report.about_brief"),
-    !isOver(report) && t("annual_report.unfinished", { day: formatDay(report.as_of) }),
+    !isYearOver(report) && t("annual_report.unfinished", { day: formatDay(report.as_of) }),
     report.lagging && t("annual_report.lagging"),
     imported && t("annual_report.imported", { count: imported }),
     ...report.goals.map(
@@ -110,7 +107,9 @@ function trends(report) {
 function chapter(report, name) {
   const goals = report.goals.filter((goal) => goal.chapter === name && (hasResult(goal) || !isBrief(report)));
   const isGoal = (/** @type {string} */ key) => goals.some((goal) => goal.key === key);
-  const hasRow = (/** @type {string} */ key) => (isBrief(report) ? report.figures[key] : key in report.figures);
+  // A brief report leaves out the figures that are zero or not reported.
+  const hasRow = (/** @type {string} */ key) =>
+    isBrief(report) ? Boolean(report.figures[key]) : key in report.figures;
   const keys = FIGURES[name].split(/\s+/).filter((key) => hasRow(key) && !isGoal(key));
   if (!goals.length && !keys.length) return nothing;
   return section(
@@ -130,7 +129,7 @@ function panel(report) {
   return section(t("goals.group.panel"), content);
 }
 
-/** @param {Metrics["CommitmentLevel"] | undefined} level */
+/** Says how many of a level's units have fulfilled a commitment. The cell is empty if the level lacks it. @param {Metrics["CommitmentLevel"] | undefined} level */
 function fulfilment(level) {
   if (!level) return "";
   if (!level.fulfilled) return notReported();
@@ -138,7 +137,7 @@ function fulfilment(level) {
 }
 
 /** @param {AnnualReport} report */
-function commitments(report) {
+function commitmentsSection(report) {
   const commitments = report.commitments.filter(
     ({ levels }) => !isBrief(report) || levels.some(({ fulfilled }) => fulfilled),
   );
@@ -172,11 +171,11 @@ const body = (report) => html`
   ${wholePeriod(report)}
   <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
   ${notes(report)}${trends(report)}${chapter(report, "members")}${chapter(report, "activities")}
-  ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
+  ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitmentsSection(report)}
   ${unitsBelow(report)}`;
 
-/** @type {(report: AnnualReport, unreported: Content) => Content} */
-export function reportDocument(report, unreported) {
+/** `belowHeader` is what the screen adds above the numbers. @type {(report: AnnualReport, belowHeader: Content) => Content} */
+export function reportDocument(report, belowHeader) {
   const unit = report.name;
   const year = report.year;
   return html`<article class="card report">
@@ -186,7 +185,7 @@ export function reportDocument(report, unreported) {
       <p class="unit">${report.has_data ? t("goals.as_of", { unit, day: formatDay(report.as_of) }) : unit}</p>
       ${report.has_data ? html`<p class="soft">${t("annual_report.made_on", { day: formatDay(report.made_on) })}</p>` : nothing}
     </header>
-    ${unreported}
+    ${belowHeader}
     ${report.has_data ? body(report) : html`<p>${t("annual_report.no_data", { unit, year })}</p>`}
   </article>`;
 }

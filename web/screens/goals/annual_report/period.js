@@ -6,7 +6,8 @@ import { html, keyed, nothing } from "../../../parts/html.js";
 import { formatValue, lapseNote } from "../../../subjects/goals/goal_card.js";
 import { translate } from "../../../texts/language.js";
 import { t } from "../texts/index.js";
-import { hasResult, isBrief, result, section, status, table } from "./tables.js";
+import { resultOf, statusOf } from "./goal_table.js";
+import { hasResult, isBrief, section, table } from "./tables.js";
 
 /** More do not fit on A4. */
 const YEARS_PER_TABLE = 5;
@@ -40,7 +41,7 @@ export function periodMenu(earliest, chosen, year) {
 }
 
 /** @param {Goal | undefined} goal */
-const resultOfYear = (goal) => (goal ? html`${result(goal)}${lapseNote(goal)}<div>${status(goal)}</div>` : "");
+const resultOfYear = (goal) => (goal ? html`${resultOf(goal)}${lapseNote(goal)}<div>${statusOf(goal)}</div>` : "");
 
 /** Only what is counted anew each year has a sum. @param {Goal[]} years */
 function sumOf(years) {

@@ -23,8 +23,9 @@ export const PURPOSE = storedText("purpose.duplicates");
 const getMember = (id) => get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE });
 
 /**
- * Reads both members. Members see who has read them, and such an entry could reveal that a similar person is a member.
- * So a pair from a unit's list of duplicates is read through that list, for which the service withholds revealing entries.
+ * Reads both members. A member's access log shows each reading with its purpose, and the purpose "duplicates" could reveal
+ * that a similar person is a member. So a pair from a unit's list of duplicates is read through that list, for which the
+ * service withholds such entries. The result is empty if the pair is no longer on the list.
  * @param {Pair} pair
  * @param {string | undefined} unit
  * @returns {Promise<Member[]>}
@@ -118,18 +119,16 @@ function obstacle(members) {
  */
 export async function compareAndMerge(firstId, secondId, unit) {
   const members = loadOnce(() => getBoth({ first: firstId, second: secondId }, unit));
-  /** @type {string | undefined} */
+  /** The record that the user has chosen to keep, or else the first suggestion. @type {string | undefined} */
   let keptId;
-  /** @type {string | undefined} */
+  /** Undefined until a merge has succeeded. @type {string | undefined} */
   let remainingId;
-  /** @type {() => Promise<unknown>} */
-  let closeDialog;
 
-  /** @returns {[Member, Member]} */
-  function keptAndDropped() {
+  /** Call this only once the members have loaded without an `obstacle`. */
+  function currentChoice() {
     const [first, second] = /** @type {[Member, Member]} */ (members.value);
     keptId ??= suggest(first, second).id;
-    return keptId === first.id ? [first, second] : [second, first];
+    return keptId === first.id ? { kept: first, dropped: second } : { kept: second, dropped: first };
   }
 
   /** @param {string} id */
@@ -139,17 +138,17 @@ export async function compareAndMerge(firstId, secondId, unit) {
   }
 
   const form = new Form({
-    fields: () => html`
-      ${comparison(members.value ?? [], ...keptAndDropped(), keep)}
-      ${warnings(...keptAndDropped())}
-      <p>${t("duplicates.consequence", { name: nameOf(keptAndDropped()[0]) })}</p>`,
+    fields: () => {
+      const { kept, dropped } = currentChoice();
+      return html`
+      ${comparison(members.value ?? [], kept, dropped, keep)}
+      ${warnings(kept, dropped)}
+      <p>${t("duplicates.consequence", { name: nameOf(kept) })}</p>`;
+    },
     submit: t("duplicates.merge"),
-    secondary: button(t("duplicates.dismiss"), () => {
-      dropChanges();
-      return closeDialog().then(() => dismiss({ first: firstId, second: secondId }));
-    }),
     save: async () => {
-      const outcome = await merge(...keptAndDropped());
+      const { kept, dropped } = currentChoice();
+      const outcome = await merge(kept, dropped);
       remainingId = keptId;
       return outcome;
     },
@@ -160,9 +159,12 @@ export async function compareAndMerge(firstId, secondId, unit) {
     },
   });
 
-  /** @param {typeof closeDialog} close */
+  /** @param {() => Promise<unknown>} close */
   function view(close) {
-    closeDialog = close;
+    form.options.secondary = button(t("duplicates.dismiss"), () => {
+      dropChanges();
+      return close().then(() => dismiss({ first: firstId, second: secondId }));
+    });
     return part(members, (both) => (obstacle(both) ? html`<p>${obstacle(both)}</p>` : form.view(close)));
   }
 

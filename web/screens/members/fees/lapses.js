@@ -1,4 +1,7 @@
-/** Ends all lapsed memberships in one action: the preview, the progress, and the way back. */
+/**
+ * Ends all lapsed memberships in one action, called an ending. The service runs it in the background, so the screen
+ * shows a preview first, then polls the progress, and finally offers an undo, which also runs in the background.
+ */
 
 /** @import { Unit } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
@@ -25,7 +28,7 @@ const MAX_NAMES = 10;
 const isRunning = ({ status }) => status === "ending" || status === "undoing";
 
 /**
- * Loads the first names on a list of members who are skipped, and returns the function that draws them.
+ * Loads the first names on a list of members whose memberships an ending leaves alone, and returns the function that draws them.
  * @param {Unit} unit
  * @param {"lapsed_officers" | "unknown"} list
  * @param {number} count
@@ -46,13 +49,13 @@ function skipped(unit, list, count) {
 function lastReminder(unit) {
   const reminders = loadOnce(() => previewReminder(unit));
   return () =>
-    part(reminders, ({ lapsed_reminded_on: day, lapsed_unreminded, lapsed_unwarned: count }) => {
-      const warning = html`<p class="ds-alert" data-color="warning">${t("lapses.unwarned", { count })}</p>`;
+    part(reminders, ({ lapsed_reminded_on: day, lapsed_unreminded, lapsed_unwarned }) => {
+      const warning = html`<p class="ds-alert" data-color="warning">${t("lapses.unwarned", { count: lapsed_unwarned })}</p>`;
       const facts = [
         day && t("lapses.reminded", { day: formatDay(day) }),
         lapsed_unreminded && t("lapses.unreminded", { count: lapsed_unreminded }),
       ];
-      return html`${count ? warning : nothing}<p>${facts.filter(Boolean).join(" ")}</p>`;
+      return html`${lapsed_unwarned ? warning : nothing}<p>${facts.filter(Boolean).join(" ")}</p>`;
     });
 }
 
@@ -102,7 +105,7 @@ function undo({ id, ended }) {
   });
 }
 
-/** @param {Ending} ending */
+/** Says, for example, that 40 of 50 memberships are ended, or that 30 of those 40 are restored. @param {Ending} ending */
 function progress(ending) {
   const { status, count, ended, restored, started_at } = ending;
   const isUndo = status === "undoing" || status === "undone";
@@ -117,19 +120,27 @@ function progress(ending) {
 }
 
 /**
+ * Reloads the preview while an ending runs, and the whole screen whenever an ending has appeared or changed its status.
+ * It compares the statuses, because a quick ending can be over before any poll has seen it running.
+ * @param {import("../../../parts/loading.js").Resource<Preview>} preview
+ */
+function followEndings(preview) {
+  let earlierStatuses = "";
+  poll(async () => {
+    if (preview.value?.endings.some(isRunning)) await preview.reload();
+    const statuses = preview.value?.endings.map(({ status }) => status).join() ?? "";
+    if (statuses !== earlierStatuses) await reloadAll();
+    earlierStatuses = statuses;
+  }, PROGRESS_INTERVAL_MS);
+}
+
+/**
  * Loads the preview, and returns the function that draws the action above the list of the lapsed.
  * @param {Unit} unit
  */
 export function lapsesBar(unit) {
   const preview = load(() => get("/membership/lapses", { query: { unit: unit.code } }));
-  let earlierStatuses = "";
-  poll(async () => {
-    if (preview.value?.endings.some(isRunning)) await preview.reload();
-    // A quick ending may never be seen running, so we reload the list of the lapsed whenever any status differs.
-    const statuses = preview.value?.endings.map(({ status }) => status).join() ?? "";
-    if (statuses !== earlierStatuses) await reloadAll();
-    earlierStatuses = statuses;
-  }, PROGRESS_INTERVAL_MS);
+  followEndings(preview);
   return () =>
     part(preview, (value) => {
       const open = () => openEnding(unit, value, () => preview.value ?? value);

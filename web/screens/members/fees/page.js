@@ -2,27 +2,23 @@
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Column } from "../../../parts/table.js" */
-import { get, post, put } from "../../../api/client.js";
+import { get } from "../../../api/client.js";
 import { hasScope } from "../../../api/session.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
-import { redraw } from "../../../parts/drawing.js";
-import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, countLink, empty, page, tag } from "../../../parts/layout.js";
 import { load, loadPages, part } from "../../../parts/loading.js";
 import { listMenu } from "../../../parts/menus.js";
 import { act } from "../../../parts/notice.js";
-import { pickByName } from "../../../parts/pickers.js";
 import { Table } from "../../../parts/table.js";
 import { openReminder } from "../../../subjects/mail/fee_reminder.js";
 import { dayCell, withUnit } from "../../../subjects/roles/cells.js";
-import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
-import { storedText } from "../../../texts/stored/index.js";
 import { t } from "../texts/index.js";
 import { readCounts } from "./count.js";
 import { endMemberships, feeSystemButtons } from "./fee_system.js";
 import { lapsesBar } from "./lapses.js";
+import { findAndOpenFee, openFeeForm, paidUntilField, purpose, recordPayment, reinstate } from "./payments.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
@@ -47,106 +43,6 @@ const SETTLED = ["paid", "exempt"];
 /** The lists that show the day of joining, since they have no payment to show. */
 const WITHOUT_PAYMENT = ["unknown", "never_paid", "exempt"];
 const WITH_REMINDER = ["unpaid", "never_paid", "lapsed"];
-const purpose = storedText("purpose.fees");
-
-/**
- * The day until which a row's button records a payment. The officer can change it in `dayField`, above the table.
- * It starts as the end of this year, or of the next in November and December, when payments are usually for that.
- */
-let paidUntil = `${addDays(today(), 61).slice(0, 4)}-12-31`;
-
-/**
- * @param {Fee} member
- * @param {string | null} day
- */
-async function save(member, day) {
-  const { id, name, paid_until: before, revision } = member;
-  /** The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`. @param {Membership["FeeRequest"]} body */
-  const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
-  const saved = await set({ paid_until: day, revision });
-  const done = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
-  const undo = () => set({ paid_until: before, revision: saved.revision });
-  if (!saved.awaits_reinstatement) return { done, undo, rowId: id };
-  const next = button(t("fees.reinstate"), () => act(() => reinstate(member)), { variant: "primary" });
-  return { done: t("fees.awaits", { name }), next, undo, rowId: id };
-}
-
-/**
- * @param {Fee} member
- * @param {boolean} isExempt
- */
-async function saveExemption({ id, name }, isExempt) {
-  /** @param {boolean} is_fee_exempt */
-  const set = (is_fee_exempt) =>
-    put("/membership/members/{member_id}/fee-exemption", { path: { member_id: id }, body: { is_fee_exempt } });
-  await set(isExempt);
-  const done = t(isExempt ? "fees.exempted" : "fees.exemption_ended", { name });
-  return { done, undo: () => set(!isExempt), rowId: id };
-}
-
-/** @param {Fee} member */
-async function reinstate({ id, name }) {
-  await post("/membership/members/{member_id}/reinstate", { path: { member_id: id }, body: {} });
-  return { done: t("fees.reinstated", { name }), rowId: id };
-}
-
-/**
- * @param {Fee} member
- * @param {string | null} value
- */
-function openFee(member, value) {
-  const { name, paid_until: before } = member;
-  const min = firstDay(member.joined_on);
-  const field = { type: "date", value, min, isOptional: Boolean(before), invalid: t("person.paid_invalid") };
-  const wasExempt = member.is_fee_exempt;
-  let isExempt = wasExempt;
-  /** @param {boolean} isTicked */
-  function onChange(isTicked) {
-    isExempt = isTicked;
-    redraw();
-  }
-  // The form saves either a payment or an exemption, so that exempting never records the suggested day.
-  const isPayment = () => member.status === "left" || !(wasExempt || isExempt);
-  const warning = member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`;
-  return openForm({
-    title: name,
-    fields: (f) => html`
-      <p>${before ? t("fees.now", { day: formatDay(before) }) : t("fees.now_unknown")}</p>
-      ${isPayment() ? html`${f.input("paid_until", t("person.paid_until"), field)}${warning}` : nothing}
-      ${member.status === "left" ? nothing : f.checkbox("is_fee_exempt", t("fees.exempt"), { value: wasExempt, onChange })}`,
-    save: (values) => (isPayment() ? save(member, values.text("paid_until") || null) : saveExemption(member, isExempt)),
-  });
-}
-
-/**
- * Records a payment with one tap, except where the form is needed. A payment confirms an unconfirmed member, which
- * cannot be undone, so the form warns of that first. The form also lets the officer check a day in the past.
- * @param {Fee} member
- */
-function recordPayment(member) {
-  const needsForm = !member.is_confirmed || paidUntil < today();
-  return needsForm ? openFee(member, paidUntil) : act(() => save(member, paidUntil));
-}
-
-/** @param {string} unit */
-async function findMember(unit) {
-  const hit = await pickByName(t("fees.find"), { unit, purpose });
-  if (!hit) return;
-  await act(async () => {
-    const [member] = (await get("/membership/fees", { query: { unit, member_id: hit.id }, purpose })).items;
-    if (!member) return { done: t("fees.not_listed") };
-    openFee(member, paidUntil > (member.paid_until ?? "") ? paidUntil : member.paid_until);
-    return undefined;
-  });
-}
-
-/** @param {Event & {target: HTMLInputElement}} event */
-function chooseDay(event) {
-  paidUntil = event.target.value;
-}
-
-const dayField = () => html`<label class="buttons"><span class="soft">${t("fees.day")}</span>
-  <input class="ds-input day" type="date" min=${today()} .value=${paidUntil} @input=${chooseDay}></label>`;
 
 /**
  * @param {ListName} name
@@ -168,7 +64,7 @@ function columnsOf(name, unit, linksToMembers) {
     const about = fee.name;
     if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(fee)), { about });
     return SETTLED.includes(name)
-      ? button(t("tasks.change"), () => openFee(fee, fee.paid_until), { variant: "tertiary", about })
+      ? button(t("tasks.change"), () => openFeeForm(fee, fee.paid_until), { variant: "tertiary", about })
       : button(t("fees.mark_paid"), () => recordPayment(fee), { about });
   }
   return [
@@ -185,7 +81,7 @@ function columnsOf(name, unit, linksToMembers) {
 /**
  * Says what the list of the missing is, and offers to end the ticked memberships.
  * @param {Fee[]} ticked
- * @param {Set<string> | null} selected Null if the user may end none.
+ * @param {Set<string> | null} selected The ids of `ticked`, or null if the user may not end memberships.
  */
 function missingBar(ticked, selected) {
   const count = ticked.length;
@@ -208,8 +104,8 @@ const dueLink = (count) =>
  * @param {boolean} isRegistrar
  */
 function feeListMenu(current, counts, isRegistrar) {
-  // A registrar undoes the ending of lapsed memberships on that list, which is empty by then. So it stays in the menu,
-  // unless the unit records no payments at all.
+  // Ending the lapsed memberships empties the list "lapsed", but the button that undoes it is on that list. So a registrar
+  // keeps the list in the menu, unless the unit records no payments at all.
   const keepsLapsed = isRegistrar && counts?.paid;
   /** @param {ListName} name */
   const isShown = (name) =>
@@ -242,8 +138,16 @@ function toolsOf(name, items, selected) {
   const ticked = items.filter(({ id }) => selected?.has(id));
   if (name === "missing") return missingBar(ticked, selected);
   const about = explanationOf(name);
-  return html`${about ? html`<p class="soft">${about}</p>` : nothing}${dayField()}`;
+  return html`${about ? html`<p class="soft">${about}</p>` : nothing}${paidUntilField()}`;
 }
+
+/**
+ * Only a registrar can end lapsed memberships, and other officers are told so. Returns the function that draws this.
+ * @param {import("../../../types.js").Unit} unit
+ * @param {boolean} isRegistrar
+ */
+const lapsedTools = (unit, isRegistrar) =>
+  isRegistrar ? lapsesBar(unit) : () => html`<p class="soft">${t("lapses.for_registrar")}</p>`;
 
 /** @type {Screen} */
 export default function fees({ session, unit, query }) {
@@ -251,8 +155,7 @@ export default function fees({ session, unit, query }) {
   const isRegistrar = hasScope(session.scopes, "membership:write");
   // A registrar can tick members who are missing from the fee system, and end their memberships.
   const mayEnd = name === "missing" && isRegistrar;
-  const aboutLapsed = () => (name === "lapsed" ? html`<p class="soft">${t("lapses.for_registrar")}</p>` : nothing);
-  const lapses = name === "lapsed" && isRegistrar ? lapsesBar(unit) : aboutLapsed;
+  const lapses = name === "lapsed" ? lapsedTools(unit, isRegistrar) : () => nothing;
   const counts = load(() => readCounts(unit));
   const rows = loadPages((cursor) =>
     get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
@@ -267,7 +170,7 @@ export default function fees({ session, unit, query }) {
   });
   const tools = () => toolsOf(name, rows.value?.items ?? [], mayEnd ? table.selected : null);
   const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
-    ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;
+    ${button(t("fees.find"), () => findAndOpenFee(unit.code), { icon: "search" })}`;
   const title = t("members.title");
   const remind = WITH_REMINDER.includes(name)
     ? button(t("fee_reminder.title"), () => openReminder(unit), { icon: "mail" })

@@ -20,6 +20,7 @@ import { pathOf } from "./imports.js";
 import { loadRows, nameOf, rowsTable } from "./rows.js";
 
 /** @typedef {Membership["ImportFinding"]} Finding */
+/** @typedef {{show: Show, back: () => void}} Preview `show` displays a new preview, and `back` returns to the choice of columns. */
 
 /** @type {Record<string, IconName>} */
 const ICONS = {
@@ -128,41 +129,63 @@ function listCard(upload, findings, kind) {
 }
 
 /**
+ * Warns if a column seems to have been given the wrong field.
+ * @param {Import} upload
+ * @param {Finding[]} findings
+ * @param {Preview} preview
+ */
+function wrongColumnAlert(upload, findings, preview) {
+  const wrong = findings.filter((finding) => finding.is_wrong_column);
+  if (!wrong.length) return nothing;
+  return html`<div class="ds-alert" data-color="warning" role="alert">
+        ${wrong.map(({ title }) => html`<p><b>${title}.</b></p>`)}<p>${t("import.wrong_column")}</p>
+        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), preview.back)}</div>` : nothing}</div>`;
+}
+
+/**
+ * Returns the function that draws a preview's alerts and its questions, with the unanswered ones first.
+ * @param {Import} upload
+ * @param {Finding[]} findings
+ * @param {Preview} preview
+ */
+async function loadQuestions(upload, findings, preview) {
+  const questions = findings.filter((finding) => finding.kind === "question");
+  questions.sort((a, b) => Number(b.is_open) - Number(a.is_open));
+  const addsRoles = questions.some((question) => question.field === "roles" && question.answer !== "skip");
+  // With single sign-on, a role's holder needs no invitation, so the file's roles grant access at once.
+  const grantsAccess = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
+  const aboutLines = questions.map((question) => aboutQuestion(upload, question));
+  return () => {
+    const entries = questions.map((question, index) => ({
+      lead: leadOf(question),
+      title: question.title,
+      about: aboutLines[index](),
+      end: answerMenu(upload, question, preview.show),
+    }));
+    const title = t("import.questions", { count: entries.length });
+    return html`${wrongColumnAlert(upload, findings, preview)}
+        ${grantsAccess ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
+        ${entries.length ? card({ title }, rows(entries)) : nothing}`;
+  };
+}
+
+/**
  * Starts to load the findings, and returns the function that draws them.
  * @param {Import} upload
- * @param {{show: Show, back: () => void}} [preview] Given until the import is applied, while questions can be answered.
- *   `show` displays a new preview, and `back` returns to the choice of columns.
+ * @param {Preview} [preview] Given until the import is applied, while questions can be answered.
  */
 export function findingCards(upload, preview) {
   const loaded = loadOnce(async () => {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
-    const asked = findings.filter((finding) => preview && finding.kind === "question");
-    asked.sort((a, b) => Number(b.is_open) - Number(a.is_open));
-    const addsRoles = asked.some((finding) => finding.field === "roles" && finding.answer !== "skip");
-    // With single sign-on, a role's holder needs no invitation, so the file's roles grant access at once.
-    const grantsAccess = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
-    const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));
-    return { findings, questions, grantsAccess };
+    const drawQuestions = preview ? await loadQuestions(upload, findings, preview) : null;
+    return { findings, drawQuestions };
   });
   return () =>
-    part(loaded, ({ findings, questions, grantsAccess }) => {
+    part(loaded, ({ findings, drawQuestions }) => {
       const lists = html`${listCard(upload, findings, "rejection")}${listCard(upload, findings, "warning")}`;
-      if (!preview) return html`<div class="import-findings">${lists}</div>`;
-      const entries = questions.map(({ finding, about }) => ({
-        lead: leadOf(finding),
-        title: finding.title,
-        about: about(),
-        end: answerMenu(upload, finding, preview.show),
-      }));
-      const wrong = findings.filter((finding) => finding.is_wrong_column);
-      const alert = html`<div class="ds-alert" data-color="warning" role="alert">
-        ${wrong.map(({ title }) => html`<p><b>${title}.</b></p>`)}<p>${t("import.wrong_column")}</p>
-        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), preview.back)}</div>` : nothing}</div>`;
-      const title = t("import.questions", { count: entries.length });
+      if (!drawQuestions) return html`<div class="import-findings">${lists}</div>`;
       return html`<div class="import-findings">
-        ${wrong.length ? alert : nothing}
-        ${grantsAccess ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
-        ${entries.length ? card({ title }, rows(entries)) : nothing}${lists}</div>`;
+        ${drawQuestions()}${lists}</div>`;
     });
 }

@@ -27,7 +27,7 @@ const SOURCES = /** @type {const} */ (["digital", "recruiter", "conversation", "
 /** @param {Member} member */
 const pathOf = ({ id }) => ({ member_id: id });
 /** @param {Member} member */
-const openRoles = ({ held_roles }) => held_roles.filter((heldRole) => !heldRole.ended_on);
+const currentRoles = ({ held_roles }) => held_roles.filter((heldRole) => !heldRole.ended_on);
 /** @param {Values} values */
 const reasonIn = (values) => /** @type {(typeof REASONS)[number]} */ (values.text("reason"));
 /** @param {Values} values */
@@ -57,8 +57,11 @@ const endingBanner = (roles) =>
 export async function move(member, session) {
   const home = await pickHome(t("person.move"), session, member.unit, { code: PARTY, name: t("roles.party") });
   if (!home) return;
-  if (![home.code, ...home.ancestors].includes(session.unit.code)) return askForMove(member, home);
-  const ending = openRoles(member).filter(({ unit }) => unit !== home.code && !home.ancestors.includes(unit));
+  const newUnitAndAbove = [home.code, ...home.ancestors];
+  const isWithinReach = newUnitAndAbove.includes(session.unit.code);
+  if (!isWithinReach) return askForMove(member, home);
+  // The move ends the member's roles in all other units, and it then gets no undo.
+  const ending = currentRoles(member).filter(({ unit }) => !newUnitAndAbove.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
   return openForm({
@@ -93,7 +96,7 @@ export const end = (member) =>
         max: today(),
         hint: t("person.left_on_hint"),
       })}
-      <p>${t("person.end_consequence")}</p>${endingBanner(openRoles(member))}`,
+      <p>${t("person.end_consequence")}</p>${endingBanner(currentRoles(member))}`,
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
       const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
@@ -101,18 +104,19 @@ export const end = (member) =>
     },
   });
 
-/** @type {(member: Member, leftOn: string) => unknown} */
+/** Voids a departure that was a mistake, so that the same membership continues. @type {(member: Member, leftOn: string) => unknown} */
 export function restore(member, leftOn) {
   const consequence = t("person.restore_consequence", { name: nameOf(member), day: formatDay(leftOn) });
   const action = t("person.restore");
   const change = async () => {
-    const { length: count } = (await voidDeparture(member, leftOn, member.revision)).not_restored;
+    const { not_restored } = await voidDeparture(member, leftOn, member.revision);
+    const count = not_restored.length;
     return { done: count ? t("person.restored_partly", { count }) : t("person.restored") };
   };
   return askAndAct({ title: action, consequence, action, isDestructive: false }, change);
 }
 
-/** @type {(member: Member, session: Session, leftOn: string) => unknown} */
+/** Starts a new membership for a former member. @type {(member: Member, session: Session, leftOn: string) => unknown} */
 export function rejoin(member, session, leftOn) {
   let { unit } = member;
   const choose = async () => {

@@ -16,8 +16,8 @@ import { historyCard } from "../history.js";
 import { t } from "../texts/index.js";
 import { rightsActions } from "./actions.js";
 import { bounceBanner } from "./bounce.js";
-import { step } from "./cards.js";
 import { contactFields, contactIn, saveChanges, shownContact } from "./changes.js";
+import { step } from "./journey.js";
 import {
   banner,
   columns,

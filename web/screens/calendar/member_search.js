@@ -1,0 +1,61 @@
+/** The search box with which an officer adds a member to an activity's attendance. */
+
+import { redraw } from "../../parts/drawing.js";
+import { describeError } from "../../parts/errors.js";
+import { html } from "../../parts/html.js";
+import { findMembers } from "./people.js";
+import { t } from "./texts/index.js";
+
+const TYPING_PAUSE_MS = 200;
+const MAX_HITS = 8;
+
+export class MemberSearch {
+  /** The latest search's hits or error, or neither while there is no search. @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}} */
+  #result = {};
+  #timer = 0;
+
+  /** @param {(member: {id: string, name: string}) => void} onChoose */
+  constructor(onChoose) {
+    this.onChoose = onChoose;
+  }
+
+  /** @param {HTMLInputElement} input */
+  async #find(input) {
+    const text = input.value;
+    const result = await findMembers(text.trim()).then(
+      (hits) => ({ hits }),
+      (error) => ({ error }),
+    );
+    const isStillCurrent = input.value === text;
+    if (isStillCurrent) this.#result = result;
+    redraw();
+  }
+
+  /** Hands over the member, and empties the box for the next one. @param {{id: string, name: string}} member */
+  #choose(member) {
+    this.onChoose(member);
+    this.#result = {};
+    const input = /** @type {HTMLInputElement} */ (document.getElementById("add-member"));
+    input.value = "";
+    input.focus();
+    redraw();
+  }
+
+  view() {
+    const { hits, error } = this.#result;
+    const onInput = (/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => this.#find(target), TYPING_PAUSE_MS);
+    };
+    const found = hits && (hits.length > MAX_HITS ? t("picker.more") : t("picker.hits", { count: hits.length }));
+    const buttons = hits?.slice(0, MAX_HITS).map(
+      (hit) => html`<li><button type="button" @click=${() => this.#choose(hit)}>
+        <b>${hit.name}</b> <span class="soft">${hit.unit_name}</span></button></li>`,
+    );
+    return html`<div>
+      <label class="ds-field"><span class="ds-label">${t("activities.add_member")}</span>
+        <input class="ds-input" id="add-member" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
+      <p class="soft" role="status">${error ? describeError(error) : found}</p>
+      <ul class="hits">${buttons}</ul></div>`;
+  }
+}

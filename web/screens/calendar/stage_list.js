@@ -1,0 +1,165 @@
+/** The calendar as a list of the activities at one stage: upcoming, unreported (over, but without attendance), held or cancelled. */
+
+/** @import { Context, Unit } from "../../types.js" */
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+import { download, get } from "../../api/client.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, tag } from "../../parts/layout.js";
+import { load, loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
+import { act } from "../../parts/notice.js";
+import { Table } from "../../parts/table.js";
+import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/activities/details.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
+import { formatDate, formatNumber } from "../../texts/formats.js";
+import { reportAttendance } from "./attendance.js";
+import { t } from "./texts/index.js";
+
+const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancelled"]);
+
+/** @typedef {(typeof STAGES)[number]} Stage */
+/** @typedef {{stage: Stage, year: number | null, own: boolean}} Filter `own` leaves out the units below, and a null year means all. */
+/** @typedef {Campaign["StageCounts"][]} CountsByYear */
+
+/**
+ * Starts to load the list that the address names. Returns the functions that draw it and the button that downloads it.
+ * @param {Context} context
+ */
+export function stageList({ unit, query }) {
+  const filter = filterOf(query);
+  const { stage, year, own } = filter;
+  const organiser = { unit: unit.code, own };
+  const days = year ? { from: `${year}-01-01`, to: `${year}-12-31` } : {};
+  const list = loadPages((cursor) =>
+    get("/campaign/activities", { query: { ...organiser, ...days, stage, limit: 50, cursor } }),
+  );
+  const counts = load(async () => (await get("/campaign/activities/counts", { query: organiser })).items);
+  const table = new Table({
+    label: t(`activities.stage.${stage}`),
+    key: (activity) => activity.id,
+    columns: columnsOf(stage, unit),
+    empty: empty(t(`activities.empty.${stage}`)),
+  });
+  const save = () =>
+    download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("activities.file"));
+  const total = () => {
+    const listedYears = counts.value?.filter((yearCounts) => !year || yearCounts.year === year);
+    return countAtStage(listedYears, stage);
+  };
+  const content = () => html`<div class="toolbar">
+      ${stageMenu(filter, counts.value)}${yearMenu(filter, counts.value ?? [])}${organiserLink(unit, filter)}</div>
+    ${part(list, ({ items, more }) => table.view(items, { more, total: total() }))}`;
+  return {
+    view: () => card({}, content()),
+    downloadButton: () => Boolean(total()) && button(t("activities.download"), () => act(save), { icon: "download" }),
+  };
+}
+
+/** @type {(query: URLSearchParams) => Filter} */
+const filterOf = (query) => ({
+  stage: STAGES.find((stage) => stage === query.get("list")) ?? "upcoming",
+  year: /^20\d\d$/.test(query.get("year") ?? "") ? Number(query.get("year")) : null,
+  own: query.has("own"),
+});
+
+/** @type {(years: CountsByYear | undefined, stage: Stage) => number | undefined} */
+const countAtStage = (years, stage) => years?.reduce((total, year) => total + year[stage], 0);
+
+/**
+ * @param {Filter} filter
+ * @param {CountsByYear | undefined} years
+ */
+function stageMenu(filter, years) {
+  const entries = STAGES.map((stage) => ({
+    label: t(`activities.stage.${stage}`),
+    address: addressWith({ list: stage, year: null }),
+    isCurrent: stage === filter.stage,
+    count: countAtStage(years, stage),
+  }));
+  return listMenu(t("frame.list"), entries);
+}
+
+/**
+ * @param {Filter} filter
+ * @param {CountsByYear} counts
+ */
+function yearMenu({ stage, year: chosen }, counts) {
+  const years = counts.filter((yearCounts) => yearCounts[stage]).map((yearCounts) => yearCounts.year);
+  if (!chosen && (stage === "upcoming" || years.length < 2)) return nothing;
+  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ { target }) =>
+    location.assign(addressWith({ year: target.value }));
+  return html`<select class="ds-input year" aria-label=${t("activities.years")} autocomplete="off" @change=${choose}>
+    <option value="">${t("activities.all_years")}</option>
+    ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
+}
+
+/**
+ * Switches between the unit's own activities, and those of the units below as well.
+ * @param {Unit} unit
+ * @param {Filter} filter
+ */
+function organiserLink(unit, { stage, own }) {
+  if (!["party", "district", "branch"].includes(unit.kind)) return nothing;
+  const address = addressWith({ list: stage, own: own ? null : 1 });
+  return html`<a href=${address}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
+}
+
+/**
+ * @param {Stage} stage
+ * @param {Unit} unit
+ * @returns {Column<Activity>[]}
+ */
+function columnsOf(stage, unit) {
+  const where = (/** @type {Activity} */ activity) =>
+    [activity.unit !== unit.code && activity.unit_name, placeOf(activity)].filter(Boolean).join(", ");
+  const startOf = (/** @type {Activity} */ activity) => Date.parse(activity.starts_at);
+  return [
+    { label: t("activities.activity"), cell: titleCell, sortBy: (activity) => activity.title },
+    { label: t("activities.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
+    { label: t("activities.place"), cell: where, sortBy: where, onPhone: "unlabelled" },
+    ...STAGE_COLUMNS[stage],
+  ];
+}
+
+/** @param {Activity} activity */
+export const titleLink = (activity) => html`<a href=${addressOf(`/activities/${activity.id}`)}>${activity.title}</a>`;
+
+/** @param {Activity} activity */
+export const reportButton = (activity) =>
+  button(t("activities.who_came"), () => reportAttendance(activity), { about: activity.title });
+
+/** @param {Activity} activity */
+const titleCell = (activity) => html`${titleLink(activity)}
+  ${activity.open ? nothing : tag(t(activity.board_only ? "activities.board" : "activities.closed"))}`;
+
+/** @param {Activity} activity */
+function timeCell(activity) {
+  const day = formatDate(activity.starts_at, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
+  return html`<span class="nowrap">${day}</span> <span class="soft">${startTimeOf(activity)}</span>`;
+}
+
+/** @type {(label: string, count: (activity: Activity) => number) => Column<Activity>} */
+const numberColumn = (label, count) => ({
+  label,
+  cell: (activity) => formatNumber(count(activity)),
+  sortBy: count,
+  isNumber: true,
+});
+
+const signedUp = numberColumn(
+  t("activities.signed_up"),
+  (activity) => activity.signed_up_members + activity.signed_up_prospects,
+);
+
+/** @type {Record<Stage, Column<Activity>[]>} */
+const STAGE_COLUMNS = {
+  upcoming: [{ label: t("activities.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, signedUp],
+  unreported: [signedUp, { cell: reportButton }],
+  held: [
+    numberColumn(t("activities.came"), (activity) => activity.members + activity.guests),
+    { label: t("activities.grade"), cell: gradeOf, sortBy: (activity) => activity.grade, isNumber: true },
+  ],
+  cancelled: [{ label: t("activities.reason"), cell: (activity) => tag(cancelReasonOf(activity)) }],
+};

@@ -1,0 +1,183 @@
+/**
+ * Turns the table of an address file into the text of an address list, which an officer can correct before areas are
+ * made from it. It reads an address from each row, and has `address_lines.js` write a line for each entrance or flat:
+ *
+ *     Street     Number  Floors  Doors
+ *     Storgatan  2       3       2       becomes  Storgatan 2; 3; 2
+ *     Storgatan  4 B                     becomes  Storgatan 4B
+ *     Storgatan  6       ?               becomes  Storgatan 6; ?     (`UNKNOWN`: nobody has counted the doors)
+ *
+ * The table of a GeoJSON file also has `features`, with one building or point on the map for each row.
+ */
+
+/** @import { Borders } from "../../../canvass/outline.js" */
+/** @import { Table } from "./tables.js" */
+import { boundsOf } from "../../../canvass/outline.js";
+import { Invalid } from "../../../parts/errors.js";
+import { t } from "../texts/index.js";
+import { ADDRESSES } from "./address_file.js";
+import { groupEntrances, removeSpaces, SINGLE_DOOR, writeLines } from "./address_lines.js";
+import { FLAT, MAX_LINES, UNKNOWN } from "./address_list.js";
+import { cellReader, tagsOf } from "./tables.js";
+
+/**
+ * @typedef {object} Address
+ * @property {string} street
+ * @property {string} number
+ * @property {string} flat
+ * @property {{town: string, village: string, other: string, postcode: string}} locality Each part can be empty.
+ * @property {string} doors The floors and the doors on each, such as "3; 2". It can also be `UNKNOWN`, or empty if the file does not say.
+ * @property {number[]} point The longitude and latitude, or empty if the file has none.
+ * @property {string[]} row All the cells of its row.
+ */
+
+/** The values of OpenStreetMap's tag `building` that mean one door. */
+const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
+
+/**
+ * @typedef {object} FileContent
+ * @property {string} list The text of the address list.
+ * @property {number} streetless How many addresses were left out because they have no street.
+ * @property {number} duplicates How many were left out because they repeat another.
+ * @property {string[]} differing The unused columns in which those duplicates differ, so that they may be separate homes.
+ */
+
+/**
+ * Raises Invalid if the table has no address within the borders, or too many.
+ * @param {Table} table
+ * @param {Borders} borders The addresses of a GeoJSON file must lie within these, if there are any.
+ * @returns {FileContent}
+ */
+export function listAddresses(table, borders) {
+  const isGeoJson = Boolean(table.features);
+  const all = readRows(table);
+  if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
+  const inside = isGeoJson && borders.length ? all.filter(isWithin(borders)) : all;
+  const usable = inside.filter(({ street }) => street);
+  if (!usable.length) throw new Invalid({ file: t("addresses.none_inside", { count: all.length }) });
+  const entrances = groupEntrances(usable);
+  if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
+  const lines = writeLines(entrances, isGeoJson);
+  const separatesDuplicates = (/** @type {number} */ column) =>
+    entrances.some((rows) => duplicatesDiffer(rows, column));
+  const differing = table.columns.filter(({ field }, column) => !field && separatesDuplicates(column));
+  return {
+    list: lines.join("\n"),
+    streetless: inside.length - usable.length,
+    duplicates: usable.length - lines.length,
+    differing: differing.map(({ name }) => name),
+  };
+}
+
+/** @type {(table: Table) => Address[]} */
+function readRows(table) {
+  const hasVillages = table.columns.some(({ field }) => field === "village");
+  const requiredFields = hasVillages ? [] : ["street"];
+  const cell = cellReader(table, ADDRESSES, requiredFields);
+  return table.rows.flatMap((row, index) => {
+    // In the list, a semicolon ends the address.
+    const text = (/** @type {string} */ field) =>
+      cell(row, field)
+        .replaceAll(";", ",")
+        .replace(/[\s"]+/g, " ")
+        .trim();
+    const address = readAddress(text, row);
+    return table.features ? addressesOfFeature(address, table.features[index]) : [address];
+  });
+}
+
+/**
+ * Returns whether two of an entrance's rows are for the same flat, but have different values in a column.
+ * @param {Address[]} entrance
+ * @param {number} column
+ */
+function duplicatesDiffer(entrance, column) {
+  /** @type {Map<string, string>} */
+  const valueByFlat = new Map();
+  for (const { flat, row } of entrance) {
+    const value = row[column];
+    if (!value) continue;
+    if (valueByFlat.has(flat) && valueByFlat.get(flat) !== value) return true;
+    valueByFlat.set(flat, value);
+  }
+  return false;
+}
+
+/**
+ * The flat's number follows the street, as in "Storgatan 4 lgh 1101", or has a cell of its own, as "1101" or "lgh 1101".
+ * @type {(streetCell: string, flatCell: string) => {street: string, flat: string}}
+ */
+function readStreetAndFlat(streetCell, flatCell) {
+  const match = FLAT.exec(streetCell);
+  if (match) return { street: match[1], flat: match[2] };
+  return { street: streetCell, flat: flatCell.replace(/^(lgh\.?|flat) ?(?=\d{4}$)/i, "") };
+}
+
+/** @type {(floors: string, doors: string) => Address["doors"]} */
+function writeDoors(floors, doors) {
+  if (floors === UNKNOWN) return UNKNOWN;
+  return floors || doors ? `${floors || 1}; ${doors || 1}` : "";
+}
+
+/**
+ * @param {(field: string) => string} text Returns a field of the row.
+ * @param {string[]} row
+ * @returns {Address}
+ */
+function readAddress(text, row) {
+  // A village without street names numbers its houses under its own name, which then serves as the street.
+  const { street, flat } = readStreetAndFlat(text("street") || text("village"), text("flat"));
+  const village = text("street") ? text("village") : "";
+  const point = ["longitude", "latitude"].map((field) => Number.parseFloat(text(field).replace(",", ".")));
+  return {
+    street,
+    number: removeSpaces(`${text("number")} ${text("letter")}`),
+    flat,
+    locality: { town: text("town"), village, other: text("other"), postcode: text("postcode") },
+    doors: writeDoors(text("floors"), text("doors")),
+    point: point.every(Number.isFinite) ? point : [],
+    row,
+  };
+}
+
+/**
+ * Returns an address for each of a feature's house numbers. A building's address lies at its first corner.
+ * @param {Address} address
+ * @param {any} feature
+ * @returns {Address[]}
+ */
+function addressesOfFeature(address, feature) {
+  // A building's coordinates are nested lists of points, so go down to the first point.
+  let point = feature?.geometry?.coordinates;
+  while (Array.isArray(point?.[0])) point = point[0];
+  if (!Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];
+  const tags = tagsOf(feature);
+  const isRange = /[-–]/.test(address.number);
+  const hasFlats = tags["building:flats"] > 1;
+  const isOneHome = HOUSES.includes(tags.building) && !isRange && !hasFlats;
+  const doors = address.doors || (isOneHome ? SINGLE_DOOR : "");
+  // A feature without a number is an address only if its street includes one, as in "Storgatan 2".
+  if (!address.number) return /\d/.test(address.street) ? [{ ...address, doors, point }] : [];
+  const numbers = address.number.split(",").filter(Boolean);
+  return numbers.map((number) => ({ ...address, number, doors, point }));
+}
+
+/**
+ * Returns a test of whether an address lies within the borders. It does if a line due east from it crosses their edges an
+ * odd number of times.
+ * @param {Borders} borders
+ */
+function isWithin(borders) {
+  const [west, south, east, north] = boundsOf(borders);
+  const rings = borders.flatMap(({ coordinates }) => coordinates);
+  const edges = rings.flatMap((ring) => ring.slice(1).map((end, index) => [...ring[index], ...end]));
+  return (/** @type {Address} */ { point: [x, y] }) => {
+    if (x < west || x > east || y < south || y > north) return false;
+    const crossed = edges.filter(([x1, y1, x2, y2]) => {
+      const spansLatitude = y1 > y !== y2 > y;
+      const crossingX = x1 + ((y - y1) * (x2 - x1)) / (y2 - y1);
+      return spansLatitude && x < crossingX;
+    });
+    return crossed.length % 2 === 1;
+  };
+}

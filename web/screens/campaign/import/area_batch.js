@@ -1,0 +1,141 @@
+/**
+ * Stores the areas of an address list, either all or none. Each area needs a request of its own, so after a failure the
+ * batch deletes the areas that it has created.
+ */
+
+/** @import { Area } from "../status.js" */
+/** @import { Listed } from "./address_list.js" */
+/** @import { Size } from "./area_plan.js" */
+import { getAll, patch, post, remove } from "../../../api/client.js";
+import { ApiError, hasCode, newId } from "../../../api/requests.js";
+import { Invalid } from "../../../parts/errors.js";
+import { t } from "../texts/index.js";
+import { plain } from "./address_lines.js";
+import { hasUnknownDoors, planAreas } from "./area_plan.js";
+
+/** @typedef {{name: string, size: Size, isByDoor: boolean}} Choices What the officer has chosen for all the areas. */
+/** @typedef {Pick<Area, "name" | "mode" | "entrances">} AreaBody */
+
+/** Deletes areas. It can be repeated after a failure. @param {string[]} ids */
+export async function deleteAreas(ids) {
+  for (const area_id of ids) {
+    await remove("/campaign/areas/{area_id}", { path: { area_id } }).catch((error) => {
+      if (!hasCode(error, "not_found")) throw error;
+    });
+  }
+}
+
+export class AreaBatch {
+  /** The areas that the last attempt may have created. @type {string[]} */
+  #createdIds = [];
+
+  /**
+   * @param {string} unit
+   * @param {Area["district"] | undefined} districtCode The election district in which the areas lie, if any.
+   * @param {Area} [emptyArea] An existing area without addresses, which becomes the first of the areas.
+   */
+  constructor(unit, districtCode, emptyArea) {
+    this.unit = unit;
+    this.districtCode = districtCode;
+    this.emptyArea = emptyArea;
+  }
+
+  /**
+   * Divides the addresses into areas, and stores them. It skips the addresses that the election district's areas already
+   * have, so that no door is knocked twice.
+   * @param {Listed[]} listed
+   * @param {Choices} choices
+   */
+  async store(listed, choices) {
+    // An earlier attempt may have failed halfway, and have been unable to clean up.
+    await this.#deleteCreated();
+    const existing = await this.#readAreasWithAddresses();
+    const takenLabels = new Set(existing.flatMap(({ entrances }) => entrances.map(({ label }) => plain(label))));
+    const newAddresses = listed.filter(({ entrance }) => !takenLabels.has(plain(entrance.label)));
+    if (!newAddresses.length) throw new Invalid({ list: t("addresses.all_known") });
+    const groups = planAreas(newAddresses, choices.size, choices.isByDoor);
+    try {
+      await this.#storeGroups(groups, choices, existing.length);
+    } catch (error) {
+      await this.#deleteCreated();
+      throw error;
+    }
+    return { areaCount: groups.length, skippedCount: listed.length - newAddresses.length };
+  }
+
+  /** Deletes the new areas, and puts `emptyArea` back as it was. */
+  async undo() {
+    await this.#deleteCreated();
+    if (!this.emptyArea) return;
+    const { id, name, door_count, mode, entrances } = this.emptyArea;
+    await patch("/campaign/areas/{area_id}", { path: { area_id: id }, body: { name, door_count, mode, entrances } });
+  }
+
+  async #readAreasWithAddresses() {
+    if (!this.districtCode) return [];
+    const areas = await getAll("/campaign/areas", { query: { unit: this.unit, district: this.districtCode } });
+    return areas.filter(({ entrances }) => entrances.length);
+  }
+
+  /**
+   * Stores an area for each group of addresses. If two areas exist already, the new ones are "Centrum 3" and so on.
+   * @param {Listed[][]} groups
+   * @param {Choices} choices
+   * @param {number} existingCount
+   */
+  async #storeGroups(groups, choices, existingCount) {
+    const { emptyArea } = this;
+    const isNumbered = existingCount + groups.length > 1;
+    const indexes = [...groups.keys()];
+    // The first group goes into `emptyArea`. Change that area last, because the clean-up only deletes the new ones.
+    const order = emptyArea ? [...indexes.slice(1), 0] : indexes;
+    for (const index of order) {
+      const group = groups[index];
+      /** @type {AreaBody} */
+      const body = {
+        name: isNumbered ? `${choices.name} ${existingCount + index + 1}` : choices.name,
+        mode: choices.isByDoor && !group.some(hasUnknownDoors) ? "visits" : "tally",
+        entrances: group.map(({ entrance }) => entrance),
+      };
+      try {
+        if (emptyArea && index === 0)
+          await patch("/campaign/areas/{area_id}", { path: { area_id: emptyArea.id }, body });
+        else await this.#create(body);
+      } catch (error) {
+        throw errorAtList(error, group);
+      }
+    }
+  }
+
+  /** @param {AreaBody} body */
+  #create(body) {
+    const id = newId();
+    // Note the id first, because the area may be created even if the answer is lost.
+    this.#createdIds.push(id);
+    return post("/campaign/areas", {
+      body: { ...body, id, unit: this.unit, district: this.districtCode, campaign_id: this.emptyArea?.campaign_id },
+    });
+  }
+
+  async #deleteCreated() {
+    await deleteAreas(this.#createdIds);
+    this.#createdIds = [];
+  }
+}
+
+/**
+ * Turns a refusal of an area's entrances into an error at the form's field `list`. Returns any other error unchanged.
+ * @param {unknown} error
+ * @param {Listed[]} group The area's addresses.
+ */
+function errorAtList(error, group) {
+  if (!(error instanceof ApiError)) return error;
+  const field = Object.keys(error.errors).find((name) => name.startsWith("entrances"));
+  if (!field) return error;
+  if (error.code === "doors_in_use") return new Invalid({ list: t("refusal.doors_in_use") });
+  // "entrances.2.label" refuses the text of the third address, and "entrances" alone the area's total of doors.
+  const [, index] = field.split(".");
+  const problem = t(index ? "doors.invalid_text" : "doors.too_many_doors");
+  const { line } = group[Number(index ?? 0)];
+  return new Invalid({ list: `${t("addresses.line", { line })} ${problem}` });
+}

@@ -1,0 +1,57 @@
+/** An elected representative's standing offer to lead activities, on certain topics or on any. */
+
+/** @import { Card } from "./cards.js" */
+import { get, getAll, put } from "../../api/client.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { topicOptions } from "../../subjects/topics.js";
+import { topicName } from "../../texts/names.js";
+import { t } from "./texts/index.js";
+
+/** @param {Campaign["OwnOfferRequest"]} offer */
+const saveOffer = ({ is_offered, topics }) => put("/campaign/me/leader-offer", { body: { is_offered, topics } });
+
+/** @param {Campaign["OwnOffer"]} stored */
+function changeOffer(stored) {
+  const topics = loadOnce(async () => {
+    const all = await getAll("/campaign/me/conversation-topics", {});
+    const inUse = all.filter((topic) => !topic.alias_of && !topic.retired).map((topic) => topic.word);
+    // A topic that the member has chosen stays among the choices, even if it has been retired since.
+    return topicOptions([...new Set([...inUse, ...stored.topics])]);
+  });
+  const options = { values: stored.topics, isOptional: true, hint: t("leading.topics_hint") };
+  const form = new Form({
+    fields: (fields) =>
+      html`<div class="many-choices">${fields.choices("topics", t("leading.topics"), topics.value ?? [], options)}</div>`,
+    async save(values) {
+      await saveOffer({ is_offered: true, topics: values.all("topics") });
+      return { done: t("leading.offer_saved"), undo: () => saveOffer(stored) };
+    },
+  });
+  return openDialog(t("leading.offer"), (close) => part(topics, () => form.view(close)));
+}
+
+/** Only a member who holds a public office sees this. @returns {Card} */
+export function leaderOffer() {
+  const offer = load(() => get("/campaign/me/leader-offer", {}));
+  /** @param {Campaign["OwnOffer"]} stored */
+  const withdraw = (stored) =>
+    act(async () => {
+      await saveOffer({ is_offered: false, topics: [] });
+      return { done: t("leading.offer_withdrawn"), undo: () => saveOffer(stored) };
+    });
+  return () => {
+    const stored = offer.value;
+    if (!stored?.can_offer) return nothing;
+    const topics = stored.topics.map(topicName).join(", ") || t("leaders.any_topic");
+    return stored.is_offered
+      ? html`<p>${t("leading.offered", { topics })}</p><div class="buttons">
+          ${button(t("leading.change_topics"), () => changeOffer(stored))}
+          ${button(t("leading.withdraw"), () => withdraw(stored), { variant: "tertiary" })}</div>`
+      : html`<p>${t("leading.offer_about")}</p><div class="buttons">${button(t("leading.offer"), () => changeOffer(stored))}</div>`;
+  };
+}

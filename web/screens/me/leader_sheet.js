@@ -1,0 +1,49 @@
+/** The sheet, which tells an activity's leader who has signed up. It is drawn as a list, or as fields for ticking who came. */
+
+/** @import { Fields } from "../../parts/fields.js" */
+import { html } from "../../parts/html.js";
+import { empty, rows } from "../../parts/layout.js";
+import { t } from "./texts/index.js";
+
+/** @typedef {Campaign["LedActivity"]} Activity */
+/** @typedef {Membership["NamedSheet"]} Sheet */
+
+/** The sheet begins with the leader. People of other units have no name on it, and get a number. @param {Sheet} sheet */
+function people({ entries }) {
+  const [leader, ...participants] = entries;
+  const unnamed = participants.filter(({ name }) => name === null || name === undefined);
+  /** @param {Sheet["entries"][number]} person */
+  const nameOf = (person) => person.name ?? t("activities.no_name", { number: unnamed.indexOf(person) + 1 });
+  return entries.map((person) => ({
+    ...person,
+    name: person === leader ? t("leading.self") : nameOf(person),
+    about: [person.is_waiting && t("activities.in_queue"), !person.is_member && t("activities.prospect")]
+      .filter(Boolean)
+      .join(" · "),
+  }));
+}
+
+/** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
+export function sheetFields(fields, { status }, sheet) {
+  const isRecorded = status === "held";
+  // Until the attendance is recorded, the members who have a seat are ticked in advance.
+  const ticked = sheet.entries.filter((person) => (isRecorded ? person.came : person.is_member && !person.is_waiting));
+  const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
+  const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
+  const present = {
+    values: ticked.map(({ id }) => id),
+    hint: isRecorded ? null : t("leading.present_hint"),
+    invalid: t("leading.list_changed"),
+  };
+  return html`
+    ${fields.choices("present", t("leading.present"), choices, present)}
+    ${fields.input("guests", t("leading.guests"), guests)}`;
+}
+
+/** @param {Sheet} sheet */
+export function signupList(sheet) {
+  const [_leader, ...entries] = people(sheet);
+  return entries.length
+    ? rows(entries.map(({ name, about }) => ({ title: name, about })))
+    : empty(t("leading.no_signups"));
+}

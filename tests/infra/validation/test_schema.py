@@ -103,7 +103,7 @@ def test_others_can_run_before_each_value_of_a_request_but_not_of_an_event(
 ) -> None:
     pauses: set[int] = set()
     cooperative_yield = Mock(side_effect=lambda: pauses.add(len(validated)))
-    monkeypatch.setattr("infra.validation.schema.cooperative_yield", cooperative_yield)
+    monkeypatch.setattr("infra.validation.cost_limits.cooperative_yield", cooperative_yield)
     validated.clear()
     values = {"samples": [{"text": "a", "texts": ["b", "c"]}], "by_key": {"x": "d", "y": "e"}}
     schema_of(Collections, ignore_unknown=is_event).load(values)

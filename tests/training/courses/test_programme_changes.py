@@ -46,6 +46,7 @@ def test_removed_obligation_is_neither_listed_nor_counted(
 ) -> None:
     deliver(session, [joined(date(2025, 1, 10))])
     monkeypatch.setattr(queries, "OBLIGATION_KINDS", (EDUCATION,))
+    monkeypatch.setattr(summaries, "OBLIGATION_KINDS", (EDUCATION,))
 
     listed = queries.list_obligations(session, tree, ObligationsQuery(unit="SE")).items
     summary = summaries.summarise(session, tree, SummaryQuery(unit="SE"))

@@ -30,7 +30,7 @@ from infra.validation.schema import load
 from services.access.pages import files
 from infra.localisation.country.contact_detection import find_contact_details
 from services.membership.importing import sample
-from services.membership.importing.register_row import FIELD_TYPES
+from services.membership.importing.field_types import FIELD_TYPES
 from services.membership.member_details.schemas import MemberPatch
 
 def patch(**values):

@@ -90,7 +90,10 @@ class System:
             self.running[name.partition(".")[0]].run_jobs(name)
 
     def settle(self) -> None:
-        """Wait until all services have handled every event, and run the jobs that follow them."""
+        """Wait until all services have handled every event, and run the jobs that follow them.
+
+        Fails at once if a service has a dead letter. See `ServiceProcess.wait_for_events`.
+        """
         self._wait_for_events()
         self.run_jobs("access", "campaign", "membership")
         # Membership also consumes what the others publish, and metrics counts what follows.
@@ -105,15 +108,12 @@ class System:
 
     def _wait_for_events(self) -> None:
         for service in SERVICES:
-            eventually(lambda name=service: self._is_current(name), f"{service} is current")
+            self.running[service].wait_for_events(service)
 
     def _has_sent_all(self) -> bool:
         self.run_jobs("mail")
         status = self.call("GET", "mail", "/status").json()
         return not (status["waiting"] or status["wait_seconds"])
-
-    def _is_current(self, service: str) -> bool:
-        return bool(self.call("GET", service, "/freshness").json()["current"])
 
 
 @pytest.fixture(scope="session")

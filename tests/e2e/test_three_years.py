@@ -131,7 +131,7 @@ class Life:
         self.call("POST", "membership", f"/members/{person.id}/{action}", **body)
 
     def settle(self, service: str) -> None:
-        process.eventually(lambda: self.call("GET", service, "/freshness")["current"], service)
+        self.running.wait_for_events(service, self.running.token(unit=PARTY))
 
     def run_jobs(self, day: date | None = None, hour: time = NIGHT) -> None:
         """Run every job, after moving the clock if a day is given."""

@@ -132,6 +132,14 @@ class ServiceProcess:
             response = self.http.post(url, " ".join(names), timeout=TIMEOUT_SECONDS)
             assert response.ok, response.text
 
+    def wait_for_events(self, service: str, token: str | None = None) -> None:
+        """Wait until the service has handled every event that has been published.
+
+        Raises AssertionError at once if a handler has failed, with the errors of the dead letters,
+        and otherwise after `TIMEOUT_SECONDS`.
+        """
+        eventually(lambda: self._is_current(service, token), f"{service} is current")
+
     def wait_ready(self, probe: str = "ready") -> None:
         """Wait until every service in the process passes the given health check."""
         for service in self.services:
@@ -152,6 +160,16 @@ class ServiceProcess:
         if self.process.poll() is None:
             self.kill()
         self.http.close()
+
+    def _is_current(self, service: str, token: str | None) -> bool:
+        lag = self.call("GET", service, "/freshness", token=token).json()
+        if lag["dead_letters"]:
+            dead_letters = self.call("GET", service, "/dead-letters", token=token).json()["items"]
+            errors = [f"{item['type']}: {item['error']}" for item in dead_letters]
+            raise AssertionError(
+                "\n".join([f"{service} has dead letters. See {self.log}.", *errors])
+            )
+        return bool(lag["current"])
 
     def _is_up(self, service: str, probe: str) -> bool:
         if self.process.poll() is not None:

@@ -142,10 +142,7 @@ class ProviderSystem(System):
             self.roles[name, role] = response.json()["id"]
         self.members[name] = member_id
         self.provider.add(name, amr=["pwd", "mfa"], **{MEMBER_CLAIM: member_id})
-        process.eventually(self.is_current, "access knows the roles")
-
-    def is_current(self) -> bool:
-        return bool(self.call("GET", "access", "/freshness").json()["current"])
+        self.running["access"].wait_for_events("access")
 
 
 def begin(device: Device) -> str:

@@ -264,6 +264,6 @@ def test_merge_moves_officer_role_to_surviving_account(system: ProviderSystem) -
     problem = "/start#problem=no_member"
     eventually(lambda: sign_in(Device(system), "kim") == problem, "the merged id opens nothing")
     other = Device(system)
-    eventually(system.is_current, "access knows of the merge")
+    system.running["access"].wait_for_events("access")
     assert sign_in(other, "kimmo") == "/start#single_sign_on"
     assert open_roles(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]

@@ -129,6 +129,17 @@ def test_failed_event_is_counted_once_after_successful_retry(
     assert poisoned.call("GET", f"/{dead_letter['id']}").status_code == 404
 
 
+@pytest.mark.parametrize("poisoned", ["own"], indirect=True)
+def test_settle_fails_with_the_error_of_a_dead_letter(poisoned: PoisonedSystem) -> None:
+    poisoned.offer(poison.event(**WRONG))
+    error = poisoned.only_dead_letter()["error"]
+
+    with pytest.raises(AssertionError, match="metrics has dead letters") as failure:
+        poisoned.system.settle()
+
+    assert f"{LOGGED}: {error}" in str(failure.value)
+
+
 def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSystem) -> None:
     event = poison.event(**WRONG)
     poisoned.offer(event)

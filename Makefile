@@ -3,8 +3,6 @@ MAKEFLAGS += --no-print-directory
 TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
-# Prefix that makes a command wait for the machine-wide lock on heavy runs. Benchmarks and tests of whole folders take the lock themselves.
-IN_TURN = .venv/bin/python -m tests.support.machine_lock
 # Cleared, so that the hundreds of processes that the tests start reuse bytecode.
 export PYTHONDONTWRITEBYTECODE =
 
@@ -53,8 +51,8 @@ test-browser: setup ## run the tests that need a browser
 
 test-containers: setup ## run the tests that need Docker
 	@scripts/servers-install
-	@$(IN_TURN) tests/containers/images/provide
-	@$(IN_TURN) scripts/run-tests --numprocesses 0 --kind containers $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
+	@tests/containers/images/provide
+	@scripts/run-tests --numprocesses 0 --kind containers $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
 
 # The container tests run separately, because they need a single pytest process and the real clock, and Docker's network changes abort Chromium's requests.
 test-all: setup ## run the tests of all kinds, with more generated examples
@@ -69,18 +67,18 @@ coverage: ## run make test, and report which lines the tests execute in build/co
 	@$(MAKE) test PYTEST_ARGS="--cov --cov-report term:skip-covered --cov-report html $(PYTEST_ARGS)"
 
 kubernetes: setup ## try the manifests on a real Kubernetes node, as root; not part of test-all
-	@$(IN_TURN) tests/containers/images/provide
-	@$(IN_TURN) .venv/bin/python -m tests.kubernetes
+	@tests/containers/images/provide
+	@.venv/bin/python -m tests.kubernetes
 
 chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install
 	@EXAMPLES=all .venv/bin/pytest --quiet -m property_test
-	@GENERATED_CASES=10000 $(IN_TURN) .venv/bin/pytest --quiet tests/contract/test_generated.py
+	@GENERATED_CASES=10000 .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 lost-machine: setup ## lose one of three machines under load, and print the pauses; HOW=kill, freeze or stop
 	@scripts/servers-install servers
-	@SERVERS=$${SERVERS-$$(scripts/current-servers)} $(IN_TURN) .venv/bin/python -m tests.chaos.lost_machine $(HOW)
+	@SERVERS=$${SERVERS-$$(scripts/current-servers)} .venv/bin/python -m tests.chaos.lost_machine $(HOW)
 
 ##@ Maintenance
 

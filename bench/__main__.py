@@ -19,7 +19,6 @@ from bench import report
 from bench.report import PARTS
 from bench.results import IS_SMOKE_RUN, Results
 from infra.localisation import clock
-from tests.support.machine_lock import machine_lock
 from tests.support.process import PROJECT
 
 
@@ -35,8 +34,7 @@ def main() -> int:
     if arguments.render:
         report.save(results)
     else:
-        with machine_lock():
-            results = run(arguments.parts, results)
+        results = run(arguments.parts, results)
     print(report.render_table(results))
     return int(not IS_SMOKE_RUN and not all(row.is_met for row in report.rows(results)))
 

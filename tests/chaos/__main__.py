@@ -26,7 +26,6 @@ from tests.chaos.run import (
 from tests.chaos.stage import stage, watched
 from tests.chaos.traffic import Appointer, traffic
 from tests.chaos.truth import Truth
-from tests.support.machine_lock import machine_lock
 
 MUTATIONS = ("no-markers", "ack-first", "send-again")
 
@@ -102,5 +101,4 @@ def _options() -> argparse.Namespace:
 
 
 if __name__ == "__main__":
-    with machine_lock():
-        sys.exit(main())
+    sys.exit(main())

@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.support.machine_lock import HELD_VARIABLE
 from tests.support.process import PROJECT
 
 FILES = {
@@ -47,7 +46,7 @@ def run_pytest(folder: Path, arguments: str) -> subprocess.CompletedProcess[str]
     for name, text in FILES.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text)
-    env = {"PATH": os.environ["PATH"], "PYTHONPATH": str(PROJECT), HELD_VARIABLE: "1"}
+    env = {"PATH": os.environ["PATH"], "PYTHONPATH": str(PROJECT)}
     env["PYTEST_DISABLE_PLUGIN_AUTOLOAD"] = "1"
     command = [sys.executable, "-m", "pytest", "-rp", *shlex.split(arguments)]
     return subprocess.run(command, cwd=folder, env=env, capture_output=True, text=True, check=False)

@@ -7,13 +7,11 @@ docs/contributing/tests.md describes the kinds and their make targets.
 
 import re
 from collections.abc import Generator
-from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.support.machine_lock import machine_lock
 from tests.support.programs import installation_advice, is_installed
 
 KINDS = ("quick", "slow", "servers", "browser", "containers")
@@ -114,15 +112,6 @@ def named_paths(config: pytest.Config) -> set[Path]:
     }
 
 
-def is_heavy(config: pytest.Config) -> bool:
-    """Return whether the command asks for a folder's worth of tests that are not quick."""
-    folders = [path for path in named_paths(config) if path.is_dir()]
-    if config.option.markexpr or config.option.kind not in (None, ["quick"]):
-        return bool(folders)
-    heavy = [config.rootpath / "tests" / name for name in FOLDERS]
-    return any(folder.is_relative_to(heavy_folder) for folder in folders for heavy_folder in heavy)
-
-
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--kind",
@@ -130,16 +119,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         choices=[*KINDS, "all"],
         help="Run the tests of this kind instead of the quick ones. Can be repeated.",
     )
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_sessionstart(session: pytest.Session) -> None:
-    """Let a heavy run wait for its turn."""
-    config = session.config
-    if is_heavy(config) and not config.option.collectonly:
-        turn = ExitStack()
-        turn.enter_context(machine_lock())
-        config.add_cleanup(turn.close)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

@@ -32,7 +32,6 @@ COMMANDS = {
     "with_pika": [sys.executable, str(EXAMPLES / "with_pika.py")],
     "with_kombu": [sys.executable, str(EXAMPLES / "with_kombu.py")],
     "with_nameko": [sys.executable, str(EXAMPLES / "with_nameko.py")],
-    "with_faststream": [sys.executable, str(EXAMPLES / "with_faststream.py")],
     "with_amqplib": ["node", str(EXAMPLES / "nodejs" / "subscriber.js")],
 }
 

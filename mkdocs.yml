@@ -15,6 +15,7 @@ theme:
 # The first level is the reader, and the second is the reader's need. docs/index.md has the same order.
 nav:
   - Start: index.md
+  - reform-programme.md
   - glossary.md
   - Officers:
       - Tutorial:

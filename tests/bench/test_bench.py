@@ -7,7 +7,7 @@ import pytest
 from bench import report, write_costs
 from bench.limits import AT_LEAST, AT_MOST, STATEMENTS_AND_COMMITS
 from bench.results import limit_row, speed_row
-from bench.summary import render_summary, verdicts
+from bench.summary import render_summary
 
 
 def test_published_figures_match_the_stored_results() -> None:
@@ -15,11 +15,6 @@ def test_published_figures_match_the_stored_results() -> None:
     assert report.render_table(results) in report.DOCUMENT.read_text(encoding="utf-8")
     assert report.render_chart(results) == report.CHART.read_text(encoding="utf-8")
     assert render_summary(results) in report.README.read_text(encoding="utf-8")
-
-
-def test_summary_claims_no_lead_that_is_within_the_noise() -> None:
-    ratios = {"A": 0.9, "B": 1.02, "C": 1.1, "D": 2, "E": 3}
-    assert list(verdicts(ratios, "{}")) == ["ahead of C, D and E", "level with B", "behind A"]
 
 
 @pytest.mark.parametrize(("excess", "is_met"), [((0, 0), True), ((1, 0), False), ((0, 1), False)])

@@ -443,8 +443,9 @@ def test_protected_row_is_dropped(database: Database, vault: Vault, header: str,
     [
         "Vem;Bor\nSara Dold;Skyddad identitet\nBo;Storgatan 1",
         f"{line('1', 'Sara Dold')};Skyddad identitet\n{HEADER};Adress\n{line('2')};Torget 2",
+        "Vem;Bor\nSara Dold;Skyddad\nBo;Storgatan 1",
     ],
-    ids=["unknown header", "above the header"],
+    ids=["unknown header", "above the header", "one word below an unknown header"],
 )
 def test_file_is_refused_if_a_protected_row_could_be_its_header(
     database: Database, vault: Vault, content: str
@@ -454,6 +455,15 @@ def test_file_is_refused_if_a_protected_row_could_be_its_header(
     assert "Sara" not in str(upload.state)
     with database.read_only() as session:
         assert session.scalars(select(Import.is_file_erased)).one()
+
+
+def test_protected_row_with_one_cell_is_dropped_below_an_unknown_header(
+    database: Database, vault: Vault
+) -> None:
+    content = "Vem;Bor\nSara Dold (skyddad identitet);\nBo;Storgatan 1"
+    upload = Upload(database, vault, content=content.encode())
+    assert "Storgatan" in str(upload.table)
+    assert "Sara" not in str(upload.table)
 
 
 def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) -> None:

@@ -9,7 +9,7 @@ sheet, the rows of Bo and Cia are removed:
     Cia     Protected identity
 
 The cleaned copy replaces the upload, so their rows cannot reappear if the file is read again with
-other import settings. The header row is always found automatically here, whatever row is chosen.
+other import settings. This module finds the header itself, even if the uploader has named its row.
 """
 
 import gzip
@@ -17,7 +17,6 @@ import re
 from base64 import b64decode, b64encode
 from collections import Counter
 from collections.abc import Iterator
-from functools import cache
 from io import BytesIO
 from itertools import islice
 from typing import Any
@@ -26,7 +25,11 @@ import orjson
 
 from services.membership.importing.spreadsheets.cells import clean
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.header_rows import MIN_KNOWN_COLUMNS, find_header
+from services.membership.importing.spreadsheets.header_rows import (
+    MIN_KNOWN_COLUMNS,
+    Header,
+    find_header,
+)
 from services.membership.importing.spreadsheets.sheets import IsHeader, Sheet
 
 PROTECTION_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
@@ -76,43 +79,53 @@ def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
 def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
     """Yield the numbers of the rows to remove. Raises TableError if one of them may be a header.
 
-    Each row is either a possible header, which is searched for columns such as "Protected", or a
-    person, who is removed if they have a mark in such a column or a phrase in any cell.
-
-    If no row has enough known column names, the header is only a guess. Row 1 may be "Members;Lund"
-    and be taken for the header, although row 2 is "Who;Protected". So until a protection column has
-    been found, every row without digits counts as a possible header.
+    If no row has enough known column names, the header is only a guess. Below "Who;Where", the row
+    "Sara;Protected" is a person. Below the title "Members;Lund", the row "Who;Protected" is the
+    real header. The two cannot be told apart, so both files are refused.
     """
     header = find_header(sheet, is_header, None)
-    is_header_guessed = header.known_columns < MIN_KNOWN_COLUMNS
-    protection_columns = set[int]()
-    # Finding the usual width takes a pass over the sheet, so do it only if needed, and only once.
-    usual_width = cache(lambda: max(len(header.texts), _commonest_width(sheet, header.row)))
-    for number, cells in enumerate(sheet.read_rows(), start=1):
+    columns = _find_protection_columns(sheet, header)
+    may_have_missed_header = _is_guess(header) and not columns
+    usual_width = _usual_width(sheet, header) if columns else len(header.texts)
+    for number, cells in islice(enumerate(sheet.read_rows(), start=1), header.row, None):
         texts = [clean(cell).lower() for cell in cells]
-        line = ";".join(texts)
-        is_still_searching = is_header_guessed and not protection_columns
-        may_be_header = number <= header.row or (is_still_searching and not re.search(r"\d", line))
-        if may_be_header:
-            is_sure_header = number == header.row and not is_header_guessed
-            protection_columns |= _find_protection_columns(number, texts, is_sure=is_sure_header)
-        elif PROTECTION_PHRASE.search(line) or _has_mark(texts, protection_columns):
+        if may_have_missed_header and _looks_like_protection_header(texts):
+            raise TableError("protected", UNCLEAR.format(row=number))
+        extra_cells = len(texts) - usual_width
+        is_marked = _has_mark(texts, columns) or _has_shifted_mark(texts, columns, extra_cells)
+        if is_marked or PROTECTION_PHRASE.search(";".join(texts)):
             yield number
-        elif protection_columns:
-            extra_cells = len(texts) - usual_width()
-            if _has_shifted_mark(texts, protection_columns, extra_cells):
-                yield number
 
 
-def _find_protection_columns(number: int, texts: list[str], *, is_sure: bool) -> set[int]:
-    """Return the positions of the cells that mention protection, in a row that may be a header."""
-    is_title = sum(map(bool, texts)) <= 1
-    if is_title:
-        return set()
-    # "Protected identity" names a column in a sure header. In any other row, it may mark a person.
-    if not is_sure and PROTECTION_PHRASE.search(";".join(texts)):
-        raise TableError("protected", UNCLEAR.format(row=number))
-    return {column for column, text in enumerate(texts) if PROTECTION_HEADER.search(text)}
+def _find_protection_columns(sheet: Sheet, header: Header) -> set[int]:
+    """Return the positions of columns such as "Protected", named in the header or above it."""
+    columns = set[int]()
+    for number, cells in enumerate(islice(sheet.read_rows(), header.row), start=1):
+        texts = [clean(cell).lower() for cell in cells]
+        if _is_title(texts):
+            continue
+        # "Protected identity" names a column in a sure header. Elsewhere, it may mark a person.
+        is_sure_header = number == header.row and not _is_guess(header)
+        if not is_sure_header and PROTECTION_PHRASE.search(";".join(texts)):
+            raise TableError("protected", UNCLEAR.format(row=number))
+        columns |= {column for column, text in enumerate(texts) if PROTECTION_HEADER.search(text)}
+    return columns
+
+
+def _is_guess(header: Header) -> bool:
+    return header.known_columns < MIN_KNOWN_COLUMNS
+
+
+def _is_title(texts: list[str]) -> bool:
+    return sum(map(bool, texts)) <= 1
+
+
+def _looks_like_protection_header(texts: list[str]) -> bool:
+    """Return whether the row has several cells and no digits, and mentions protection."""
+    line = ";".join(texts)
+    if _is_title(texts) or re.search(r"\d", line):
+        return False
+    return PROTECTION_HEADER.search(line) is not None
 
 
 def _has_mark(texts: list[str], columns: set[int]) -> bool:
@@ -131,10 +144,11 @@ def _has_shifted_mark(texts: list[str], columns: set[int], extra_cells: int) -> 
     return any(text in YES_WORDS for text in nearby)
 
 
-def _commonest_width(sheet: Sheet, header_row: int) -> int:
+def _usual_width(sheet: Sheet, header: Header) -> int:
     """Return the usual number of cells in a data row, which may end with a delimiter."""
-    widths = Counter(map(len, islice(sheet.read_rows(), header_row, None)))
-    return widths.most_common(1)[0][0]
+    widths = Counter(map(len, islice(sheet.read_rows(), header.row, None)))
+    commonest_width = max(widths, key=lambda width: widths[width], default=0)
+    return max(len(header.texts), commonest_width)
 
 
 def _pack(sheet: Sheet, protected: set[int]) -> dict[str, Any]:

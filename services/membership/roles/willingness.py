@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, Row, Select, delete, func, or_, select
+from sqlalchemy import ForeignKey, Row, Select, delete, false, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict, invalid
@@ -117,7 +117,7 @@ def consenting_members(
         select(Member.id, Member.unit, Member.interests, Member.competences)
         .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)))
         .where(Member.current_condition())
-        .where(or_(*(subtree_condition(Member.unit, tree, unit) for unit in units)))
+        .where(or_(false(), *(subtree_condition(Member.unit, tree, unit) for unit in units)))
         .order_by(Member.joined_on.desc(), Member.id)
     )
     return session.execute(query).all()

@@ -114,6 +114,13 @@ def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vaul
     assert set(refused.value.errors) == {"task_id"}
 
 
+def test_no_units_have_no_consenting_members(database: Database, vault: Vault) -> None:
+    willing(database, vault, "skola")
+
+    with database.read_only() as session:
+        assert consenting_members(session, load_tree(session), [], TaskConsent.tasks) == []
+
+
 def test_only_willing_local_members_with_matching_interest_are_suggested(
     database: Database, vault: Vault
 ) -> None:

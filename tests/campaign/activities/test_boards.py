@@ -23,7 +23,7 @@ from services.campaign.activities.use_cases import change_activity
 from services.campaign.members.changes import erase_members
 from services.campaign.members.merges import merge_members
 from services.campaign.members.privacy import history_of
-from services.campaign.members.signups import release_signups
+from services.campaign.members.signups import release_signups, restore_signups
 from tests.access.client import ok, signed_in
 from tests.campaign.activities.boards import DAY, appoint, deliver
 from tests.campaign.activities.participants import activities, sign_up
@@ -196,3 +196,33 @@ def test_board_seat_is_released_once_and_confirmed_after_reelection(session: Ses
     deliver(session, "ended", appoint(session, ANNA, "treasurer"))
     release_signups(session, [ANNA])
     assert published_names(session)[1:] == ["signup_recorded", "seat_released"] * 2
+
+
+@frozen
+def test_former_board_member_is_not_told_of_a_seat_until_reelected(session: Session) -> None:
+    appoint(session, BO, "chair")
+    ending = appoint(session, ANNA, "treasurer")
+    meeting = make_activity(session, kind="board_meeting", capacity=1)
+    sign_up(session, BO, meeting)
+    sign_up(session, ANNA, meeting)
+    deliver(session, "ended", ending)
+    earlier = len(published_names(session))
+
+    release_signups(session, [BO])
+    assert published_names(session)[earlier:] == ["seat_released"], "only Bo is told"
+
+    appoint(session, ANNA, "treasurer")
+    assert published_names(session)[earlier:] == ["seat_released", "signup_recorded"]
+
+
+@frozen
+def test_former_board_member_is_not_told_of_a_restored_signup(session: Session) -> None:
+    ending = appoint(session, ANNA, "treasurer")
+    sign_up(session, ANNA, make_activity(session, kind="board_meeting"))
+    release_signups(session, [ANNA])
+    deliver(session, "ended", ending)
+    earlier = published_names(session)
+
+    restore_signups(session, [ANNA])
+
+    assert published_names(session) == earlier

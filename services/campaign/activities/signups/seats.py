@@ -60,10 +60,11 @@ def fill_free_seats(
         waiting = waiting.limit(count_free_seats(session, activity))
     for signup in session.scalars(waiting).all():
         signup.status = "signed_up"
-        if signup not in restored:
+        if signup not in restored and holder_may_see(session, activity, signup):
             _announce_seat_assigned(session, activity, signup)
     for signup in restored:
-        announce_signup(session, activity, signup)
+        if holder_may_see(session, activity, signup):
+            announce_signup(session, activity, signup)
 
 
 def _is_too_late_to_come(activity: Activity) -> bool:

@@ -190,6 +190,21 @@ def test_nobody_gets_a_seat_once_the_activity_has_begun(
     assert waiting.status == "waiting"
 
 
+def test_nobody_gets_a_seat_after_local_midnight_on_the_last_day(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    activity = make_activity(session, capacity=1)
+    seated = sign_up(session, activity)
+    waiting = sign_up(session, activity)
+    midnight = clock.local_midnight(clock.day_of(activity.starts_at) + timedelta(days=1))
+    activity.ends_at = midnight + timedelta(minutes=30)
+    monkeypatch.setattr(clock, "now", lambda: midnight)
+
+    cancel_signup(session, activity, seated.id)
+
+    assert waiting.status == "waiting"
+
+
 def test_signup_cannot_be_cancelled_after_activity_is_cancelled(session: Session) -> None:
     activity = make_activity(session)
     signup = sign_up(session, activity)

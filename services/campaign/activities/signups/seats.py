@@ -68,12 +68,12 @@ def fill_free_seats(
 
 
 def _is_too_late_to_come(activity: Activity) -> bool:
-    """Return whether the activity has started, and its last day has begun (in UTC).
+    """Return whether the activity has started, and its last day has begun.
 
     For a meeting from 18:00 to 20:00, that is at 18:00. For a conference from Friday to Sunday,
     seats are still handed out on Saturday.
     """
-    last_day_begins_at = clock.start_of(clock.day_of(activity.ends_at))
+    last_day_begins_at = clock.local_midnight(clock.day_of(activity.ends_at))
     return clock.now() >= max(activity.starts_at, last_day_begins_at)
 
 

@@ -143,7 +143,9 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
 def leaders(
     plan: Plan, roles: list[HeldRole], open_activities: list[Activity]
 ) -> Iterator[StoryEvent]:
-    """Yield requests in which a councillor volunteers to lead, and two activities get a leader."""
+    """Yield requests in which councillors offer to lead. They and the activity leaders then get one
+    of the `open_activities` each, as far as there are enough.
+    """
     in_demo = [role for role in roles if role.path == plan.demo.path and not role.member.is_recruit]
     councillors = [role for role in in_demo if ELECTED_IN_DEMO.get(role.title) == "public"]
     activity_leaders = [role for role in in_demo if role.role == "activity_leader"]

@@ -139,7 +139,8 @@ def _note_changed_boards(session: Session, history: UnitHistory, own: CounterSum
         note_changed(session, *history.path(unit, day))
         for change in history.path_changes(unit, after=day):
             note_changed(session, *change.gained)
-    # No unit is shown as behind on the conference until some unit has attended it.
+    # The first unit to attend the conference changes every board, because until then no unit is
+    # shown as behind on it.
     if any(measure == CONFERENCE for _, measure, _ in own):
         note_changed(session, ALL_UNITS)
 

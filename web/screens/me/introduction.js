@@ -14,7 +14,7 @@ import { t } from "./texts/index.js";
 
 export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
 
-/** Leads to the introduction, which the first page suggests only to new members who have not completed it. */
+/** A card that links to the introduction, if it is open to the member or they have completed it. */
 export function introductionCard() {
   const own = programme.obligations.digital_introduction && loadIntroduction();
   const link = html`<p><a href="/me/introduction">${t("me.read_introduction")}</a></p>`;

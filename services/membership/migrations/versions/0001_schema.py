@@ -1,4 +1,8 @@
-"""The schema of membership."""
+"""The schema of membership.
+
+The models say what the tables and columns mean. To find a table's model, search this service for
+`__tablename__ = "<the table's name>"`.
+"""
 
 import sqlalchemy as sa
 from alembic import op

@@ -167,6 +167,7 @@ def _search(
     typed = typed_words(request.name or "")
     candidates = session.execute(query.where(*possible_name_conditions(vault, model, typed))).all()
     # The index only holds word prefixes, so confirm each candidate against the decrypted name.
+    # `in_chunks` lets other requests run between the chunks.
     ids = (
         row.id
         for part in in_chunks(candidates, CANDIDATES_PER_PART)
@@ -182,7 +183,7 @@ def possible_name_conditions(
 ) -> list[ColumnElement[bool]]:
     """Return SQL conditions that preselect people whose name may match the typed words.
 
-    Only a name's first two and first four letters are indexed, so "Ann Lindberg" looks up "an" and
+    Only a word's first two and first four letters are indexed, so "Ann Lindberg" looks up "an" and
     "lind". Single letters are skipped, unless there is nothing else. They must then be whole words.
     """
     words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed

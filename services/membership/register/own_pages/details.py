@@ -110,7 +110,8 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
 
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
-    # Without a payment link, membership may be free, so being new is no reason to ask.
+    # `asked_to_pay_condition` also includes newcomers in units that record no fees. Without a
+    # payment link, membership may be free, so only those who owe the fee are asked.
     asked_condition = (
         asked_to_pay_condition() if get_fee(session).payment_link else fee_owed_condition()
     )

@@ -51,7 +51,10 @@ def _digest_of_sender(sender: str | None) -> bytes | None:
 
 
 def was_created_by_caller(row: object) -> bool:
-    """Whether the current caller created the row. Also True if the row records no caller."""
+    """Whether the current caller created the row.
+
+    Also True if no caller is recorded, as in any object that is not `Replayable`.
+    """
     sender = getattr(row, "sender", None)
     return sender is None or sender == _digest_of_sender(context.current().sender)
 
@@ -103,11 +106,13 @@ def sent_values(request: Any) -> dict[str, Any]:
     """Return the values that a retry must repeat, in a form that can be hashed.
 
     Defaults and empty lists are left out, so that a new optional field changes no stored digest.
+    Changing a field's default does change the digests of requests that have either value.
     """
     values = {}
     for field in fields(request):
         value = getattr(request, field.name)
-        if field.name != "id" and value not in (field.default, []):
+        is_left_out = field.name == "id" or value in (field.default, [])
+        if not is_left_out:
             values[field.name] = value.timestamp() if isinstance(value, datetime) else value
     return values
 
@@ -132,10 +137,10 @@ def matches_request(
 ) -> bool:
     """Whether every field of the request equals the row's current value.
 
-    The fields in `without` are not compared. Those in `if_sent` are compared only if the request
-    has a value, because the service otherwise fills them in, as with `if_sent=["assigned_at"]`.
-    `expected` has further values that the row must have, such as `area_id=area.id` from the path.
-    They override the request's values.
+    - `without=["note"]` never compares `note`.
+    - `if_sent=["assigned_at"]` compares that field only if the request has a value, because the
+      service otherwise fills it in.
+    - `area_id=area.id` gives a value that the row must have, whatever the request says.
     """
     omitted = [name for name in if_sent if getattr(request, name, None) is None]
     names = compared_fields(request, without=[*without, *omitted])
@@ -192,7 +197,14 @@ def create_all(
     - `is_replay(item, request)` returns True if an identical request created the item.
 
     If an id occurs several times in the batch, only its first valid request is inserted. For
-    example, (id 1, "a"), (id 1, "a") and (id 1, "b") give "created", "exists" and a Conflict.
+    example, in one batch:
+
+        id 1, "a"                             "created"
+        id 1, "a"                             "exists", because it is a replay
+        id 1, "b"                             Conflict
+        id 2, which `check` refuses           the Problem from `check`
+        id 3, "a", which `insert` refuses     the Problem from `insert`
+        id 3, "b"                             Conflict, because "a" had the turn for id 3
     """
     check_problems = [_find_problem(check, request) for request in requests]
     to_insert = _first_valid_by_id(requests, check_problems)
@@ -203,12 +215,12 @@ def create_all(
         items |= stored(other_ids)
 
     results: list[CreateResult[Item]] = []
-    answered_as_created: set[UUID] = set()
+    unreported_new_ids = set(created)
     for request, check_problem in zip(requests, check_problems, strict=True):
         key = request.id
         item = items.get(key)
-        if check_problem is None and key in created and key not in answered_as_created:
-            answered_as_created.add(key)
+        if check_problem is None and key in unreported_new_ids:
+            unreported_new_ids.remove(key)
             result = CreateResult(key, item, created=True)
         elif item is not None and was_created_by_caller(item) and is_replay(item, request):
             # A replay succeeds even if `check` refuses it now, because it was valid the first time.

@@ -59,30 +59,36 @@ from infra.transport.rpc.internal import internal_rpc
 from infra.validation.fields import QueryInt, QueryNames
 
 OVERRIDABLE = (
+    # Described in `Service` below.
     "batch_size",
     "check_caller",
     "check_settings",
-    "export_sections",
     "find_page",
     "hosts_others",
     "invalidate_caches",
     "no_erasure_reason",
-    "no_export_reason",
     "open_session",
     "prepare",
-    "read_export",
     "read_gauges",
+    # What the service adds to a person's export. See `person_exports.py`.
+    "export_sections",
+    "no_export_reason",
+    "read_export",
+    # Revokes the tokens in links that the service has issued. See `token_revocations.py`.
     "revoke_link_tokens",
+    # Returns `self.units.tree(session)`, except in membership, which owns the units.
     "unit_tree",
 )
 """The shared attributes that a feature's mixin may override.
 
-Any other name that two mixins define is refused, because one would silently hide the other. Some of
-these attributes belong to infra's optional mixins, such as those for a person's export.
+Any other name that two mixins define is refused, because one would silently hide the other.
 """
 
 LIST_CHANGES = {name: Call(name, "list_changes", ChangesRequest, Changes) for name in SERVICES}
 """For each service, the internal call with which membership reads that service's change log."""
+
+ANY_LIST_CHANGES = LIST_CHANGES["membership"]
+"""The calls differ only in their service, which `@internal_rpc` ignores, so any one will do."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -109,7 +115,7 @@ class Service(DeadLetters, UnitAccess):
     """The operation that the API reference shows first, below the service class's docstring."""
 
     batch_size: ClassVar[int] = BATCH_SIZE
-    """The number of events handled per transaction. Requests wait while handlers run."""
+    """The number of events handled per transaction. A larger batch delays HTTP requests longer."""
 
     no_erasure_reason: ClassVar[str | None] = None
     """Why the service need not handle `member_erased`. Without a reason, it must."""
@@ -120,16 +126,16 @@ class Service(DeadLetters, UnitAccess):
     Each hosted service is mounted at `/<service>/`.
     """
 
-    database = DatabaseProvider()
-    caller = CallerProvider()
-    units = UnitsProvider()
+    database = DatabaseProvider()  # The service's own database.
+    caller = CallerProvider()  # Who made the request, according to its token.
+    units = UnitsProvider()  # A cached copy of the tree of units.
     tokens = Shared(lambda resources: resources.tokens)
     settings = Shared(lambda resources: resources.settings)
-    relay = RelayProvider()
-    subscription = SubscriptionProvider()
-    event_wait = EventWaitProvider()
-    gauges = Gauges()
-    job_monitor = JobMonitor()
+    relay = RelayProvider()  # Publishes the events in the outbox.
+    subscription = SubscriptionProvider()  # Reports the lag of incoming events, and retries them.
+    event_wait = EventWaitProvider()  # Lets a request wait for other services' delayed events.
+    gauges = Gauges()  # The values for Prometheus.
+    job_monitor = JobMonitor()  # The faults of the background jobs.
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
@@ -241,9 +247,8 @@ class Service(DeadLetters, UnitAccess):
         """List what this process cannot use now, with the errors. This needs no database."""
         return OutagesReport(outages=outages.list_current(self.name, self.database.shortage))
 
-    # Every service serves this call, although the next line names membership's: the decorator
-    # ignores which service a Call is for. `person:export` is the scope of membership's own token.
-    @internal_rpc(LIST_CHANGES["membership"], "person:export")
+    # Only membership makes this call, and the token that it calls with has `person:export`.
+    @internal_rpc(ANY_LIST_CHANGES, "person:export")
     def internal_list_changes(self, body: ChangesRequest) -> Changes:
         """List this service's changes in a unit and its descendants, newest first."""
         with self.database.read_only() as session:
@@ -287,7 +292,10 @@ class Service(DeadLetters, UnitAccess):
         def read_chunk(
             rest: feed_responses.Unread | None,
         ) -> tuple[bytes, feed_responses.Unread | None]:
-            """Return some lines, and where the next ones begin. `rest` is None the first time."""
+            """Return some lines, and the next call's `rest`, or None to end the stream.
+
+            The first call gets None, and therefore reads from `start`.
+            """
             return feed_responses.lines(self.database, rest or start, names)
 
         return RawResponse.streamed(read_chunk, "application/x-ndjson")

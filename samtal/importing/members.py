@@ -4,9 +4,12 @@ The service keeps the import's state. The command asks for a preview, which coun
 has "findings": warnings, and questions such as whether to add the file's roles. Each preview
 replaces the one before, and `Upload.apply` carries out the latest.
 
-On a terminal, the operator confirms the preview. A script must instead confirm each risky change
-with an option. For example, without `--ended 3`, a file that ends three memberships is applied
-without those departures, and the command exits with status 1.
+On a terminal, the operator confirms the preview. A script must instead confirm departures with
+`--ended <their number>`. If that option is missing or wrong, this happens:
+
+    the file ends        on a terminal           in a script
+    a few memberships    no extra question       the rest is applied, and the exit status is 1
+    many (`ends_many`)   an extra question       nothing is applied
 """
 
 import sys
@@ -43,6 +46,7 @@ from samtal.importing.upload import Upload
 from samtal.keys.data_key import exposure_warning
 from services.membership.importing.files.columns import (
     NAME_PARTS,
+    SKIPPED,
     check_columns,
 )
 from services.membership.importing.spreadsheets.tables import Layout
@@ -82,7 +86,8 @@ def members(
     If the file raises questions, the command prints them and uses the proposed answers. On a
     terminal, it asks those that have no safe default, and asks before it applies the changes.
     Without a terminal, it stops at such a question and prints the --answer that settles it. It also
-    grants no permissions without --answer, and ends no membership without --ended.
+    ends no membership without --ended, and adds no role without --answer if single sign-on would
+    let its holder in at once.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     options = TableOptions(**values)
@@ -98,7 +103,8 @@ def members(
             preview, unconfirmed = _preview_confirmed_changes(
                 client, upload, fields, answers, ended
             )
-            print_lines(describe_findings(upload.findings()))  # Those of the latest preview.
+            latest_findings = upload.findings()
+            print_lines(describe_findings(latest_findings))
             print_lines([change.how_to_confirm for change in unconfirmed])
             if not any_year:
                 _confirm_year(preview)
@@ -129,15 +135,16 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
     chosen = read_columns(options.columns) if options.columns else {}
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
-    # Maps each header to a field, or to "" to skip the column. The service has made the headers
-    # unique, and has guessed their fields. A choice in the --columns file overrides the guess.
+    # Maps each header to a field, or to SKIPPED. The service has made the headers unique, and has
+    # guessed their fields. A choice in the --columns file overrides the guess.
     columns = {
-        column["name"]: chosen.get(column["name"], column["field"] or "")
+        column["name"]: chosen.get(column["name"], column["field"] or SKIPPED)
         for column in table["columns"]
     }
     print_lines(table["notes"] + column_notes(columns))
+    # `check_columns` adds the first and last name to the fields by itself.
     check_columns(columns, [field for field in table["fields"] if field not in NAME_PARTS])
-    return [field or None for field in columns.values()]
+    return [None if field == SKIPPED else field for field in columns.values()]
 
 
 def _preview_confirmed_changes(
@@ -190,7 +197,8 @@ def _list_unconfirmed(
     adds_roles = any(
         finding["key"] == "roles" and finding["answer"] == "add" for finding in findings
     )
-    # Without single sign-on, an added officer cannot sign in until somebody invites them.
+    # Single sign-on lets an added officer sign in at once. Otherwise they need an invitation first,
+    # so adding the role is harmless.
     if adds_roles and "roles" not in answers and has_single_sign_on(client):
         advice = "Single sign-on would open the roles at once. Confirm with --answer roles=add."
         unconfirmed.append(UnconfirmedChange("roles", advice))
@@ -207,7 +215,10 @@ def _confirm_year(preview: Json) -> None:
 
 
 def _seems_complete(preview: Json) -> bool:
-    """Guess whether the file lists all members, as one from the fee system usually does."""
+    """Guess whether the file lists all members, as one from the fee system usually does.
+
+    A guess is enough, because the members whom a complete file lacks are listed, and not removed.
+    """
     return not (preview["lacks_many"] or preview["is_wrong_year"])
 
 

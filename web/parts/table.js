@@ -10,6 +10,9 @@ import { button } from "./layout.js";
 const PAGE_ROWS = 50;
 /** A table with at most this many rows is seen at a glance, and does not say how many they are. */
 const SHORT_ROWS = 20;
+const MIN_ROWS_FOR_SORT_MENU = 6;
+/** The most rows that the server's last page is expected to add. */
+const MAX_LAST_PAGE_ROWS = PAGE_ROWS * 4;
 
 /**
  * The first column names the row. A column without a label holds the row's buttons.
@@ -36,7 +39,7 @@ export class Table {
   #isAscending = true;
 
   /**
-   * With `selectAs`, rows can be selected. It gives a row's name for its tick box, or null if it has none.
+   * With `selectAs`, rows can be selected. It returns the label of a row's tick box, or null to leave the box out.
    * @param {{label: string, key: (row: Row) => string, columns: Column<Row>[], empty: Content, selectAs?: (row: Row) => string | null}} options
    */
   constructor(options) {
@@ -44,21 +47,28 @@ export class Table {
   }
 
   /**
-   * If the server has further rows, `more` loads them, and `total` is how many it has in all. Every loaded row is then
-   * shown, in the server's order. Without `more` the list is complete, so the table sorts and pages it by itself.
+   * While the server has further rows, pass `more`, which loads them, and `total`, which is how many it has in all.
+   * Once the list is complete, leave `more` out. Only then can the table sort the rows, and page them by itself.
    * @param {Row[]} rows
    * @param {{total?: number | undefined, more?: (() => unknown) | null}} server
    */
   view(rows, { total, more } = {}) {
-    const { label, key, columns, empty, selectAs } = this.options;
-    if (!rows.length && !more) return html`<div class="no-rows" data-total="0">${empty}</div>`;
-    const shown = more ? rows : this.#sort(rows).slice(0, this.#rowLimit);
-    // Once the last page has arrived, `#rowLimit` limits the rows. Keep it well ahead, so that no loaded row is hidden then.
-    if (more) this.#rowLimit = rows.length + PAGE_ROWS * 4;
-    const totalRows = more ? total : rows.length;
-    const sortable = more ? [] : columns.filter((column) => column.sortBy);
+    if (more) {
+      // The limit applies once the last page has arrived, and must not hide any loaded row then.
+      this.#rowLimit = rows.length + MAX_LAST_PAGE_ROWS;
+      return this.#draw({ shown: rows, totalRows: total, sortable: [], more });
+    }
+    if (!rows.length) return html`<div class="no-rows" data-total="0">${this.options.empty}</div>`;
+    const shown = this.#sort(rows).slice(0, this.#rowLimit);
+    const sortable = this.options.columns.filter((column) => column.sortBy);
+    return this.#draw({ shown, totalRows: rows.length, sortable, more: null });
+  }
+
+  /** @param {{shown: Row[], totalRows: number | undefined, sortable: Column<Row>[], more: (() => unknown) | null}} list */
+  #draw({ shown, totalRows, sortable, more }) {
+    const { label, key, columns, selectAs } = this.options;
     return html`
-      ${sortable.length && rows.length > 5 ? this.#sortMenu(sortable) : nothing}
+      ${sortable.length && shown.length >= MIN_ROWS_FOR_SORT_MENU ? this.#sortMenu(sortable) : nothing}
       <div class="table" data-total=${totalRows ?? nothing}>
         <table class="ds-table" data-color="neutral" aria-label=${label}>
           <thead><tr>
@@ -78,7 +88,8 @@ export class Table {
     return [...rows].sort((first, second) => {
       const a = sortBy(first) ?? null;
       const b = sortBy(second) ?? null;
-      if (a === null || b === null) return Number(a === null) - Number(b === null);
+      if (a === null) return b === null ? 0 : 1;
+      if (b === null) return -1;
       const order = typeof a === "number" ? a - Number(b) : compareTexts(a, String(b));
       return this.#isAscending ? order : -order;
     });
@@ -121,7 +132,8 @@ export class Table {
       if (index === 0) return html`<th scope="row">${content}</th>`;
       if (!label) return html`<td class="actions"><div class="buttons">${content}</div></td>`;
       const isBlank = content === nothing || content === "";
-      return html`<td class=${isBlank ? "blank" : isNumber ? "number" : nothing} data-label=${label}
+      const filledClass = isNumber ? "number" : nothing;
+      return html`<td class=${isBlank ? "blank" : filledClass} data-label=${label}
         data-phone=${onPhone ?? nothing}><div>${content}</div></td>`;
     });
     const name = selectAs?.(row) ?? null;
@@ -153,6 +165,7 @@ export class Table {
    */
   #footer(shown, total, more) {
     const showMore = async (/** @type {MouseEvent} */ event) => {
+      // `#draw` puts the footer right after the table.
       const table = /** @type {Element} */ (event.target).closest(".table-foot")?.previousElementSibling;
       this.#rowLimit += PAGE_ROWS;
       await more?.();

@@ -45,14 +45,16 @@ def new_invitation(
     """Validate and build a mail that invites members to an activity, course or consultation."""
     tree.check_active_on(request.unit, clock.today())
     kind = KINDS[request.kind]
-    topic = not_none(kind.topic)
+    target = not_none(kind.invites_to)
     try:
         if kind.asks_question:
             terms = _consultation_terms(lookups, tree, caller, request)
         else:
             terms = _occasion_terms(lookups, tree, caller, request)
     except NotFound:
-        raise invalid("about_id", f"It is unknown. Use an id from GET {topic.list_path}.") from None
+        raise invalid(
+            "about_id", f"It is unknown. Use an id from GET {target.list_path}."
+        ) from None
     audience = replace(
         audience_of(request),
         units=terms.units,
@@ -65,7 +67,7 @@ def new_invitation(
         audience,
         id=request.id,
         kind=request.kind,
-        source=topic.source,
+        source=target.source,
         about_id=request.about_id,
         unit=request.unit,
         subject=" ".join(terms.title.split())[:MAX_LINE_LENGTH],
@@ -80,13 +82,13 @@ def _occasion_terms(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
 ) -> Terms:
     """Fetch the activity or course session, and refuse an invitation that it does not allow."""
-    topic = not_none(KINDS[request.kind].topic)
-    occasion = lookups.occasion(topic.source, request.about_id)
+    target = not_none(KINDS[request.kind].invites_to)
+    occasion = lookups.occasion(target.source, request.about_id)
     if occasion.board_only and occasion.unit not in boards_of_caller(caller):
         raise NotFound("Only the board sees a board meeting.")
     if occasion.board_only and (request.member_list, request.unit) != ("board", occasion.unit):
         raise invalid("member_list", "Only the board is invited to a board meeting. Use `board`.")
-    if request.member_list == "prospects" and not (topic.admits_prospects and occasion.open):
+    if request.member_list == "prospects" and not (target.admits_prospects and occasion.open):
         raise invalid("member_list", "Prospects can come only to an open activity. Use `all`.")
     if not occasion.open:
         caller.require_access(tree, occasion.unit)
@@ -94,7 +96,7 @@ def _occasion_terms(
         raise Conflict(
             "occasion_over", f"The {request.kind} is over or cancelled. Choose another one."
         )
-    is_for_all = occasion.open or topic.admits_unconfirmed
+    is_for_all = occasion.open or target.admits_unconfirmed
     start = occasion.starts_at or (morning_of(occasion.starts_on) if occasion.starts_on else None)
     return Terms(
         title=occasion.title,

@@ -130,7 +130,7 @@ class InvitationRequest(Addressees):
     """
 
     id: NewId = field(default_factory=new_id)
-    kind: Annotated[str, ChoiceField(*names_where(lambda kind: kind.topic))]
+    kind: Annotated[str, ChoiceField(*names_where(lambda kind: kind.invites_to))]
     about_id: UUID
     text: Annotated[str | None, Text(max_length=2000)] = None
     files: Files = field(default_factory=list)

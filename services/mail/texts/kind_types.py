@@ -4,13 +4,14 @@ A kind's class says whom the mail goes to, and what it is about. Every class but
 sign-in code needs `is_outdated` and `read`. Both are called just before the mail is sent, because
 mail can wait for days. Any of these calls can raise Unavailable, and the mail then waits.
 
-A declaration supplies those two functions, whose arguments differ between the classes. For example,
-an `OccasionKind` tests an activity, and a `QuestionKind` a consultation. The sender calls the same
-methods on every `PersonKind`, and each class fetches the arguments for its own functions:
+A declaration supplies those two functions, whose arguments differ between the classes. The class's
+methods fetch the arguments, so the sender can treat every `PersonKind` alike. For a reminder of an
+activity, which is an `OccasionKind`, the sender takes two steps:
 
-    the sender calls    which calls      in order to
-    `find_concerned`    `is_outdated`    drop mail that nobody needs any more
-    `read_contents`     `read`           get the template's variables for each recipient
+1. `find_concerned` calls `is_message_outdated`, which fetches the activity and passes it to the
+   declared `is_outdated`. If that returns True, the reminder is dropped.
+2. `read_contents` passes the activity to the declared `read`, which returns the template's
+   variables for each recipient.
 """
 
 from abc import ABC, abstractmethod
@@ -32,7 +33,10 @@ from services.mail.texts.occasions import Occasions, Recipients, skip_cancelled_
 from services.mail.texts.special_mail import Fetch
 
 DECLARED: dict[str, "Kind"] = {}
-"""Every kind that has been created, by name. Use it as `kinds.KINDS`."""
+"""The kinds by name. Each adds itself when it is created, as `kinds.py` is imported.
+
+Other modules read this as `kinds.KINDS`, because importing it from there ensures that it is full.
+"""
 
 
 class Retention(Enum):
@@ -53,7 +57,11 @@ class SentByOfficers:
     responsibilities: tuple[str, ...]
     """The author must have one of these for as long as the message is being sent."""
     responsibilities_for_chosen: tuple[str, ...] = ()
-    """These also suffice for a message that goes at once, to members who were chosen by id."""
+    """Further responsibilities that suffice if the author picks the recipients one by one.
+
+    For example, such an officer may invite Ada and Bo now, but may neither invite a whole list nor
+    schedule the invitation for later.
+    """
     has_letters: bool
     """Whether members without a working e-mail address can get it as a letter."""
 
@@ -72,23 +80,24 @@ class InvitationTarget:
 
 @dataclass(frozen=True, kw_only=True)
 class Kind:
-    """What all kinds of mail declare. Creating a kind adds it to `kinds.KINDS`."""
+    """What all kinds of mail declare. Creating a kind adds it to `DECLARED`."""
 
     name: str
-    """The key of its templates in `data/`, and of its word in a person's export."""
+    """The key of its templates in `data/`, and of its label in a person's export."""
     priority: int
     choice: str | None = None
     """The setting with which a recipient opts out, or None if nobody can."""
     requested_by: str | None = None
     """The only service that may ask for it with `mail_requested`, if any."""
     sent_by_officers: SentByOfficers | None = None
-    topic: InvitationTarget | None = None
+    invites_to: InvitationTarget | None = None
+    """None unless the kind is an officer's invitation."""
     own_template_variables: tuple[str, ...] = ()
-    """The variables that the party's own template may use. Without any, it cannot have one."""
+    """The variables for the party's own wording. If there are none, the party cannot reword it."""
     is_security: bool = False
-    """Whether it has no unsubscribe link or reply address, and goes even to a flagged address."""
+    """Whether it has no unsubscribe link or reply address, and is sent despite earlier bounces."""
     flags_address: bool = True
-    """Whether bounces can get the e-mail address flagged as not working."""
+    """Whether a bounce of this mail can flag the e-mail address as not working."""
     reaches_former_members: bool = False
     skips_waiting_list: bool = False
     """Whether a message to all participants goes only to those with a seat."""

@@ -195,7 +195,7 @@ ACTIVITY = OccasionKind(
     priority=BULK,
     choice="invitations",
     sent_by_officers=_INVITATION,
-    topic=InvitationTarget(
+    invites_to=InvitationTarget(
         source="campaign", list_path="/campaign/activities", admits_prospects=True
     ),
     is_outdated=occasions.is_over_or_cancelled,
@@ -209,7 +209,7 @@ COURSE = OccasionKind(
     priority=BULK,
     choice="invitations",
     sent_by_officers=_INVITATION,
-    topic=InvitationTarget(
+    invites_to=InvitationTarget(
         source="training", list_path="/training/sessions", admits_unconfirmed=True
     ),
     is_outdated=occasions.is_over_or_cancelled,
@@ -222,7 +222,7 @@ CONSULTATION = QuestionKind(
     priority=BULK,
     choice="questions",
     sent_by_officers=_QUESTION,
-    topic=InvitationTarget(source="campaign", list_path="/campaign/consultations"),
+    invites_to=InvitationTarget(source="campaign", list_path="/campaign/consultations"),
     is_outdated=lambda question: question.is_over,
     read=plain_mail.read_question,
     asks_question=True,

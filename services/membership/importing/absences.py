@@ -23,12 +23,14 @@ from services.membership.register.fee_system.outgoing import joiner_condition
 def matched_condition(upload: Import, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
     """SQL condition: a row of this import has matched the member, and meets the `conditions`.
 
-    It is written so that both databases look the member up in an index. PostgreSQL would turn
-    EXISTS into a join, and compare every member with every row while its statistics lack the new
-    import. With `=` for the import's id, SQLite would read all of the import's rows.
+    Only the rows of the latest attempt count. Each new reading of the file is an attempt.
     """
-    same_import_condition = (ImportRow.import_id != upload.id).is_(False)  # Means `==`.
+    # This is `upload.latest_attempt_condition()`, but with "not unequal" for the import's id. With
+    # `=`, SQLite would read all of the import's rows, and not look the member up in an index.
+    same_import_condition = (ImportRow.import_id != upload.id).is_(False)
     in_file_condition = same_import_condition & (ImportRow.attempt == upload.attempt)
+    # This counts, because PostgreSQL would turn EXISTS into a join. Its statistics lack the rows of
+    # a new import, so it would choose to compare every member with every row.
     rows = select(func.count()).where(
         ImportRow.member_id == Member.id, in_file_condition, *conditions
     )
@@ -52,6 +54,7 @@ def absent_condition(upload: Import) -> ColumnElement[bool]:
         select(other.id).join(
             rejected, other.personal_number_index == rejected.c.personal_number_index
         ),
+        # Here, the `Member` in `matched_condition` is the duplicate.
         select_merge_targets(matched_condition(upload)),
     )
     return ~matched_condition(upload) & Member.id.not_in(covered_ids)
@@ -64,11 +67,13 @@ def known_to_fee_system_condition(upload: Import) -> ColumnElement[bool]:
     """
     # A transfer cannot take a member out of a file for the whole party, so it is ignored there.
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
+    # A change is "assumed" to have arrived if a later file had the member but not that column.
     pending_change_condition = exists().where(
         UnsentChange.member_id == Member.id,
         UnsentChange.field.in_(fields),
         UnsentChange.status != "assumed",
     )
+    # The member has no member number, and no file from the fee system has listed them.
     unheard_of_condition = joiner_condition()
     return ~unheard_of_condition & ~pending_change_condition
 

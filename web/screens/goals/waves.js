@@ -14,16 +14,19 @@ import { t } from "./texts/index.js";
 /** @typedef {Metrics["WaveResponse"]} Wave */
 
 /**
- * Each share is a dot on its 95 % interval.
+ * Each share is a dot on its 95 % interval. A wave's x is its index in `shown`.
  * @param {Subject["goal"]} goal
  * @param {Wave[]} shown
  * @returns {Plot}
  */
 function plotOf(goal, shown) {
+  // Leave half a step of room before the first wave and after the last.
   const min = -0.5;
   const max = shown.length - 0.5;
   const point = (/** @type {number} */ x, /** @type {number | null} */ y) => ({ x, y: y ?? Number.NaN });
-  const intervals = shown.flatMap(({ low, high }, x) => [point(x, low), point(x, high), point(x, null)]);
+  // The chart breaks a line at NaN, so a single line can draw a separate vertical bar for each wave.
+  const gap = (/** @type {number} */ x) => ({ x, y: Number.NaN });
+  const intervals = shown.flatMap(({ low, high }, x) => [point(x, low), point(x, high), gap(x)]);
   /** @type {Line[]} */
   const lines = [
     { label: t("goals.value"), look: "main", points: shown.map(({ share }, x) => point(x, share)) },
@@ -42,7 +45,7 @@ function plotOf(goal, shown) {
   };
 }
 
-/** @param {Subject} subject */
+/** A section of a goal's page. The page's own `load` loads again whenever the goal changes. @param {Subject} section */
 export function waves({ board, goal, request: { path }, load }) {
   const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: board.unit } }));
   const chart = lineChart(nameOf(goal.key));
@@ -65,8 +68,9 @@ export function waves({ board, goal, request: { path }, load }) {
       { title: t("goals.waves") },
       part(all, (response) => {
         const shown = response.waves.filter((wave) => !wave.hidden);
-        const list = table.view([...response.waves].reverse());
-        return shown.length ? chart(plotOf(goal, shown), list) : list;
+        // The chart takes the same values as a table, for readers who cannot see it.
+        const asTable = table.view([...response.waves].reverse());
+        return shown.length ? chart(plotOf(goal, shown), asTable) : asTable;
       }),
     );
 }

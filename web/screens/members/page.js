@@ -1,4 +1,10 @@
-/** `/members`: a unit's named lists of members, with filters and a search. */
+/**
+ * `/members`: a unit's named lists of members, with filters and a search.
+ *
+ * This module only draws. The state is in a `MemberList`: `name` is the chosen list among `names`, and `text` is the search
+ * text. It loads `rows`, `counts` (of each named list, with the filters applied), `children` (the units below) and `words`
+ * (the interests and competences). Its methods `find` and `filter` change the search or a filter, and reload the rows.
+ */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Filter, Member, Rows } from "./list.js" */
@@ -57,8 +63,9 @@ function searchBox(list) {
  */
 function filterMenu(list, name, label, choices) {
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) => list.filter(name, event.target.value);
+  const canBeCleared = name !== "order"; // A list always has an order.
   return html`<select class="ds-input" aria-label=${label} @change=${choose}>
-    ${name === "order" ? nothing : html`<option value="">${label}</option>`}
+    ${canBeCleared ? html`<option value="">${label}</option>` : nothing}
     ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === list.filters[name]}>${label}</option>`)}
   </select>`;
 }
@@ -96,13 +103,12 @@ function nobody(list) {
 /**
  * @param {MemberList} list
  * @param {Table<Member>} table
- * @param {Rows | null} rows
+ * @param {Rows | null} rows Null if the text cannot be searched for, for example because it is too short.
  */
 function results(list, table, rows) {
-  const isTextUnsearchable = !rows;
-  if (isTextUnsearchable)
-    return empty(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
+  if (!rows) return empty(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
   // The table is created once, so that it keeps its ticks. These two options follow the list, so each drawing sets them.
+  // New columns would make the table forget which one it sorts by, but here the server does the sorting.
   table.options.empty = nobody(list);
   table.options.columns = columnsOf(list);
   const more = rows.next ? () => list.more() : null;
@@ -124,7 +130,7 @@ function heading(list) {
       isRegistrar && button(t("members.to_import"), addressOf("/members/import")),
       list.may("membership:roll") && button(t("roll.title"), addressOf("/members/voting-roll")),
       hasOfficials && button(t("members.officials"), addressOf("/members/union-officials")),
-      // Last, because these appear with the list's count, and would move the entries of an open menu.
+      // These appear only when the counts have loaded. They come last, so that they move no entry of an open menu.
       ...forWholeList(list).more,
     ],
   };
@@ -181,7 +187,7 @@ export default function members(context) {
     empty: nothing,
     ...(hasTickBoxes(list) ? { selectAs: tickBoxLabel } : {}),
   });
-  // The two bars take the same place, so that the rows do not move when the first one is ticked.
+  // The two bars take the same place, so that the rows do not move when a member is ticked.
   const content = () => html`
     <div class="list-tools">${searchBox(list)}${isSearching(list) ? nothing : filters(list)}</div>
     <div class="buttons list-actions member-bar ${table.selected.size ? "chosen" : ""}">

@@ -1,6 +1,10 @@
 /**
- * The two checklists. The mail service computes the steps of the turn of the year, and sends them as things to do.
- * The browser works out the steps of the first day by itself. The mail service stores which steps of both are skipped.
+ * The two checklists. Each has its own source, and both are converted to a `Line` for each step:
+ *
+ * - The turn of the year: the mail service sends its steps as `Thing`s, like the other things to do this week.
+ * - The first day: the browser works out its `Step`s by itself.
+ *
+ * The mail service stores which steps of both are skipped.
  */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
@@ -52,21 +56,28 @@ export function firstDayLines(steps, { skipped = [] }, unit) {
     // `remaining` names the units that have yet to do the step, and `words` has the values for its text.
     const { key, address, words, remaining = [] } = step;
     const units = remaining.slice(0, MAX_NAMES).join(", ") + (remaining.length > MAX_NAMES ? " …" : "");
+    const remainingText = remaining.length ? t("first_day.remaining", { units }) : "";
     return {
       key,
       state: stateOf(step, skipped),
       lead: icon("list-checks"),
       title: t(`first_day.${key}`),
-      about: `${t(`first_day.${key}.about`, words)} ${units && t("first_day.remaining", { units })}`,
+      about: `${t(`first_day.${key}.about`, words)} ${remainingText}`,
       action: (isMain) => button(t(`first_day.${key}.action`), address, { variant: isMain ? "primary" : "secondary" }),
     };
   });
 }
 
-/** Whether the step of importing the register is neither done nor skipped. @param {Line[]} steps */
-export const isEmptyInstallation = (steps) => steps.some(({ key, state }) => key === "register" && state === "open");
+/** Whether the step of importing the register is neither done nor skipped. @param {Line[]} lines */
+export const isEmptyInstallation = (lines) => lines.some(({ key, state }) => key === "register" && state === "open");
 
-/** A checklist's row, with a button that lets a chair skip or restore the step. @type {(line: Line, isNext: boolean, context: Context) => Parameters<typeof rows>[0][number]} */
+/**
+ * A checklist's row, with a button that lets a chair skip or restore the step.
+ * @param {Line} line
+ * @param {boolean} isNext
+ * @param {Context} context
+ * @returns {Parameters<typeof rows>[0][number]}
+ */
 function stepRow({ key, state, lead, title, about, action }, isNext, { session, unit }) {
   if (state === "done") return { lead: icon("check"), title, end: tag(t("week.done"), "success") };
   const step = /** @type {Mail["StepChoice"]["step"]} */ (key);
@@ -74,7 +85,7 @@ function stepRow({ key, state, lead, title, about, action }, isNext, { session, 
   const toggleSkipped = async () => {
     await put("/mail/week/steps", { body: { unit: unit.code, step, is_skipped: !isSkipped } });
   };
-  // Samtal cannot tell whether the report was printed, so skipping that step is how it gets done.
+  // Samtal cannot tell whether the report was printed, so the service returns that step as "done" once it is skipped.
   const skipKey = step === "print_report" ? "week.mark_done" : "week.skip";
   const label = t(isSkipped ? "week.restore" : skipKey);
   const maySkip = session.scopes.includes("membership:appoint");
@@ -83,13 +94,13 @@ function stepRow({ key, state, lead, title, about, action }, isNext, { session, 
   return { lead, title, about, end: [action(isNext), toggle] };
 }
 
-/** @type {(steps: Line[], context: Context) => Content} */
-function checklist(steps, context) {
-  const done = steps.filter(({ state }) => state === "done").length;
-  const next = steps.find(({ state }) => state === "open");
+/** @type {(lines: Line[], context: Context) => Content} */
+function checklist(lines, context) {
+  const done = lines.filter(({ state }) => state === "done").length;
+  const next = lines.find(({ state }) => state === "open");
   return html`<div class="week all-steps stack">
-      <p class="soft">${t("week.progress", { done, count: steps.length })}</p>
-      ${bar(done / steps.length)}${rows(steps.map((step) => stepRow(step, step === next, context)))}</div>`;
+      <p class="soft">${t("week.progress", { done, count: lines.length })}</p>
+      ${bar(done / lines.length)}${rows(lines.map((line) => stepRow(line, line === next, context)))}</div>`;
 }
 
 /**
@@ -105,18 +116,21 @@ export function firstDayCard(context, week, steps) {
 export function checklistPage(context, list) {
   const { unit } = context;
   const week = loadWeek(unit.code);
-  const firstSteps = list === "first_day" && load(() => readAllSteps(context));
-  /** @param {Line[]} steps */
-  function view(steps) {
-    if (steps.length) return checklist(steps, context);
+  /** @param {Line[]} lines */
+  function view(lines) {
+    if (lines.length) return checklist(lines, context);
     const silentServices = week.value?.missing ?? [];
     return silentServices.length ? missingNotice(silentServices) : empty(t("week.nothing"));
   }
-  /** @param {Mail["WeekResponse"]} value */
-  const content = (value) =>
-    firstSteps
-      ? part(firstSteps, (steps) => view(firstDayLines(steps, value, unit)))
-      : view(thingLines(value.year_turn, unit));
+  /** @typedef {(response: Mail["WeekResponse"]) => Content} WeekView */
+  /** @type {WeekView} */
+  const yearTurnView = (response) => view(thingLines(response.year_turn, unit));
+  /** @returns {WeekView} */
+  function loadFirstDayView() {
+    const steps = load(() => readAllSteps(context));
+    return (response) => part(steps, (loaded) => view(firstDayLines(loaded, response, unit)));
+  }
+  const content = list === "first_day" ? loadFirstDayView() : yearTurnView;
   const back = { label: t("overview.title"), address: addressOf("/") };
   return () => page({ title: t(CHECKLIST_TITLES[list]), back }, card({}, part(week, content)));
 }

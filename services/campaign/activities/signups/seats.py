@@ -4,11 +4,11 @@ A sign-up is `signed_up` (it has a seat), `waiting` or `cancelled`. Two kinds of
 up the activity's capacity: those from the public page, and remote ones to a hybrid activity.
 
 To announce a change is to publish the event from which the mail service tells the person. Each
-announcement raises `activity.seat_changes`, with which mail versions its calendar invitations. The
-caller must therefore have locked the activity.
+announcement adds one to `activity.seat_changes`, so the caller must have locked the activity. Mail
+versions its calendar invitations with that count, and recognises a repeated SeatReleased by it.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import Any
 from uuid import UUID
 
@@ -47,24 +47,27 @@ def fill_free_seats(
 ) -> None:
     """Fill free seats from the waiting list, in sign-up order, unless it is too late to come.
 
-    `restored` are sign-ups whose cancellation was just undone. Each is announced as a new sign-up
-    (SignupRecorded), and not as a seat from the waiting list. The caller must lock the activity.
+    `restored` are sign-ups whose cancellation was just undone. The caller has made them `waiting`,
+    or `signed_up` if they need no seat. Each is announced as a new sign-up (SignupRecorded) with
+    the status that it ends up with, even if it is too late to come.
+
+    A former board member keeps their turn for a board meeting, but nothing is announced to them.
     """
     session.flush()
-    waiting = (
-        select_active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    )
-    if _is_too_late_to_come(activity):
-        waiting = waiting.limit(0)
-    elif activity.capacity is not None:
-        waiting = waiting.limit(count_free_seats(session, activity))
-    for signup in session.scalars(waiting).all():
+    for signup in _next_in_line(session, activity):
         signup.status = "signed_up"
         if signup not in restored and holder_may_see(session, activity, signup):
             _announce_seat_assigned(session, activity, signup)
     for signup in restored:
         if holder_may_see(session, activity, signup):
             announce_signup(session, activity, signup)
+
+
+def _next_in_line(session: Session, activity: Activity) -> Sequence[Signup]:
+    """Return the waiting sign-ups that get a seat now."""
+    seat_limit = 0 if _is_too_late_to_come(activity) else count_free_seats(session, activity)
+    waiting = select_active_signups(activity).where(Signup.status == "waiting")
+    return session.scalars(waiting.order_by(Signup.number).limit(seat_limit)).all()
 
 
 def _is_too_late_to_come(activity: Activity) -> bool:
@@ -78,7 +81,7 @@ def _is_too_late_to_come(activity: Activity) -> bool:
 
 
 def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
-    """Cancel a sign-up, and publish SeatReleased if it had a seat."""
+    """Cancel a sign-up. A lost seat is announced if its holder may see the upcoming activity."""
     if signup.status == "signed_up" and holder_may_see(session, activity, signup):
         announce_release(session, activity, signup)
     signup.status = "cancelled"

@@ -43,28 +43,36 @@ def set_targets(
 ) -> None:
     """Set a goal's targets from `values`, which maps units to a number, or to None to withdraw.
 
-    Withdrawing also ends a target that carried over from an earlier year. `local` means that a unit
-    sets its own target. `how`, such as "broken_down", and `author` are recorded in the history.
+    A unit can have two targets for a goal: one that it is assigned from above, and a `local` one
+    that it chooses itself. This sets one of the two. The caller must have called `check_value`.
+    `how` ("set", "broken_down" or "withdrawn") and `author` are recorded in the history.
+
+    A target carries over to later years, so withdrawing it has two cases:
+
+        an earlier year's target    this year's row
+        400                         is stored with the value None, which stops the 400
+        none                        is deleted
     """
     lock_targets(session)
     now = clock.now()
     query = select(Target).where(
         Target.goal == goal.key, Target.year == year, Target.local == local, Target.unit.in_(values)
     )
-    stored = {target.unit: target for target in session.scalars(query)}
-    earlier = latest_targets(session, [goal], values, year, only_earlier=True)
+    rows_by_unit = {target.unit: target for target in session.scalars(query)}
+    earlier_years = latest_targets(session, [goal], values, year, only_earlier=True)
+    carried_values = {key: target.value for key, target in earlier_years.items()}
     for unit, value in values.items():
-        earlier_target = earlier.get((goal.key, unit, local))
-        carried_value = earlier_target.value if earlier_target else None
-        stored_target = stored.get(unit)
-        previous = _previous_value(stored_target, carried_value, is_withdrawal=value is None)
-        target = stored_target or Target(goal=goal.key, year=year, unit=unit, local=local)
-        # Withdrawing a target that carries over needs a row with the value None, which stops it.
-        if value is not None or carried_value is not None:
-            _store_target(session, target, value, author, now)
-        elif stored_target is not None:
-            session.delete(stored_target)
-        if value == previous:
+        row = rows_by_unit.get(unit)
+        carried_value = carried_values.get((goal.key, unit, local))
+        is_withdrawal = value is None
+        replaced_value = _replaced_value(row, carried_value, is_withdrawal=is_withdrawal)
+        if is_withdrawal and carried_value is None:
+            if row is not None:
+                session.delete(row)
+        else:
+            row = row or Target(goal=goal.key, year=year, unit=unit, local=local)
+            _store_target(session, row, value, author, now)
+        if value == replaced_value:
             continue
         change = TargetChange(
             goal=goal.key,
@@ -72,7 +80,7 @@ def set_targets(
             year=year,
             what="local_target" if local else "target",
             how=how,
-            previous=previous,
+            previous=replaced_value,
             value=value,
             changed_by=author,
             changed_at=now,
@@ -92,20 +100,22 @@ def _store_target(
 
 def _invalidate_boards_if_changed(session: Session) -> None:
     """Invalidate every cached board, since a merged unit's target is part of its successor's."""
-    if session.new or session.dirty or session.deleted:
+    # The loop in `set_targets` runs no query, so nothing has flushed its changes yet.
+    has_changes = session.new or session.dirty or session.deleted
+    if has_changes:
         note_changed(session, ALL_UNITS)
 
 
-def _previous_value(
-    stored_target: Target | None, carried_value: float | None, *, is_withdrawal: bool
+def _replaced_value(
+    row: Target | None, carried_value: float | None, *, is_withdrawal: bool
 ) -> float | None:
     """Return the value that the history shows as replaced.
 
     Suppose that 400 has carried over from last year. Withdrawing it is recorded as "400 to none".
     Setting 400 again is recorded as "none to 400", so that the history shows who confirmed it.
     """
-    if stored_target is not None:
-        return stored_target.value
+    if row is not None:
+        return row.value
     return carried_value if is_withdrawal else None
 
 

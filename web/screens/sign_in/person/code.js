@@ -1,7 +1,7 @@
 /**
  * Signing in with a mailed code. The step that takes the code is reached in three ways:
  *
- * - This page has just asked for the code, so it knows the e-mail address, and can send the code again.
+ * - This page has just asked for the code, so it knows the e-mail address, and can ask for a new code.
  * - The person has a code from elsewhere, and types the e-mail address too.
  * - The mail's link fills in the code, and also the e-mail address if this browser asked for it.
  */
@@ -24,15 +24,18 @@ export const linkedCode = location.hash.match(/^#code(?:=|%3D)(\d{12})/i)?.[1];
 const ASKED = "asked_for_code";
 const CODE_LIFETIME_MS = 30 * 60 * 1000;
 
-/** @type {{email: string, search: string, until: number} | null} */
-let asked = JSON.parse(localStorage.getItem(ASKED) ?? "null");
+/**
+ * The request that was stored when this page loaded. Only `showLinkedCode` needs it.
+ * @type {{email: string, search: string, until: number} | null}
+ */
+let earlierRequest = JSON.parse(localStorage.getItem(ASKED) ?? "null");
 
 function forgetRequest() {
-  asked = null;
+  earlierRequest = null;
   localStorage.removeItem(ASKED);
 }
 
-if (asked && asked.until < Date.now()) forgetRequest();
+if (earlierRequest && earlierRequest.until < Date.now()) forgetRequest();
 
 /** The type `email` would refuse a pasted address, which the service cleans. */
 export const addressField = (value = "") => html`<label for="email">${t("code.email")}</label>
@@ -59,17 +62,22 @@ async function askForCode(email) {
     localStorage.setItem(ASKED, JSON.stringify({ email, search: location.search, until }));
     return null;
   } catch (error) {
+    // `Unreachable` covers a rate limit as well as an outage.
     if (!(error instanceof Unreachable)) throw error;
     return { text: error.isRateLimited ? t("code.limit", { when: describeWait(error.seconds) }) : t("code.not_sent") };
   }
 }
 
-/** @type {(email: string, back: View) => Promise<void>} */
+/**
+ * `run` shows the notice that its first function returns, if any. The second function words an error from the service.
+ * @type {(email: string, back: View) => Promise<void>}
+ */
 export const requestCode = (email, back) =>
   run(
     async () => {
       const refusal = await askForCode(email);
-      return refusal ?? showCodeStep(email, back);
+      if (refusal) return refusal;
+      return showCodeStep(email, back);
     },
     ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
   );
@@ -77,30 +85,33 @@ export const requestCode = (email, back) =>
 /** Fills in the link's code and waits for a tap, since mail scanners open links. @param {View} back */
 export function showLinkedCode(back) {
   // The query says where the person was heading.
-  if (asked) history.replaceState(null, "", location.pathname + asked.search + location.hash);
-  showCodeStep(null, back, { email: asked?.email ?? "", code: linkedCode ?? "" });
+  if (earlierRequest) history.replaceState(null, "", location.pathname + earlierRequest.search + location.hash);
+  showCodeStep(null, back, { email: earlierRequest?.email ?? "", code: linkedCode ?? "" });
 }
 
 /**
  * The step is noted in `history.state`, from which `page.js` restores it, since a phone may drop the page while its
  * owner reads mail.
- * @param {string | null} email Null if the code was asked for elsewhere.
+ * @param {string | null} email Where this page had the code sent. If it is null, the form asks for the e-mail address.
  * @param {View} back
- * @param {{email: string, code: string}} [fromLink]
+ * @param {{email: string, code: string}} [fromLink] What the form's two fields start with, if the mail's link led here.
  */
 export function showCodeStep(email, back, fromLink) {
   history.replaceState({ email }, "");
   const goBack = () => {
     forgetRequest();
-    const withoutLinkedCode = location.pathname + location.search;
-    history.replaceState(null, "", fromLink ? withoutLinkedCode : null);
+    // Forget the step, and remove a link's code from the URL.
+    const url = fromLink ? location.pathname + location.search : location.href;
+    history.replaceState(null, "", url);
     showStep(back);
   };
   const sendAgain = () =>
     run(async () => {
       const refusal = await askForCode(email ?? "");
       document.querySelector("form")?.reset();
-      return refusal ?? (mail.isStopped ? undefined : { text: t("code.sent_again"), isGood: true });
+      if (refusal) return refusal;
+      // If mail is stopped, `about` already says so.
+      return mail.isStopped ? undefined : { text: t("code.sent_again"), isGood: true };
     });
   const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
     event.preventDefault();
@@ -132,8 +143,9 @@ export function showCodeStep(email, back, fromLink) {
       </div>
     </section>`,
   );
-  // Redraw when mail stops or works again.
-  if (email) watchMail("sign_in", () => show({}));
+  // `mail.isStopped` changes when mail stops or works again.
+  const redraw = () => show({});
+  if (email) watchMail("sign_in", redraw);
 }
 
 /** @type {(body: Access["VerifyRequest"], goBack: () => void) => Promise<void>} */
@@ -147,7 +159,7 @@ const verify = (body, goBack) =>
         // A code opens no role, so the overview would only redirect to the member's own pages.
         return leave(nextAddress("/me"));
       }
-      // Several members share the e-mail address, so ask which of them this is, and send the code again with the answer.
+      // Several members share the e-mail address, so ask which of them this is, and submit the same code with the answer.
       const entries = people.map(({ member_id: id, name }) => ({
         title: name,
         choose: () => verify({ ...body, member_id: id }, goBack),

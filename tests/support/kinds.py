@@ -56,6 +56,27 @@ REQUIRED_ON_RABBITMQ = (
 )
 """The tests with RabbitMQ that every change must pass. The others are `extended`."""
 
+EXTENDED_FILES = (
+    "tests/deploy/test_alerts.py",
+    "tests/deploy/test_certificate.py",
+    "tests/deploy/test_check_web.py",
+    "tests/e2e/test_traces.py",
+    "tests/samtal/doctor/test_database.py",
+    "tests/samtal/doctor/test_mail.py",
+    "tests/samtal/monitoring/test_verify.py",
+    "tests/samtal/monitoring/test_watch.py",
+    "tests/samtal/party/test_programme.py",
+    "tests/scripts/published/test_documents.py",
+    "tests/scripts/published/test_names.py",
+    "tests/scripts/test_kinds.py",
+    "tests/scripts/test_setup.py",
+    "tests/scripts/test_upgrade.py",
+)
+"""Expensive tests of installing, of operating, and of the project's own scripts.
+
+A test of privacy, of permissions or of restoring a backup never belongs here.
+"""
+
 MISSING = pytest.StashKey[dict[str, list[str]]]()
 """The ids of the selected tests that cannot run, each with the programs that it lacks."""
 
@@ -88,7 +109,9 @@ def kind_of(item: pytest.Item) -> str:
 
 
 def is_extended(item: pytest.Item) -> bool:
-    """Return whether `.ci/run` lacks the time for a test, because of what the test needs."""
+    """Return whether `.ci/run` lacks the time for a test."""
+    if item.nodeid.startswith(EXTENDED_FILES):
+        return True
     if folder_of(item) == "web":
         return not item.get_closest_marker("story")
     return "rabbitmq" in programs_of(item) and not item.nodeid.startswith(REQUIRED_ON_RABBITMQ)

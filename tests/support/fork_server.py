@@ -16,11 +16,12 @@ import tempfile
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 from itertools import product
 from pathlib import Path
 from select import select
+from unittest.mock import patch
 
 import orjson
 
@@ -257,6 +258,13 @@ def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outco
     sys.argv = arguments if arguments[0].endswith(".py") else ["samtal", *arguments]
 
 
+def _read_files_in_process() -> None:
+    entrypoints = import_module("services.membership.importing.entrypoints")
+    uploads = import_module("tests.membership.factories.uploads")
+    runner = partial(entrypoints.ImportRunner, run_reader=uploads.read_in_process)
+    patch.object(entrypoints, "ImportRunner", runner).start()
+
+
 if __name__ == "__main__":
     # Create the socket before the runner applies eventlet's monkey patching.
     connection = socket.socket(fileno=int(sys.argv[1]))
@@ -268,6 +276,8 @@ if __name__ == "__main__":
     import_module("eventlet.hubs").use_hub()
     if kind == "green":
         import_module("tests.support.job_control").install()
+    if process.OWN_READER_VARIABLE in os.environ:
+        _read_files_in_process()
     if sys.argv[0] == "samtal":
         runpy.run_module("samtal", run_name="__main__", alter_sys=True)
     else:

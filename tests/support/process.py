@@ -30,6 +30,12 @@ SHARED_VARIABLE = "TEST_SHARED_INSTALLATION"
 SHARED = {SHARED_VARIABLE: "1"}
 """The environment of an installation that tests share. See `tests.support.job_control`."""
 
+OWN_READER_VARIABLE = "TEST_READS_FILES_ITSELF"
+"""Makes membership read uploaded files itself, which saves starting two processes for each file.
+
+The reader then has no memory limit. tests/membership/importing/test_routes.py has the real one.
+"""
+
 
 def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) -> dict[str, str]:
     """The environment of a Samtal process, without the caller's own SAMTAL_ variables."""

@@ -23,8 +23,11 @@ from tests.support import bulk_data
 from tests.support.bulk_data import ReportHistory
 from tests.support.databases import new_database
 
-COUNT = 80_000
-"""The number of conversation reports, spread over the 20 days up to 5 January 2026."""
+COUNT = 12_000
+"""The number of conversation reports, spread over the 20 days up to 5 January 2026.
+
+A partition gets 750 of them, so each page of 1,000 events is read from several partitions.
+"""
 PARENTS = {"1001": "north", "1002": "north", "1003": "north", "2001": "south", "2002": "south"}
 YEARS = ReportHistory([COUNT // 20] * 20, list(PARENTS), date(2026, 1, 5))
 COUNTERS = (DayCounter, YearCounter)

@@ -139,7 +139,7 @@ def counted(empty_metrics: Metrics) -> Metrics:
 
 @pytest.fixture
 def briefly_counted(empty_metrics: Metrics) -> Metrics:
-    """A metrics service with only a few events, for tests of rebuild start and failure."""
+    """A metrics service with only a few pages of events, which is enough for most tests."""
     return count_live(empty_metrics, 50)
 
 
@@ -198,29 +198,29 @@ def test_rebuild_reproduces_every_row(counted: Metrics) -> None:
 
 
 @FEEDS_ALONE
-def test_rebuild_repairs_corrupted_rows(counted: Metrics) -> None:
-    before = rows(counted.database)
-    damage(counted)
-    assert rows(counted.database) != before
-    assert_done(rebuild(counted))
-    assert rows(counted.database) == before
+def test_rebuild_repairs_corrupted_rows(briefly_counted: Metrics) -> None:
+    before = rows(briefly_counted.database)
+    damage(briefly_counted)
+    assert rows(briefly_counted.database) != before
+    assert_done(rebuild(briefly_counted))
+    assert rows(briefly_counted.database) == before
 
 
 @FEEDS_ALONE
 def test_new_events_are_counted_correctly_after_rebuild_repairs_data(
-    counted: Metrics, tmp_path: Path
+    briefly_counted: Metrics, tmp_path: Path
 ) -> None:
-    damage(counted)
-    started_again = Metrics(counted.database)
-    started_again.feeds = counted.feeds
-    started_again.delivered = counted.delivered
+    damage(briefly_counted)
+    started_again = Metrics(briefly_counted.database)
+    started_again.feeds = briefly_counted.feeds
+    started_again.delivered = briefly_counted.delivered
     # The restarted service caches the corrupted unit history, and must reload it after the rebuild.
     publish_random_events(started_again, 20, seed=3)
     started_again.deliver()
     assert_done(rebuild(started_again))
     publish_random_events(started_again, 20, seed=4)
     started_again.deliver()
-    assert rows(counted.database) == expected_rows(counted, tmp_path)
+    assert rows(briefly_counted.database) == expected_rows(briefly_counted, tmp_path)
 
 
 @FEEDS_ALONE
@@ -261,39 +261,39 @@ def test_live_events_during_rebuild_are_counted_exactly_once(
 
 @FEEDS_ALONE
 def test_rebuild_includes_events_handled_just_before_table_swap(
-    counted: Metrics, tmp_path: Path
+    briefly_counted: Metrics, tmp_path: Path
 ) -> None:
     seeds = iter(range(3, 100))
 
     def go_on(after: int) -> None:
         if after == END_OF_FEED:
-            publish_random_events(counted, 5, next(seeds))
-            counted.deliver()
+            publish_random_events(briefly_counted, 5, next(seeds))
+            briefly_counted.deliver()
 
     # The rebuild checks the training feed last, so these events arrive after it has checked the
     # other feeds.
-    counted.feeds["training"].before_read = go_on
-    assert_done(rebuild(counted))
-    assert rows(counted.database) == expected_rows(counted, tmp_path)
+    briefly_counted.feeds["training"].before_read = go_on
+    assert_done(rebuild(briefly_counted))
+    assert rows(briefly_counted.database) == expected_rows(briefly_counted, tmp_path)
 
 
 def test_live_batch_waits_for_table_swap(
-    counted: Metrics, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    briefly_counted: Metrics, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    counting = threading.Thread(target=counted.deliver)
+    counting = threading.Thread(target=briefly_counted.deliver)
     replace_live_tables = ShadowDatabase.replace_live_tables
 
     def meanwhile(self: ShadowDatabase, session: Session, models: Any) -> None:
-        publish_random_events(counted, 5, seed=3)
+        publish_random_events(briefly_counted, 5, seed=3)
         counting.start()
         counting.join(0.5)
         assert counting.is_alive(), "it waits"
         replace_live_tables(self, session, models)
 
     monkeypatch.setattr(ShadowDatabase, "replace_live_tables", meanwhile)
-    assert_done(rebuild(counted))
+    assert_done(rebuild(briefly_counted))
     counting.join()
-    assert rows(counted.database) == expected_rows(counted, tmp_path)
+    assert rows(briefly_counted.database) == expected_rows(briefly_counted, tmp_path)
 
 
 def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(

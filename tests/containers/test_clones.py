@@ -3,17 +3,15 @@
 No server is started. test_story.py installs over running services, and rehearses a restore.
 """
 
-import json
 import shutil
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from tests.containers.stack import NAME, Failed, Stack
 
-pytestmark = pytest.mark.timeout(900)
+pytestmark = [pytest.mark.timeout(900), pytest.mark.extended]
 
 DATA_FILE = "/var/lib/postgresql/register"
 IN_POSTGRES = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", "sh", "postgres", "-c")
@@ -110,7 +108,6 @@ def test_installer_refuses_to_take_another_clones_data(other: Stack, tmp_path: P
         third.run("scripts/install")
 
 
-@pytest.mark.extended
 def test_failed_move_leaves_the_data_in_place_and_can_be_repeated(other: Stack) -> None:
     write_data(other)
     fakes = other.folder / "fakes"
@@ -124,15 +121,3 @@ def test_failed_move_leaves_the_data_in_place_and_can_be_repeated(other: Stack) 
     begin_install(other)
     assert has_data(other)
     assert not any(volume.startswith(f"{NAME}_") for volume in list_volumes(other))
-
-
-def test_rehearsal_has_no_setting_port_or_writable_folder_of_the_clone(other: Stack) -> None:
-    (other.folder / ".env").write_text("SAMTAL_MAIL_FROM=real@party.example\n")
-    rehearsal = replace(other, files=("docker-compose.yml", "infra/deploy/rehearsal.yml"))
-    services = rehearsal.config()["services"]
-    assert "real@party.example" not in json.dumps(services)
-    for name, service in services.items():
-        ports = [f"{port['host_ip']}:{port['published']}" for port in service.get("ports", [])]
-        assert ports == (["127.0.0.1:8070"] if name == "gateway" else []), name
-        for mount in service["volumes"]:
-            assert mount["type"] == "volume" or mount["read_only"], name

@@ -1,7 +1,10 @@
 """Starts docker-compose.yml and tests it through the gateway. No container is restarted."""
 
+import json
 import sys
 from base64 import b64encode
+from collections import Counter
+from collections.abc import Mapping
 from pathlib import Path
 from uuid import uuid4
 
@@ -10,7 +13,7 @@ import requests
 
 from infra.config import SERVICES
 from infra.localisation import clock
-from tests.containers.stack import BRANCH, Caller, Failed, Stack, is_well, report
+from tests.containers.stack import BRANCH, DAY, YEAR, Caller, Failed, Stack, is_well, report
 from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually
 from tests.support.slow_clients import send_one_byte, stalled_connections
@@ -31,6 +34,52 @@ def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
     )
     assert preview.json()["name"] == "Åsa Öberg"
     assert requests.get(stack.url(), timeout=60).text.startswith("<!doctype html>")
+
+
+def create(caller: Caller, path: str, body: Mapping[str, object]) -> str:
+    """Create something, wait until its events are handled, and return its id."""
+    new_id = str(uuid4())
+    response = caller.post(path, {**body, "id": new_id})
+    assert response.status_code == 201, response.text
+    wait_for_events(caller)
+    return new_id
+
+
+def wait_for_events(caller: Caller) -> None:
+    def is_current(service: str) -> bool:
+        return bool(caller.get(f"/{service}/freshness").json().get("current"))
+
+    eventually(lambda: all(map(is_current, SERVICES)), "every service is current")
+
+
+def read_counters(caller: Caller, unit: str) -> Counter[str]:
+    goals = caller.get(f"/metrics/goals?unit={unit}&year={YEAR}").json()["goals"]
+    values = {goal["key"]: goal["value"] for goal in goals}
+    return Counter(
+        recruited=values["members_recruited"],
+        conversations=values["conversations"],
+        courses=values["courses_completed"],
+    )
+
+
+def test_three_core_events_are_counted_for_branch_district_and_party(caller: Caller) -> None:
+    wait_for_events(caller)
+    district = caller.get(f"/membership/units/{BRANCH}").json()["parent"]
+    before = {unit: read_counters(caller, unit) for unit in (BRANCH, district, "SE")}
+
+    member = {"unit": BRANCH, "joined_on": DAY, "source": "digital", "name": "Eva Berg"}
+    member_id = create(caller, "/membership/members", member)
+    create(caller, "/campaign/conversations", report(count=3))
+    course = {"kind": "member_education", "title": "Grundkurs"}
+    course_id = create(caller, "/training/courses", course)
+    session = {"unit": BRANCH, "municipality": BRANCH, "starts_on": DAY, "mode": "physical"}
+    session_id = create(caller, "/training/sessions", {"course_id": course_id, **session})
+    completion = {"member_id": member_id, "completed_on": DAY}
+    create(caller, f"/training/sessions/{session_id}/completions", completion)
+
+    added = Counter(recruited=1, conversations=3, courses=1)
+    for unit, earlier in before.items():
+        assert read_counters(caller, unit) == earlier + added, unit
 
 
 def test_bare_logs_command_shows_every_service(stack: Stack) -> None:
@@ -88,6 +137,19 @@ def test_external_server_replaces_its_container(tmp_path: Path, kind: str, conta
     assert unused == [container]
     assert services["migrate"]["environment"]["SAMTAL_EXTERNAL_SERVERS"].split() == unused
     assert "network_mode" not in services["secrets"]
+
+
+def test_rehearsal_has_no_setting_port_or_writable_folder_of_the_clone(tmp_path: Path) -> None:
+    rehearsal = Stack(tmp_path, files=("docker-compose.yml", "infra/deploy/rehearsal.yml"))
+    rehearsal.copy()
+    (tmp_path / ".env").write_text("SAMTAL_MAIL_FROM=real@party.example\n")
+    services = rehearsal.config()["services"]
+    assert "real@party.example" not in json.dumps(services)
+    for name, service in services.items():
+        ports = [f"{port['host_ip']}:{port['published']}" for port in service.get("ports", [])]
+        assert ports == (["127.0.0.1:8070"] if name == "gateway" else []), name
+        for mount in service["volumes"]:
+            assert mount["type"] == "volume" or mount["read_only"], name
 
 
 def test_every_service_is_restarted_after_a_crash(stack: Stack) -> None:

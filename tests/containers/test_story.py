@@ -30,7 +30,7 @@ from tests.web.controls import click
 from tests.web.steps.connections import read_credentials
 from tests.web.steps.sign_in import create_passkey
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")
@@ -73,7 +73,6 @@ def test_installer_leaves_the_default_broker_port_to_other_clones(machine: Machi
     assert int(settings["SAMTAL_BROKER_PORT"]) > 5672
 
 
-@pytest.mark.extended
 @pytest.mark.containers("chromium")
 def test_rehearsal_shows_a_member_and_leaves_the_installation_unchanged(machine: Machine) -> None:
     events = "--events campaign.conversation_logged,campaign.conversation_voided"
@@ -154,7 +153,6 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine, inst
             fees.fetch_token()
 
 
-@pytest.mark.extended
 def test_broker_has_the_certificate_of_the_site(machine: Machine) -> None:
     broker = pika.URLParameters(machine.stack.secret("operator", "amqp_uri"))
     broker.host = "localhost"
@@ -166,7 +164,6 @@ def test_broker_has_the_certificate_of_the_site(machine: Machine) -> None:
         connection.channel().exchange_declare("campaign.events", passive=True)
 
 
-@pytest.mark.extended
 def test_command_reads_and_writes_the_operators_files(machine: Machine, tmp_path: Path) -> None:
     (machine.home / "new members.csv").write_text("name,unit,joined_on\nTea Lind,0180,2020-01-01\n")
     result = machine.type(f"samtal import members 'new members.csv' && samtal backup {tmp_path}")
@@ -175,7 +172,6 @@ def test_command_reads_and_writes_the_operators_files(machine: Machine, tmp_path
     assert str(backup) in result.stdout
 
 
-@pytest.mark.extended
 def test_failed_installation_changes_no_setting(machine: Machine) -> None:
     settings = machine.stack.folder / ".env"
     before = settings.read_text()
@@ -191,7 +187,6 @@ def test_failed_installation_changes_no_setting(machine: Machine) -> None:
     assert settings.read_text() == before
 
 
-@pytest.mark.extended
 def test_second_installation_keeps_settings_containers_and_chair(machine: Machine) -> None:
     def state() -> tuple[list[str], list[str]]:
         lines = (machine.stack.folder / ".env").read_text().splitlines()

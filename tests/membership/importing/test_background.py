@@ -466,6 +466,25 @@ def test_protected_row_with_one_cell_is_dropped_below_an_unknown_header(
     assert "Sara" not in str(upload.table)
 
 
+def read_stored_rows(database: Database, vault: Vault) -> str:
+    """Return the text of the screened copy that has replaced the only upload."""
+    with database.read_only() as session:
+        piece = vault.decrypt(session.scalars(select(ImportPiece.content)).one())
+    (sheet,) = orjson.loads(b64decode(piece["base64"]))["sheets"]
+    return gzip.decompress(b64decode(sheet["rows"])).decode()
+
+
+def test_protected_row_is_dropped_if_sorting_has_put_it_above_the_header(
+    database: Database, vault: Vault
+) -> None:
+    content = f"{line('1', 'Alma Dold')};X\n{HEADER};Sekretess\n{line('2')};".encode()
+    Upload(database, vault, content=content)
+
+    rows = read_stored_rows(database, vault)
+    assert "Åsa" in rows
+    assert "Alma" not in rows
+
+
 def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) -> None:
     content = f"Lista;Malmö;;;;;;;\n{HEADER};Sekretess\n{line('1', 'Sara Dold')};X\n{line('2')};"
     upload = Upload(database, vault, content=content.encode())
@@ -474,10 +493,7 @@ def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) 
         assert "Sara" not in str(upload.read(header_row=header_row).table)
     assert upload.read(encoding="cp850").state.problem.kind == "encoding"
     assert [row.number for row in upload.read().preview().rows] == [3, 4]
-    with database.read_only() as session:
-        piece = vault.decrypt(session.scalars(select(ImportPiece.content)).one())
-    (sheet,) = orjson.loads(b64decode(piece["base64"]))["sheets"]
-    rows = gzip.decompress(b64decode(sheet["rows"])).decode()
+    rows = read_stored_rows(database, vault)
     assert "Åsa" in rows
     assert "Sara" not in rows
 

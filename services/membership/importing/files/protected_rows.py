@@ -85,6 +85,7 @@ def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
     """
     header = find_header(sheet, is_header, None)
     columns = _find_protection_columns(sheet, header)
+    yield from _marked_rows_above(sheet, header, columns)
     may_have_missed_header = _is_guess(header) and not columns
     usual_width = _usual_width(sheet, header) if columns else len(header.texts)
     for number, cells in islice(enumerate(sheet.read_rows(), start=1), header.row, None):
@@ -94,6 +95,17 @@ def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
         extra_cells = len(texts) - usual_width
         is_marked = _has_mark(texts, columns) or _has_shifted_mark(texts, columns, extra_cells)
         if is_marked or PROTECTION_PHRASE.search(";".join(texts)):
+            yield number
+
+
+def _marked_rows_above(sheet: Sheet, header: Header, columns: set[int]) -> Iterator[int]:
+    """Yield the protected people above the header, where sorting a whole sheet can put them.
+
+    Only a yes counts as a mark here, because titles and notes are above the header too.
+    """
+    for number, cells in enumerate(islice(sheet.read_rows(), header.row), start=1):
+        marks = {clean(cells[column]).lower() for column in columns if column < len(cells)}
+        if not marks.isdisjoint(YES_WORDS):
             yield number
 
 

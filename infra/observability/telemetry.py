@@ -1,6 +1,6 @@
 """The Prometheus metrics of every service. Labels hold no personal data.
 
-docs/operating/monitor.md lists them. Alerts and dashboards may use no others.
+Alerts and dashboards may use no others.
 """
 
 from prometheus_client import Counter, Gauge, Histogram, disable_created_metrics

@@ -15,7 +15,6 @@ from scripts.published import (
     goal_definitions,
     guides,
     log_events,
-    metric_names,
     schema,
     service_events,
 )
@@ -91,10 +90,8 @@ def obsolete_schemas(root: Path, files: dict[Path, str]) -> list[Path]:
 def _pages_with_tables(root: Path) -> dict[Path, str]:
     operating = (root / OPERATING).read_text(encoding="utf-8")
     operating = _replace_part(operating, "log events", log_events.markdown_table())
-    operating = _replace_part(operating, "series", metric_names.markdown_table())
     goals = (root / GOALS).read_text(encoding="utf-8")
     goals = _replace_part(goals, "goals", goal_definitions.goals_table())
-    goals = _replace_part(goals, "figures", goal_definitions.figures_table())
     return {OPERATING: operating, GOALS: goals}
 
 

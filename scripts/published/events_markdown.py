@@ -3,16 +3,13 @@
 from collections.abc import Iterator
 from typing import Any
 
-import orjson
-
 from infra.contracts.public_events import CORE_EVENTS
-from infra.events.event import DomainEvent, type_of
+from infra.events.event import DomainEvent
 from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
 from samtal.feeds.catalogue import summary
 from scripts.published.corrections import CORRECTED_BY
 from scripts.published.field_meanings import find_meaning
-from scripts.published.samples import bodies
 from scripts.published.schema import MAX_INTEGER, Schema
 
 HEAD = """\
@@ -38,7 +35,9 @@ the party's terms.
 Every event is a CloudEvents 1.0 object ([schema](events/envelope.json)). The tables below describe
 its `data`. A field is always present unless it is marked as optional. An optional field without a
 value is left out, and never null. A unit code is a text such as `1280`, `SE` or `stockholms-lan`.
-The examples of the core events show the form of the data, but not realistic values.
+
+An event's type also says where it is published. For example, `membership.member_joined.v1` goes to
+the exchange `membership.events`, with the routing key `member_joined`.
 
 ## Versions
 
@@ -84,6 +83,9 @@ A correction can arrive before the event that it takes back, so remember it even
 """
 FORMATS = {"uuid": "id (UUID)", "date": "day", "date-time": "instant"}
 
+FirstEvents = dict[tuple[str, str, str], type[DomainEvent]]
+"""The event whose section describes a field, by the field's name, meaning and type."""
+
 
 def page(event_classes: list[type[DomainEvent]], schemas: dict[str, Schema]) -> str:
     lines = [
@@ -91,8 +93,9 @@ def page(event_classes: list[type[DomainEvent]], schemas: dict[str, Schema]) -> 
         for cls in event_classes
     ]
     lines.append(EXPLANATION.rstrip())
+    first_events = _first_events(event_classes, schemas)
     for cls in event_classes:
-        lines += ["", *_section(cls, schemas[cls.type()])]
+        lines += ["", *_section(cls, schemas[cls.type()], first_events)]
     return HEAD + "\n".join(lines) + "\n"
 
 
@@ -102,27 +105,50 @@ def _link(text: str, event_type: str) -> str:
 
 def _corrections(cls: type[DomainEvent]) -> str:
     keys = CORRECTED_BY[cls.routing_key()]
-    return ", ".join(_link(key, type_of(cls.event_source, key)) for key in keys) or "no event"
+    return ", ".join(f"`{key}`" for key in keys) or "no event"
 
 
-def _section(cls: type[DomainEvent], schema: Schema) -> Iterator[str]:
-    file = f"{cls.type()}.json"
+def _first_events(
+    event_classes: list[type[DomainEvent]], schemas: dict[str, Schema]
+) -> FirstEvents:
+    first_events: FirstEvents = {}
+    for cls in event_classes:
+        for name, field in schemas[cls.type()]["properties"].items():
+            first_events.setdefault((name, find_meaning(cls, name), describe(field)), cls)
+    return first_events
+
+
+def _section(cls: type[DomainEvent], schema: Schema, first_events: FirstEvents) -> Iterator[str]:
+    """Yield an event's section, which links to the fields that an earlier section describes."""
+    rows = []
+    repeated_fields: dict[type[DomainEvent], list[str]] = {}
+    for name, field in schema["properties"].items():
+        meaning = find_meaning(cls, name)
+        first_event = first_events[name, meaning, describe(field)]
+        optional = _optional_note(name, schema)
+        # The core events are read most, so their tables are complete.
+        if first_event is cls or cls.type() in CORE_EVENTS:
+            rows.append(f"| `{name}` | {meaning} | {describe(field)}{optional} |")
+        else:
+            repeated_fields.setdefault(first_event, []).append(f"`{name}`{optional}")
+
     yield f"## {cls.type()}"
     yield ""
     yield schema["description"]
     yield ""
-    if CORRECTED_BY[cls.routing_key()]:
-        yield f"- corrected or taken back by {_corrections(cls)}"
-    yield f"- exchange `{cls.event_source}.events`, routing key `{cls.routing_key()}`"
-    yield f"- subject `{cls.event_subject}`, schema [{file}](events/{file})"
-    yield ""
-    yield "| field | meaning | type |"
-    yield "| --- | --- | --- |"
-    for name, field in describe_fields(cls, schema).items():
-        yield f"| `{name}` | {field['meaning']} | {field['type']} |"
-    if cls.type() in CORE_EVENTS:
-        data = orjson.loads(next(bodies(cls)))["data"]
-        yield f"\n```json\n{orjson.dumps(data, option=orjson.OPT_INDENT_2).decode()}\n```"
+    yield f"- subject `{cls.event_subject}`, [schema](events/{cls.type()}.json)"
+    for first_event, names in repeated_fields.items():
+        link = _link(first_event.routing_key(), first_event.type())
+        yield f"- fields as in {link}: {', '.join(names)}"
+    if rows:
+        yield ""
+        yield "| field | meaning | type |"
+        yield "| --- | --- | --- |"
+        yield from rows
+
+
+def _optional_note(name: str, schema: Schema) -> str:
+    return "" if name in schema["required"] else " (optional)"
 
 
 def describe_fields(cls: type[DomainEvent], schema: Schema) -> dict[str, dict[str, str]]:
@@ -130,7 +156,7 @@ def describe_fields(cls: type[DomainEvent], schema: Schema) -> dict[str, dict[st
     return {
         name: {
             "meaning": find_meaning(cls, name),
-            "type": describe(field) + ("" if name in schema["required"] else " (optional)"),
+            "type": describe(field) + _optional_note(name, schema),
         }
         for name, field in schema["properties"].items()
     }

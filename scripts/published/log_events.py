@@ -34,12 +34,14 @@ def mismatches() -> list[str]:
 
 
 def markdown_table() -> Iterator[str]:
+    """Yield the table of the log events that ask the operator to do something."""
     logged = logged_levels()
     yield "| event | level | what it means | what to do |"
     yield "| --- | --- | --- | --- |"
     for name, event in LOG_EVENTS.items():
-        levels = ", ".join(sorted(logged.get(name, ())))
-        yield f"| `{name}` | {levels} | {event.meaning} | {event.action or 'Nothing.'} |"
+        if event.action:
+            levels = ", ".join(sorted(logged.get(name, ())))
+            yield f"| `{name}` | {levels} | {event.meaning} | {event.action} |"
 
 
 def _log_calls(tree: ast.AST) -> Iterator[tuple[str, str]]:

@@ -27,7 +27,6 @@ class Metric(NamedTuple):
     name: str
     kind: str
     labels: tuple[str, ...]
-    about: str
 
     @property
     def series(self) -> list[str]:
@@ -42,11 +41,4 @@ def metrics() -> Iterator[Metric]:
                 # The public `collect` method exposes labels only through samples, and an unused
                 # metric has no samples.
                 labels = tuple(value._labelnames)  # noqa: SLF001
-                yield Metric(about.name, about.type, labels, about.documentation)
-
-
-def markdown_table() -> Iterator[str]:
-    yield "| series | labels | what |"
-    yield "| --- | --- | --- |"
-    for metric in metrics():
-        yield f"| `{metric.series[0]}` | {', '.join(metric.labels)} | {metric.about} |"
+                yield Metric(about.name, about.type, labels)

@@ -1,4 +1,4 @@
-"""Tests that the goal board and the documentation name and define every goal and figure."""
+"""Tests that the goal board defines every figure, and that every counter is documented."""
 
 import re
 
@@ -6,12 +6,18 @@ import pytest
 
 from infra.programme.counters import COUNTERS
 from infra.programme.vocabulary import FIGURES
-from scripts.published.goal_definitions import screen_texts
 from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.figures import SUMMED_MEASURES
 from tests.support.process import PROJECT
 
 KEYS = {*SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, *UNION_SEGMENTS, "days_to_first_task"}
+
+
+def screen_texts(language: str, kind: str) -> dict[str, str]:
+    """Return the web application's texts `goals.KIND.KEY` by key. `kind` is name or meaning."""
+    files = sorted(PROJECT.glob(f"web/**/texts/**/{language}.js"))
+    catalogue = "".join(path.read_text(encoding="utf-8") for path in files)
+    return dict(re.findall(rf'"goals\.{kind}\.(\w+)":\s+"(.+)"', catalogue))
 
 
 @pytest.mark.parametrize("language", ["sv", "en"])

@@ -83,7 +83,6 @@ nav:
   - Operators:
       - operating/index.md
       - Tutorials:
-          - practice.md
           - operating/install.md
           - operating/pilot.md
           - make-it-yours.md

@@ -2,7 +2,7 @@
 
 Every line has timestamp, level, event, service and replica. Lines of a request or an event also
 have its correlation_id, causation_id, caller and unit. Each event is explained in
-docs/operating/monitor.md.
+samtal/monitoring/log_events.csv.
 """
 
 import sys

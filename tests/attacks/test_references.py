@@ -8,8 +8,8 @@ district. The routes come from the OpenAPI documents, so new routes are covered 
 import re
 from collections.abc import Callable, Iterator
 from copy import copy, deepcopy
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, replace
+from typing import Any, Literal
 
 import pytest
 
@@ -83,15 +83,19 @@ SHARED = {
 
 @dataclass(frozen=True)
 class Request:
-    """An HTTP request in an attack.
-
-    The `reference` attribute names the parameter or field that points to another district's data.
-    """
-
     path: dict[str, str]
     body: Any
     query: dict[str, str]
-    reference: str = ""
+
+
+@dataclass(frozen=True)
+class Attack:
+    """A parameter or field of a request, and a value for it that refers to the victim's data."""
+
+    part: Literal["path", "query", "body"]
+    name: str
+    value: str
+    is_list: bool = False
 
 
 @pytest.fixture
@@ -106,22 +110,26 @@ def attacker(seeded: SeededData) -> SeededData:
 def test_district_token_cannot_read_or_change_another_district(
     seeded: SeededData, attacker: SeededData, api: Api
 ) -> None:
-    attempts = [(op, list(attacks(attacker, seeded, op))) for op in attacked(api)]
-    reads = [(op, seeded.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
-    seeded.api.system.settle()
+    attempts = [(op, list(attacks(seeded, op))) for op in attacked(api)]
+    reads = [(op, seeded.unsent_path(op)) for op, _ in attempts if op.method == "GET"]
     before = own_responses(seeded, reads)
     faults = []
     accepted = []
-    for op, requests in attempts:
-        for request in requests:
-            answer = send_as_district(attacker, op, request)
+    for op, planned in attempts:
+        good = good_request(attacker, op)
+        for attack in planned:
+            if attack.part == "path" and attack.value == good.path[attack.name]:
+                # A value such as a year is the same in both districts.
+                continue
+            answer = send_as_district(attacker, op, with_attack(good, op, attack))
             if is_refused(answer):
                 continue
-            accepted.append(f"{op} with {request.reference}")
-            in_path = request.reference.startswith("path")
-            if in_path or seeded.home in answer.text:
+            accepted.append(f"{op} with {attack.part} {attack.name}")
+            if attack.part == "path" or seeded.home in answer.text:
                 faults.append(f"{accepted[-1]}: {answer.status_code} {answer.text[:200]}")
-        answer = send_as_district(attacker, op, good_request(attacker, op))
+            # The request has been carried out, so a repetition would be refused for that reason.
+            good = good_request(attacker, op)
+        answer = send_as_district(attacker, op, good)
         if is_refused(answer):
             faults.append(f"{op}: its good request is refused: {answer.text[:300]}")
     after = own_responses(seeded, reads)
@@ -155,27 +163,33 @@ def is_refused(answer: Answer) -> bool:
 def good_request(seeded: SeededData, op: Operation) -> Request:
     """Return a valid request for the route."""
     body = None if op.body is None else seeded.body(op)
-    return Request(seeded.path_values(op), body, seeded.query(op))
+    path = seeded.unsent_path(op) if op.method == "GET" else seeded.path_values(op)
+    return Request(path, body, seeded.query(op))
 
 
-def attacks(attacker: SeededData, victim: SeededData, op: Operation) -> Iterator[Request]:
-    """Yield variants of the attacker's request that each refer to the victim's data."""
-    good = good_request(attacker, op)
-    theirs = victim.path_values(op)
-    for name in theirs:
-        if theirs[name] != good.path[name] and f"{op}: {name}" not in OPEN:
-            yield Request({**good.path, name: theirs[name]}, good.body, good.query, f"path {name}")
-    for reference in references(attacker.api, op, op.query):
-        name = reference.name
-        query = {**good.query, name: str(REFERENCES[name](victim))}
-        yield Request(good.path, good.body, query, f"query {name}")
-    for reference in references(attacker.api, op, fields(op)):
-        name = reference.name
-        body = deepcopy(good.body)
-        value = str(REFERENCES[name](victim))
-        target = body["items"][0] if op.path.endswith("/batch") else body
-        target[name] = [value] if reference.is_list else value
-        yield Request(good.path, body, good.query, f"body {name}")
+def attacks(victim: SeededData, op: Operation) -> Iterator[Attack]:
+    """Yield an attack for each place where the route's request can refer to the victim's data."""
+    for name, value in victim.unsent_path(op).items():
+        if f"{op}: {name}" not in OPEN:
+            yield Attack("path", name, value)
+    for reference in references(op, op.query):
+        value = victim.shared(REFERENCES[reference.name])
+        yield Attack("query", reference.name, value)
+    for reference in references(op, fields(op)):
+        value = victim.shared(REFERENCES[reference.name])
+        yield Attack("body", reference.name, value, reference.is_list)
+
+
+def with_attack(good: Request, op: Operation, attack: Attack) -> Request:
+    """Return a copy of a valid request, in which one value refers to the victim's data."""
+    if attack.part == "path":
+        return replace(good, path={**good.path, attack.name: attack.value})
+    if attack.part == "query":
+        return replace(good, query={**good.query, attack.name: attack.value})
+    body = deepcopy(good.body)
+    target = body["items"][0] if op.path.endswith("/batch") else body
+    target[attack.name] = [attack.value] if attack.is_list else attack.value
+    return replace(good, body=body)
 
 
 def fields(op: Operation) -> dict[str, Any]:
@@ -192,7 +206,7 @@ class ReferenceField:
     is_list: bool
 
 
-def references(api: Api, op: Operation, schemas: Any) -> Iterator[ReferenceField]:
+def references(op: Operation, schemas: Any) -> Iterator[ReferenceField]:
     """Yield each field that refers to another resource."""
     for name, schema in schemas.items():
         is_id = "uuid" in (schema.get("format"), schema.get("items", {}).get("format"))

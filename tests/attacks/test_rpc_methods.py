@@ -69,7 +69,7 @@ def test_reads_have_the_same_fields_both_ways(
 ) -> None:
     for op in api.operations:
         if op.method == "GET" and api.is_method(op):
-            request = (op, seeded.unsent(op)[0], None, seeded.query(op))
+            request = (op, seeded.unsent_path(op), None, seeded.query(op))
             over_rpc = api.send(*request)
             over_http = seeded_by_mode["real"].api.send(*request)
             assert over_rpc.status_code == over_http.status_code, f"{op}: {over_rpc.text}"

@@ -158,7 +158,7 @@ def test_every_body_field_rejects_invalid_values(
 def test_every_query_parameter_rejects_invalid_values(
     seeded: SeededData, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    routes = [(op, seeded.unsent(op)[0]) for op in api.of(service) if op.query]
+    routes = [(op, seeded.unsent_path(op)) for op in api.of(service) if op.query]
     cases = ((op, path, *wrong) for op, path in routes for wrong in wrong_queries(op))
     faults = []
     with unchanged():

@@ -4,6 +4,7 @@ When you add a route, add it to `EXAMPLES` in its service's module, and any new 
 `IN_PATHS` there. The contract tests then cover the route, and they fail if an entry is missing.
 """
 
+from collections.abc import Callable
 from copy import copy
 from typing import Self
 from uuid import uuid4
@@ -70,7 +71,9 @@ class SeededData:
         self.api = api
         self.branch: str = branch
         self.district: str = district
-        self._unsent: dict[str, tuple[dict[str, str], Body | None]] = {}
+        self._unsent_paths: dict[str, dict[str, str]] = {}
+        self._unsent_bodies: dict[str, Body] = {}
+        self._shared: dict[Callable[[SeededData], object], str] = {}
         self.access: access.AccessFactory = access.AccessFactory(self)
         self.campaign: campaign.CampaignFactory = campaign.CampaignFactory(self)
         self.mail: mail.MailFactory = mail.MailFactory(self)
@@ -125,10 +128,26 @@ class SeededData:
 
         The server rejects those requests without storing anything, so the values can be reused.
         """
-        if str(op) not in self._unsent:
-            body = None if op.body is None else self.body(op)
-            self._unsent[str(op)] = self.path_values(op), body
-        return self._unsent[str(op)]
+        if op.body is not None and str(op) not in self._unsent_bodies:
+            self._unsent_bodies[str(op)] = self.body(op)
+        return self.unsent_path(op), self._unsent_bodies.get(str(op))
+
+    def unsent_path(self, op: Operation) -> dict[str, str]:
+        """Return cached valid path parameters, for requests that are refused or only read.
+
+        All routes share one member, one activity and so on, unless the example has its own.
+        """
+        if not example_of(op).path:
+            return {name: self.shared(IN_PATHS[name]) for name in op.in_path}
+        if str(op) not in self._unsent_paths:
+            self._unsent_paths[str(op)] = self.path_values(op)
+        return self._unsent_paths[str(op)]
+
+    def shared(self, create: Callable[["SeededData"], object]) -> str:
+        """Create a resource at the first call, and return its id. No request may change it."""
+        if create not in self._shared:
+            self._shared[create] = str(create(self))
+        return self._shared[create]
 
     def query(self, op: Operation) -> dict[str, str]:
         """Return valid query parameters for the route. `unit` defaults to `self.home`."""

@@ -22,6 +22,15 @@ BOTH_TRANSPORTS = pytest.mark.parametrize(
 """Runs a test over HTTP with SQLite, and over RPC with the broker and PostgreSQL."""
 
 
+def repeats_http_run(api: Api, op: Operation) -> bool:
+    """Return whether a test's run over RPC would send this route over HTTP, as its other run does.
+
+    A route checks the token's scope before it uses the database or the broker, so a test of that
+    check leaves these routes out.
+    """
+    return isinstance(api, RpcApi) and not api.is_method(op)
+
+
 class RpcApi(Api):
     """Calls each stable JSON operation that takes a token over RPC, and the others over HTTP."""
 

@@ -15,7 +15,7 @@ from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.attacks.links import Phone
 from tests.attacks.officers import OTHER_BRANCH, Officers
-from tests.attacks.over_rpc import BOTH_TRANSPORTS
+from tests.attacks.over_rpc import BOTH_TRANSPORTS, repeats_http_run
 from tests.attacks.rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
 from tests.contract.api import Api, Operation
 from tests.contract.seeded_data import SeededData
@@ -136,7 +136,7 @@ def fault(seeded: SeededData, op: Operation, who: str, token: str) -> str:
         is_right = answer.status_code == 403 and f"lacks the scope {op.scope}." in answer.text
     elif place(op) in FROM_ANY_UNIT:
         body = None if op.body is None else seeded.body(op)
-        answer = seeded.api.send(op, seeded.unsent(op)[0], body, seeded.query(op), token)
+        answer = seeded.api.send(op, seeded.unsent_path(op), body, seeded.query(op), token)
         is_right = answer.ok
     else:
         path, body = seeded.unsent(op)
@@ -165,6 +165,7 @@ def test_token_has_its_rights_and_none_in_other_branches(
             ops = [
                 op for op in api.of(service) if op.scope and (op.scope != "me" or who == "phone")
             ]
+            ops = [op for op in ops if who in allowed(op) or not repeats_http_run(api, op)]
             for op in ops:
                 # This can take longer than a person's token lives.
                 seeded.unsent(op)

@@ -8,7 +8,7 @@ import pytest
 from infra.config import SERVICES
 from infra.localisation.texts import ADDRESSES
 from infra.security.scopes import INCLUDED_SCOPES, SCOPES
-from tests.attacks.over_rpc import BOTH_TRANSPORTS, RpcApi
+from tests.attacks.over_rpc import BOTH_TRANSPORTS, RpcApi, repeats_http_run
 from tests.attacks.rights import (
     FROM_ANY_UNIT,
     asked,
@@ -108,7 +108,7 @@ def needed_scopes(op: Operation) -> str:
 def test_all_routes_except_public_ones_require_token(seeded: SeededData, api: Api) -> None:
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
     for op in api.operations:
-        path, _ = seeded.unsent(op)
+        path = seeded.unsent_path(op)
         if op.path == "/health":
             assert seeded.api.system.call("PUT", "access", "/status", {"parts": []}).ok
         answer = api.send(op, path, token="")
@@ -158,7 +158,7 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
 @BOTH_TRANSPORTS
 def test_token_without_required_scope_is_refused(seeded: SeededData, api: Api) -> None:
     for op in api.operations:
-        if op.scope is not None:
+        if op.scope is not None and not repeats_http_run(api, op):
             send = asked(seeded, op)
             enough = {
                 op.scope,
@@ -172,8 +172,8 @@ def test_token_without_required_scope_is_refused(seeded: SeededData, api: Api) -
 @BOTH_TRANSPORTS
 def test_scope_is_checked_before_body_validation(seeded: SeededData, api: Api) -> None:
     for op in api.operations:
-        if op.body is not None and op.scope is not None:
-            path, _ = seeded.unsent(op)
+        if op.body is not None and op.scope is not None and not repeats_http_run(api, op):
+            path = seeded.unsent_path(op)
             answer = api.send(op, path, ["nonsense"], token=api.token("other"))
             assert answer.status_code == 403, str(op)
 

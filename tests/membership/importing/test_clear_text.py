@@ -35,7 +35,7 @@ def preview(
 ) -> Upload:
     """Preview a file with one new member, who has `cell` in `column`."""
     names = dict.fromkeys(NAME_PARTS, "Bo") if column in NAME_PARTS else {"name": "Bo Ek"}
-    row = {"member_number": str(next(member_numbers)), "unit": "1280", "joined_on": "2020-01-01"}
+    row = {"member_number": str(next(member_numbers)), "unit": "0001", "joined_on": "2020-01-01"}
     row |= names | COMPANIONS.get(column, {}) | {column: cell}
     content = f"{';'.join(row)}\n{';'.join(row.values())}"
     upload = Upload(database, vault, content=content.encode()).preview(answers, list(row))
@@ -60,13 +60,13 @@ def import_with_each_answer(database: Database, vault: Vault, column: str, cell:
 
 @pytest.mark.parametrize("column", COLUMNS)
 def test_only_reviewed_columns_are_stored_in_clear_text(
-    database: Database, vault: Vault, column: str
+    small_database: Database, vault: Vault, column: str
 ) -> None:
-    is_remarked = import_with_each_answer(database, vault, column, MARKER.title())
+    is_remarked = import_with_each_answer(small_database, vault, column, MARKER.title())
     for cell in OTHER_SHAPES:
-        preview(database, vault, column, cell, {}).apply()
+        preview(small_database, vault, column, cell, {}).apply()
 
-    file = Path(str(database.engine.url.database))
+    file = Path(str(small_database.engine.url.database))
     fate = fate_in(file, MARKER, lambda secret: vault.decrypt_as(dict, secret), COPIES_OF_THE_FILE)
     is_reviewed = f"import {column}" in reviewed_fields("import ")
     assert (fate is Fate.CLEAR) == is_reviewed, f"The cell is {fate.value}, unlike in {PAGE}."

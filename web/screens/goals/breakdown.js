@@ -23,9 +23,9 @@ import { t } from "./texts/index.js";
 
 /**
  * @param {Subject["goal"]} goal
- * @param {Metrics["UnitResponse"] & {value: number | null}} result
+ * @param {Metrics["ChildResponse"]} row
  */
-const unitLink = ({ kind }, { unit, name, value }) => valueLink({ kind, value }, addressWith({ unit }), name);
+const unitLink = ({ kind }, row) => valueLink({ ...row, kind }, addressWith({ unit: row.unit }), row.name);
 
 /**
  * @param {Subject["goal"]} goal

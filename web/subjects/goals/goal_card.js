@@ -239,10 +239,13 @@ export const goalAddress = ({ unit, year }, goal) =>
 
 /**
  * A link to a goal's page. Only a count becomes a `countLink`, because that page lists the parts that add up to it.
- * @type {(goal: Pick<Goal, "kind" | "value">, address: string, text: string) => import("../../types.js").Content}
+ * A share, or a branch's yes or no, has no such parts.
+ * @type {(goal: Pick<Figure, "kind" | "value" | "yes_or_no">, address: string, text: string) => import("../../types.js").Content}
  */
-export const valueLink = (goal, address, text) =>
-  goal.value === null || isShare(goal) ? html`<a href=${address}>${text}</a>` : countLink(goal.value, address, text);
+export function valueLink(goal, address, text) {
+  if (goal.value === null || isShare(goal) || goal.yes_or_no) return html`<a href=${address}>${text}</a>`;
+  return countLink(goal.value, address, text);
+}
 
 /** @type {(board: Board, goal: Goal) => import("../../types.js").Content} */
 export const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));

@@ -74,7 +74,7 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install
 	@EXAMPLES=all .venv/bin/pytest --quiet -m property_test
 	@GENERATED_CASES=10000 .venv/bin/pytest --quiet tests/contract/test_generated.py
-	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
+	@SERVERS=$${SERVERS-$$(scripts/current-servers)} .venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 lost-machine: setup ## lose one of three machines under load, and print the pauses; HOW=kill, freeze or stop
 	@scripts/servers-install servers

@@ -64,6 +64,7 @@ def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Out
     with ExitStack() as stack:
         full = stack.enter_context(disk()) if DISK_FULL in chosen else None
         platform = stack.enter_context(stage(home, full, options.mutate))
+        print(f"with {platform.describe_servers()}", flush=True)
         watch = stack.enter_context(watched(platform))
         writer = Correspondent(platform, truth, options.seed)
         appointer = Appointer(platform.urls, platform.token, truth, options.seed)

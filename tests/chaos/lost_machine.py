@@ -256,7 +256,7 @@ def main() -> None:
         stage(HOME, prepare=prepare) as platform,
         platform.database.synchronous_standby() as standby,
     ):
-        print(f"{how}, with RabbitMQ {platform.broker.ctl('version').strip()}", flush=True)
+        print(f"{how}, with {platform.describe_servers()}", flush=True)
         for name, seconds in measure(platform, standby, truth, how).items():
             print(f"{name:<14}unavailable for {seconds:4.1f} s", flush=True)
             if seconds > (SIGN_IN_LIMIT_SECONDS if name == "signing in" else LIMIT_SECONDS):

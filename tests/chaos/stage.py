@@ -96,6 +96,12 @@ class Stage:
         """The base URL of each service."""
         return {name: f"http://127.0.0.1:{port}" for name, port in self.ports.items()}
 
+    def describe_servers(self) -> str:
+        """Return the servers' versions, such as "RabbitMQ 4.3.1 and PostgreSQL 18.3"."""
+        broker = self.broker.ctl("version").strip()
+        database = self.database.execute("SHOW server_version").strip()
+        return f"RabbitMQ {broker} and PostgreSQL {database}"
+
     def get(self, service: str, path: str) -> Any:
         """Return the JSON of a GET request, retrying while the service is unavailable."""
         asking = partial(self._answers, service, path)

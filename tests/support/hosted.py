@@ -34,4 +34,6 @@ def embedded_environment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Non
 
 if __name__ == "__main__":
     options = ["-p", "nameko.testing.pytest", "-o", "python_files=hosted_*.py"]
+    # The patch imports some of pytest's plugins before pytest starts, which it would warn about.
+    options += ["-W", "ignore::pytest.PytestAssertRewriteWarning"]
     sys.exit(pytest.main([*options, *sys.argv[1:]], plugins=[sys.modules[__name__]]))

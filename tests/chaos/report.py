@@ -41,7 +41,6 @@ def _sums(outcome: Outcome) -> Iterator[str]:
         ("events", outcome.events),
         ("requests, sent again", f"{outcome.asked[0]}, {outcome.asked[1]}"),
         ("duplicates offered", outcome.offered_again),
-        ("redeliveries", outcome.redelivered),
         ("nodes restarted by hand", outcome.nodes_restarted),
         ("lost", lost),
         ("double", double),

@@ -51,7 +51,6 @@ class Outcome:
     asked: tuple[int, int] = (0, 0)
     offered_again: int = 0
     nodes_restarted: int = 0
-    redelivered: int = 0
     dead_letters_expected: int = 0
     dead_letters_found: int = 0
     deliveries: Counter[str] = field(default_factory=Counter)
@@ -141,7 +140,6 @@ def verify_counters(
     )
     outcome.offered_again = stage.offered_again
     outcome.nodes_restarted = stage.nodes_restarted
-    outcome.redelivered += stage.broker.counted("redelivered")
     outcome.complaints += stage.complaints
 
 

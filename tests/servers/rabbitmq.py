@@ -1,5 +1,6 @@
 """A RabbitMQ for the tests: one node, or a cluster of several on this machine."""
 
+import re
 import shutil
 import socket
 import subprocess
@@ -185,6 +186,15 @@ class RabbitServer:
 
     def ctl(self, *arguments: str) -> str:
         return self.nodes[0].ctl(*arguments)
+
+    def counted(self, what: str) -> int:
+        """Return the sum of a message counter, such as `redelivered`, over all running nodes.
+
+        A node's counters are reset when it restarts.
+        """
+        running = [node for node in self.nodes if node.running]
+        counters = "".join(n.ctl("eval", "rabbit_global_counters:overview().") for n in running)
+        return sum(map(int, re.findall(rf"messages_{what}_total => (\d+)", counters)))
 
     def settle(self) -> None:
         for node in self.nodes:

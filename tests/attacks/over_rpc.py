@@ -22,13 +22,16 @@ BOTH_TRANSPORTS = pytest.mark.parametrize(
 """Runs a test over HTTP with SQLite, and over RPC with the broker and PostgreSQL."""
 
 
-def repeats_http_run(api: Api, op: Operation) -> bool:
-    """Return whether a test's run over RPC would send this route over HTTP, as its other run does.
+def routes_of_transport(api: Api) -> list[Operation]:
+    """Return the routes that the client's transport offers: all over HTTP, and some over RPC.
 
-    A route checks the token's scope before it uses the database or the broker, so a test of that
-    check leaves these routes out.
+    A test that only expects refusals takes its routes from here. Its run over RPC would otherwise
+    send the other routes over HTTP, as its first run does. `test_references.py` does send every
+    route in both runs, so that each is also attacked on PostgreSQL.
     """
-    return isinstance(api, RpcApi) and not api.is_method(op)
+    if isinstance(api, RpcApi):
+        return [op for op in api.operations if api.is_method(op)]
+    return api.operations
 
 
 class RpcApi(Api):

@@ -10,12 +10,11 @@ from datetime import timedelta
 import jwt
 import pytest
 
-from infra.config import SERVICES
 from infra.localisation import clock
 from tests.access.client import Member, ok
 from tests.attacks.links import Phone
 from tests.attacks.officers import OTHER_BRANCH, Officers
-from tests.attacks.over_rpc import BOTH_TRANSPORTS, repeats_http_run
+from tests.attacks.over_rpc import BOTH_TRANSPORTS, routes_of_transport
 from tests.attacks.rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
 from tests.contract.api import Api, Operation
 from tests.contract.seeded_data import SeededData
@@ -103,7 +102,7 @@ ONLY = {
 """Who may use the most dangerous routes, whichever scopes those ask for."""
 
 ROUTES_PER_TOKEN = 30
-"""On a busy machine, a person's token could expire before all routes of a service are tried."""
+"""On a busy machine, a person's token could expire before all routes are tried."""
 
 ENROL_SELF = "training POST /me/enrolments/{session_id}"
 """Its id is that of an open session, which belongs to no member."""
@@ -158,21 +157,19 @@ def test_expected_rights_name_existing_routes_and_scopes(api: Api) -> None:
 def test_token_has_its_rights_and_none_in_other_branches(
     seeded: SeededData, api: Api, who: str
 ) -> None:
+    with_token = [op for op in routes_of_transport(api) if op.scope]
+    # The next test tries a person's own pages.
+    ops = [op for op in with_token if op.scope != "me" or who == "phone"]
+    for op in ops:
+        # This can take longer than a person's token lives.
+        seeded.unsent(op)
     faults = []
     with closing(Officers(api.system)) as officers:
         new_token = tokens_of(officers, who)
-        for service in SERVICES:
-            ops = [
-                op for op in api.of(service) if op.scope and (op.scope != "me" or who == "phone")
-            ]
-            ops = [op for op in ops if who in allowed(op) or not repeats_http_run(api, op)]
-            for op in ops:
-                # This can take longer than a person's token lives.
-                seeded.unsent(op)
-            for start in range(0, len(ops), ROUTES_PER_TOKEN):
-                token = new_token()
-                batch = ops[start : start + ROUTES_PER_TOKEN]
-                faults += [fault(seeded, op, who, token) for op in batch]
+        for start in range(0, len(ops), ROUTES_PER_TOKEN):
+            token = new_token()
+            batch = ops[start : start + ROUTES_PER_TOKEN]
+            faults += [fault(seeded, op, who, token) for op in batch]
     assert not any(faults), "\n".join(filter(None, faults))
 
 

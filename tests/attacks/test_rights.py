@@ -3,12 +3,10 @@
 The routes and their scopes are read from the OpenAPI documents.
 """
 
-import pytest
-
 from infra.config import SERVICES
 from infra.localisation.texts import ADDRESSES
 from infra.security.scopes import INCLUDED_SCOPES, SCOPES
-from tests.attacks.over_rpc import BOTH_TRANSPORTS, RpcApi, repeats_http_run
+from tests.attacks.over_rpc import BOTH_TRANSPORTS, RpcApi, routes_of_transport
 from tests.attacks.rights import (
     FROM_ANY_UNIT,
     asked,
@@ -107,7 +105,7 @@ def needed_scopes(op: Operation) -> str:
 @BOTH_TRANSPORTS
 def test_all_routes_except_public_ones_require_token(seeded: SeededData, api: Api) -> None:
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
-    for op in api.operations:
+    for op in routes_of_transport(api):
         path = seeded.unsent_path(op)
         if op.path == "/health":
             assert seeded.api.system.call("PUT", "access", "/status", {"parts": []}).ok
@@ -157,8 +155,8 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
 
 @BOTH_TRANSPORTS
 def test_token_without_required_scope_is_refused(seeded: SeededData, api: Api) -> None:
-    for op in api.operations:
-        if op.scope is not None and not repeats_http_run(api, op):
+    for op in routes_of_transport(api):
+        if op.scope is not None:
             send = asked(seeded, op)
             enough = {
                 op.scope,
@@ -171,21 +169,21 @@ def test_token_without_required_scope_is_refused(seeded: SeededData, api: Api) -
 
 @BOTH_TRANSPORTS
 def test_scope_is_checked_before_body_validation(seeded: SeededData, api: Api) -> None:
-    for op in api.operations:
-        if op.body is not None and op.scope is not None and not repeats_http_run(api, op):
+    for op in routes_of_transport(api):
+        if op.body is not None and op.scope is not None:
             path = seeded.unsent_path(op)
             answer = api.send(op, path, ["nonsense"], token=api.token("other"))
             assert answer.status_code == 403, str(op)
 
 
-@pytest.mark.parametrize("service", SERVICES)
 @BOTH_TRANSPORTS
-def test_token_for_another_unit_is_refused(seeded: SeededData, api: Api, service: str) -> None:
-    acting = [op for op in api.of(service) if op.scope and place(op) not in FROM_ANY_UNIT]
+def test_token_for_another_unit_is_refused(seeded: SeededData, api: Api) -> None:
+    acting = [op for op in routes_of_transport(api) if op.scope and place(op) not in FROM_ANY_UNIT]
+    assert acting
     for op in acting:
         send = asked(seeded, op)
         for unit in ELSEWHERE:
-            assert is_out_of_reach(op, send(api.token(op.scope, unit))), f"{op} from {unit}"
+            assert is_out_of_reach(op, send(api.token(str(op.scope), unit))), f"{op} from {unit}"
 
 
 @BOTH_TRANSPORTS
@@ -204,16 +202,14 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(seeded: SeededData, ap
             assert implicit.text == explicit.text, str(op)
 
 
-@pytest.mark.parametrize("service", SERVICES)
 @BOTH_TRANSPORTS
-def test_party_wide_routes_refuse_unit_scoped_tokens(
-    seeded: SeededData, api: Api, service: str
-) -> None:
-    for op in api.of(service):
-        if op.scope and is_party_wide(op):
-            send = asked(seeded, op)
-            for unit in ("skane", "1280", seeded.home):
-                assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
+def test_party_wide_routes_refuse_unit_scoped_tokens(seeded: SeededData, api: Api) -> None:
+    party_wide = [op for op in routes_of_transport(api) if op.scope and is_party_wide(op)]
+    assert party_wide
+    for op in party_wide:
+        send = asked(seeded, op)
+        for unit in ("skane", "1280", seeded.home):
+            assert refused(send(api.token(str(op.scope), unit))), f"{op} from {unit}"
 
 
 @BOTH_TRANSPORTS

@@ -8,7 +8,7 @@ import pytest
 
 from infra.config import SERVICES
 from tests.support import fork_server
-from tests.support.process import OWN_READER_VARIABLE, SHARED, ServiceProcess
+from tests.support.process import SHARED, ServiceProcess
 
 
 @pytest.fixture(scope="session")
@@ -18,8 +18,7 @@ def installation(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServicePr
     Tests that count members or conversations each use a branch of their own.
     """
     home = tmp_path_factory.mktemp("commands")
-    env = SHARED | {OWN_READER_VARIABLE: "1"}
-    with closing(fork_server.start(SERVICES, home, env)) as running:
+    with closing(fork_server.start(SERVICES, home, SHARED)) as running:
         yield running
 
 

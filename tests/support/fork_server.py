@@ -198,6 +198,7 @@ def _import_all(kind: str) -> None:
     if kind == "green":
         import_module("samtal.installation.runner")
         import_module("tests.support.job_control")
+        import_module("tests.membership.factories.uploads")
     for service in SERVICES:
         run.service_class(service)
     for name in main.COMMANDS:
@@ -276,7 +277,7 @@ if __name__ == "__main__":
     import_module("eventlet.hubs").use_hub()
     if kind == "green":
         import_module("tests.support.job_control").install()
-    if process.OWN_READER_VARIABLE in os.environ:
+    if kind == "green" and process.SHARED_VARIABLE in os.environ:
         _read_files_in_process()
     if sys.argv[0] == "samtal":
         runpy.run_module("samtal", run_name="__main__", alter_sys=True)

@@ -28,12 +28,11 @@ TIMEOUT_SECONDS = 120.0
 JOBS_PORT_VARIABLE = "TEST_JOBS_PORT"
 SHARED_VARIABLE = "TEST_SHARED_INSTALLATION"
 SHARED = {SHARED_VARIABLE: "1"}
-"""The environment of an installation that tests share. See `tests.support.job_control`."""
+"""The environment of an installation that tests share. It differs from a real one in two ways:
 
-OWN_READER_VARIABLE = "TEST_READS_FILES_ITSELF"
-"""Makes membership read uploaded files itself, which saves starting two processes for each file.
-
-The reader then has no memory limit. tests/membership/importing/test_routes.py has the real one.
+- Most jobs run only when a test asks. See `tests.support.job_control`.
+- Membership reads uploaded files itself, which saves starting two processes for each file. The
+  reader then has no memory limit. tests/membership/importing/test_routes.py has the real one.
 """
 
 

@@ -1,6 +1,7 @@
 """Tests uploads over HTTP, with the real reader process and jobs."""
 
 from base64 import b64encode
+from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
@@ -26,6 +27,13 @@ from tests.membership.client import Client
 from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 from tests.support.process import eventually
 from tests.support.uploads import WAIT_SECONDS, Uploader
+
+
+@pytest.fixture(scope="module")
+def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Client]:
+    """Membership without `SHARED`, so that it starts the reader process."""
+    with closing(Client.start(tmp_path_factory.mktemp("membership"))) as running:
+        yield running
 
 
 def test_sample_file_is_previewed_and_applied(membership: Client) -> None:

@@ -12,7 +12,7 @@ from infra.config import SERVICES
 from infra.localisation import clock
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
-from tests.support import fork_server, process
+from tests.support import fork_server
 from tests.web.conftest import expect_on_board, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
@@ -149,8 +149,7 @@ def test_canvass_from_start_to_results(
     monkeypatch.setenv(OFFSET_VARIABLE, str(offset_seconds() + DAY_SECONDS))
     with (
         time_machine.travel(clock.now().timestamp() + DAY_SECONDS),
-        # A fork would keep the fork server's clock.
-        closing(process.start(SERVICES, tmp_path)) as running,
+        closing(fork_server.start(SERVICES, tmp_path)) as running,
     ):
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         with new_page(browser, system) as page:

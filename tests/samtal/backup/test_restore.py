@@ -13,8 +13,10 @@ import pytest
 from infra.config import SERVICES
 from infra.transport.rabbitmq import topology
 from samtal.backup import archive
+from services.access.webhooks.leases import LEASE
 from tests.access.webhooks.sample_site import Site, site  # noqa: F401
 from tests.conftest import System
+from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.samtal.backup import mail
 from tests.samtal.backup.conftest import VHOST
 from tests.samtal.backup.installation import (
@@ -122,6 +124,8 @@ def test_embedded_backup_under_load_restores_everything(
     output = samtal.samtal("restore", path)
     assert "on are missing" in output
     assert "The restore is complete" in output
+    # A backup that is taken during a webhook's call has its lease. Start when that has run out.
+    samtal.env[OFFSET_VARIABLE] = str(offset_seconds() + LEASE.seconds)
     with samtal.running() as system:
         check(system)
         check_webhook_continues(system, site)

@@ -1,6 +1,7 @@
 """Checks that a part of Samtal is installed, since an installation may have only one service."""
 
 from collections.abc import Iterator, Sequence
+from functools import cache
 from importlib import metadata
 from importlib.util import find_spec
 
@@ -30,7 +31,7 @@ def require_extras(extras: Sequence[str]) -> None:
 
 
 def _missing_packages(extra: str) -> Iterator[str]:
-    for requirement in map(Requirement, metadata.requires("samtal") or ()):
+    for requirement in _requirements():
         if not requirement.marker or not requirement.marker.evaluate({"extra": extra}):
             continue
         if requirement.name == "samtal":
@@ -38,3 +39,9 @@ def _missing_packages(extra: str) -> Iterator[str]:
                 yield from _missing_packages(included)
         elif not any(metadata.distributions(name=requirement.name)):
             yield requirement.name
+
+
+@cache
+def _requirements() -> list[Requirement]:
+    """Return what pyproject.toml requires. Parsing it for each extra would delay every command."""
+    return [Requirement(line) for line in metadata.requires("samtal") or ()]

@@ -268,11 +268,13 @@ def test_member_is_imported_and_then_exported_from_all_services(
     assert set(SERVICES) - set(export.json()) == {"membership"}
 
 
+@pytest.mark.extended
 def test_doctor_reports_no_problems(stack: Stack) -> None:
     # The metrics service may lag briefly after a start. A failure shows the doctor's findings.
     assert is_well(stack.samtal("doctor", "--wait", "300"))
 
 
+@pytest.mark.extended
 def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_path: Path) -> None:
     earlier = report()
     later = report()
@@ -290,6 +292,7 @@ def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_pa
         eventually(lambda: is_stored(later), "it reads its queue")
 
 
+@pytest.mark.extended
 def test_stock_nameko_service_joins_and_is_removed(
     stack: Stack, caller: Caller, tmp_path: Path
 ) -> None:

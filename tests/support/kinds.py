@@ -60,6 +60,8 @@ EXTENDED_FILES = (
     "tests/deploy/test_alerts.py",
     "tests/deploy/test_certificate.py",
     "tests/deploy/test_check_web.py",
+    "tests/deploy/test_readme.py",
+    "tests/deploy/test_tutorial.py",
     "tests/e2e/test_traces.py",
     "tests/samtal/doctor/test_database.py",
     "tests/samtal/doctor/test_mail.py",
@@ -71,6 +73,7 @@ EXTENDED_FILES = (
     "tests/scripts/test_kinds.py",
     "tests/scripts/test_setup.py",
     "tests/scripts/test_upgrade.py",
+    "tests/web/test_ireland.py",
 )
 """Expensive tests of installing, of operating, and of the project's own scripts.
 

@@ -25,9 +25,9 @@ BOTH_TRANSPORTS = pytest.mark.parametrize(
 def routes_of_transport(api: Api) -> list[Operation]:
     """Return the routes that the client's transport offers: all over HTTP, and some over RPC.
 
-    A test that only expects refusals takes its routes from here. Its run over RPC would otherwise
-    send the other routes over HTTP, as its first run does. `test_references.py` does send every
-    route in both runs, so that each is also attacked on PostgreSQL.
+    For example, RPC offers `POST /members`, but not `GET /member-list.xlsx`. `RpcApi` would send
+    the latter over HTTP, so a test of refusals would only repeat its HTTP run on PostgreSQL.
+    `test_references.py` does repeat it, for the routes that limit a token to its units.
     """
     if isinstance(api, RpcApi):
         return [op for op in api.operations if api.is_method(op)]

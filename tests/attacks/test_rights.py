@@ -105,7 +105,8 @@ def needed_scopes(op: Operation) -> str:
 @BOTH_TRANSPORTS
 def test_all_routes_except_public_ones_require_token(seeded: SeededData, api: Api) -> None:
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
-    for op in routes_of_transport(api):
+    # Both runs take all routes, so that the public ones also read from PostgreSQL.
+    for op in api.operations:
         path = seeded.unsent_path(op)
         if op.path == "/health":
             assert seeded.api.system.call("PUT", "access", "/status", {"parts": []}).ok

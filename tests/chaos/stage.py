@@ -198,6 +198,7 @@ class Stage:
             running.close()
         self.network.close()
         self.smtp.stop()
+        self._guard.close()
 
     def _answers(self, service: str, path: str) -> list[requests.Response]:
         try:

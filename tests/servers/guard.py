@@ -107,6 +107,13 @@ class Guard:
     def folder_removed(self, folder: Path) -> None:
         self._note(f"-folder {folder}")
 
+    def close(self) -> None:
+        """Let the guard process clean up what remains, and wait until it has ended."""
+        with self._lock:
+            if self._process is not None:
+                self._process.communicate()
+                self._process = None
+
     def _note(self, line: str) -> None:
         with self._lock:
             if self._process is None:

@@ -198,6 +198,7 @@ def _import_all(kind: str) -> None:
     if kind == "green":
         import_module("samtal.installation.runner")
         import_module("tests.support.job_control")
+        # `_read_files_in_process` needs this, and each fork would otherwise import it again.
         import_module("tests.membership.factories.uploads")
     for service in SERVICES:
         run.service_class(service)
@@ -277,8 +278,8 @@ if __name__ == "__main__":
     import_module("eventlet.hubs").use_hub()
     if kind == "green":
         import_module("tests.support.job_control").install()
-    if kind == "green" and process.SHARED_VARIABLE in os.environ:
-        _read_files_in_process()
+        if process.SHARED_VARIABLE in os.environ:
+            _read_files_in_process()
     if sys.argv[0] == "samtal":
         runpy.run_module("samtal", run_name="__main__", alter_sys=True)
     else:

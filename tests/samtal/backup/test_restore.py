@@ -124,7 +124,8 @@ def test_embedded_backup_under_load_restores_everything(
     output = samtal.samtal("restore", path)
     assert "on are missing" in output
     assert "The restore is complete" in output
-    # A backup that is taken during a webhook's call has its lease. Start when that has run out.
+    # If the backup was taken during a call to the webhook, it holds that call's lease, which would
+    # delay the next event by up to 50 seconds. Set the services' clock past the lease instead.
     samtal.env[OFFSET_VARIABLE] = str(offset_seconds() + LEASE.seconds)
     with samtal.running() as system:
         check(system)

@@ -55,12 +55,11 @@ class AreaEntrypoints(Service):
         return queries.list_areas(session, tree, query)
 
     @http("GET", "/areas/<uuid:area_id>", "campaign:read")
-    def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
+    def get_area(self, session: Session, area: Area) -> schemas.AreaWithRoundsResponse:
         """Show a door-knocking area, who is assigned to it, and each round of knocking there."""
-        # Despite its name, `AreaDoneResponse` describes an area in any status, with its rounds.
         rounds = rounds_of_area(session, area.id)
         return from_attributes(
-            schemas.AreaDoneResponse, _describe_area(session, area), rounds=rounds
+            schemas.AreaWithRoundsResponse, _describe_area(session, area), rounds=rounds
         )
 
     @http(

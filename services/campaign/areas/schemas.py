@@ -260,9 +260,8 @@ class AreaResponse(AreaRequest):
     assignment: AreaAssignmentResponse | None
 
 
-# An area in any status, with the progress of each round.
 @dataclass(frozen=True, kw_only=True)
-class AreaDoneResponse(AreaResponse):
+class AreaWithRoundsResponse(AreaResponse):
     rounds: list[RoundResponse]
 
 

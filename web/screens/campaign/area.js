@@ -35,7 +35,7 @@ export default function areaPage({ path: { id = "" } }) {
   const back = { label: t("tab.doors"), address: addressOf("/doors") };
   const assignments = assignmentTable();
 
-  /** @param {Campaign["AreaDoneResponse"]} area */
+  /** @param {Campaign["AreaWithRoundsResponse"]} area */
   const content = (area) => html`<div class="split">
     <div class="area-page">
       ${roundCard(area)}
@@ -86,7 +86,7 @@ function statusButtons(area) {
   ];
 }
 
-/** @param {Campaign["AreaDoneResponse"]} area */
+/** @param {Campaign["AreaWithRoundsResponse"]} area */
 function roundCard(area) {
   const doors = area.rounds.find(({ round }) => round === area.round)?.doors ?? 0;
   return card(
@@ -123,7 +123,7 @@ function doorsCard(area, toKnock) {
   );
 }
 
-/** @param {Campaign["AreaDoneResponse"]} area */
+/** @param {Campaign["AreaWithRoundsResponse"]} area */
 function earlierRounds(area) {
   const entries = area.rounds
     .filter(({ round }) => round < area.round)

@@ -1,10 +1,10 @@
-"""The routes for campaigns, the party's topics and its guides.
+"""The routes for campaigns and their progress, topics and their counts, and the party's guides.
 
 A route's `campaign` must normally belong to the caller's unit or to one below it. `check_related`
 also allows a unit above, so that a branch can read the party's campaign and set its own goal in it.
 """
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from sqlalchemy.orm import Session
 
@@ -13,7 +13,7 @@ from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http
 from infra.transport.api.arguments import UNLOCKED, check_related
-from infra.validation.query_strings import Paging
+from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns import campaigns, guides, topics
 from services.campaign.campaigns.campaigns import Campaign
@@ -35,6 +35,17 @@ from services.campaign.campaigns.topics import (
     TopicsRequest,
     TopicsResponse,
 )
+from services.campaign.conversations import topic_counts
+from services.campaign.conversations.campaign_progress import (
+    CampaignProgressResponse,
+    campaign_progress,
+)
+from services.campaign.conversations.inactive_branches import (
+    SilentQuery,
+    SilentResponse,
+    list_inactive_branches,
+)
+from services.campaign.conversations.topic_counts import TopicMonthResponse, TopicMonthsQuery
 from services.campaign.conversations.unused_campaigns import delete_unused_campaign
 from services.campaign.known_members import signed_in_member
 
@@ -133,6 +144,29 @@ class CampaignEntrypoints(Service):
         # it is loaded without a lock.
         return campaigns.set_campaign_goal(session, tree, campaign, unit, body.target)
 
+    @http("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
+    def get_campaign_progress(
+        self,
+        session: Session,
+        tree: Tree,
+        campaign: Annotated[Campaign, check_related],
+        query: UnitQuery,
+    ) -> CampaignProgressResponse:
+        """Show the campaign progress of a unit and its direct children."""
+        return campaign_progress(session, tree, campaign, query.unit)
+
+    @http("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
+    def list_silent_branches(
+        self,
+        session: Session,
+        tree: Tree,
+        campaign: Annotated[Campaign, check_related],
+        query: SilentQuery,
+    ) -> Page[SilentResponse]:
+        """List a unit's branches that have no recent conversations in a campaign."""
+        branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
+        return Page(branches, None)
+
     @http("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
         """List ongoing campaigns with texts or arguments that the caller can share online."""
@@ -163,6 +197,20 @@ class CampaignEntrypoints(Service):
         """Retire or reinstate a conversation topic for the whole party, keeping its statistics."""
         self.authorise_unit(session, ROOT)
         return topics.set_retired(session, word, retired=body.retired)
+
+    @http("GET", "/me/conversation-topics", "me", response=TopicResponse)
+    def list_own_conversation_topics(self, session: Session, query: Paging) -> Page[Topic]:
+        """List the topics that the caller can choose from when reporting conversations."""
+        signed_in_member(session, self.caller)  # Refuses a former member.
+        return topics.list_topics(session, query)
+
+    @http("GET", "/conversations/topics", "campaign:read", response=TopicMonthResponse)
+    def list_topic_months(self, session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
+        """List the number of conversations by topic and month.
+
+        Reports that are logged or voided today do not affect the counts until tomorrow.
+        """
+        return topic_counts.list_topic_months(session, tree, query)
 
     @http("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:

@@ -34,7 +34,7 @@ from tests.conftest import System
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.seeded_data import SeededData
-from tests.contract.seeded_data.values import INSTEAD, Body
+from tests.contract.seeded_data.values import SAMPLE_VALUES, Body
 from tests.support import fork_server, process
 from tests.support.clear_text import PAGE, Fate, fate_in, reviewed_fields
 
@@ -165,7 +165,7 @@ def try_field(seeded: SeededData, home: Path, field: TextField) -> Fate:
             # Look at once, because a later request may overwrite the value.
             return fate_in(home / f"{field.op.service}.db", marker, decrypt)
         refusals.append(answer.text)
-    valid = valid or field.read(INSTEAD | {"unit": seeded.home})
+    valid = valid or field.read(SAMPLE_VALUES | {"unit": seeded.home})
     if field.name in ONLY_COMPARED:
         control = request.send(request.body)
     elif valid is not None:

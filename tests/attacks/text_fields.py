@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from tests.contract.api import Operation, Schema, types
-from tests.contract.seeded_data.values import INSTEAD, Body
+from tests.contract.seeded_data.values import SAMPLE_VALUES, Body
 
 FIRST_ITEM = "[item]"
 FIRST_KEY = "[key]"
@@ -71,7 +71,7 @@ def _write(part: Any, steps: tuple[str, ...], text: str) -> Any:
     key = _key_of(part, steps[0])
     if steps[0] == FIRST_KEY:
         return {**part, text: part.get(key, "text")}
-    return {**part, key: _write(part.get(key) or INSTEAD.get(key), steps[1:], text)}
+    return {**part, key: _write(part.get(key) or SAMPLE_VALUES.get(key), steps[1:], text)}
 
 
 def text_fields(op: Operation) -> list[TextField]:

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import uuid4
 
 from tests.contract.api import Operation, Schema, types
-from tests.contract.seeded_data.values import INSTEAD, LONG_AGO, Body
+from tests.contract.seeded_data.values import LONG_AGO, SAMPLE_VALUES, Body
 
 IDENTIFYING = {"id", "retry_id", "ids", "code", "word"}
 """Fields that say what the request is about, so that another value makes it another request."""
@@ -40,7 +40,7 @@ def _other_values(name: str, schema: Schema, sent: Any) -> Iterator[Any]:
     form = schema.get("format")
     yield from (choice for choice in schema.get("enum", ()) if choice is not None)
     yield from (
-        replacements[name] for replacements in (OTHER_VALUES, INSTEAD) if name in replacements
+        replacements[name] for replacements in (OTHER_VALUES, SAMPLE_VALUES) if name in replacements
     )
     if form == "uuid":
         yield str(uuid4())

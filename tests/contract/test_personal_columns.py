@@ -130,7 +130,7 @@ NOT_ERASED = {
     "campaign former_member.member_id": "phones may still send the id",
     "membership access_log.member_id": LOG,
     "membership access_log.who": LOG,
-    "membership address_change.who": LOG,
+    "membership sign_in_change.who": LOG,
     "membership audit_entry.member_id": LOG,
     "membership audit_entry.who": LOG,
     "membership member.merged_into": COUNTS,
@@ -336,6 +336,6 @@ def test_readable_export_has_words_for_every_section_and_field(store: Store) -> 
     words = re.findall(r'"(?:title|label)\.(\w+)":', source)
     exports = [store.export(column, person_in(column)) for column in store.columns.values()]
     keys = {key for key in keys_in(exports) if not key.endswith("_id")}
-    unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "revision"}
+    unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "event_revision"}
     unprinted |= {"columns", "member_consent"}  # Only the filler of encrypted columns has these.
     assert keys - unprinted - set(words) == set()

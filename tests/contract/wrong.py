@@ -9,7 +9,7 @@ from typing import Any
 
 from infra.validation import partial_dates
 from tests.contract.api import JSON_TYPES, Operation, Schema, types
-from tests.contract.seeded_data.values import INSTEAD, TOMORROW
+from tests.contract.seeded_data.values import SAMPLE_VALUES, TOMORROW
 
 MARK = "qz7-"
 """A marker added to invalid input, to detect responses that echo the input."""
@@ -124,13 +124,13 @@ KNOWN_WORDS = {"true", "false", "null"}
 def spoiled(op: Operation, good: Any, closed: str) -> Iterator[Spoiled]:
     """Yield variants of the route's valid body, each with one invalid value."""
     # An empty list has no item to spoil.
-    good = good | {name: INSTEAD[name] for name in INSTEAD if good.get(name) == []}
+    good = good | {name: SAMPLE_VALUES[name] for name in SAMPLE_VALUES if good.get(name) == []}
     for value in ANY_KIND:
         if not isinstance(value, dict):
             yield Spoiled(value, "body", None)
     for path, value, name in _object(op, op.resolved(op.body or {}), good, closed):
         field = ".".join(map(str, (*path[:-1], name)))
-        whole = {key: INSTEAD[key] for key in path[:1] if key in INSTEAD} | good
+        whole = {key: SAMPLE_VALUES[key] for key in path[:1] if key in SAMPLE_VALUES} | good
         yield Spoiled(_changed(whole, path, value), field, value)
 
 
@@ -147,7 +147,7 @@ def _object(
         shown = name if re.fullmatch(r"[A-Za-z0-9_]{1,40}", name) else "(unknown)"
         yield (name,), f"{MARK}value", shown
     for name, field_schema in schema["properties"].items():
-        as_good = good[name] if name in good else INSTEAD[name]
+        as_good = good[name] if name in good else SAMPLE_VALUES[name]
         for path, value, leaf in _value(op, op.resolved(field_schema), name, as_good, closed):
             yield (name, *path), value, leaf if path else name
 

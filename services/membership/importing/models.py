@@ -94,7 +94,7 @@ class Import(ActorMixin, Replayable):
     # The file or some rows may no longer be needed, so the job that deletes them should look.
     has_leftovers: Mapped[bool]
     # The file is to be deleted early, because a member was erased or the import cannot be retried.
-    is_file_erased: Mapped[bool] = mapped_column(default=False)
+    is_file_marked_for_deletion: Mapped[bool] = mapped_column(default=False)
     created_at: Mapped[datetime] = mapped_column(UtcDateTime)
     applied_at: Mapped[datetime | None] = mapped_column(UtcDateTime)  # When applying began.
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -133,12 +133,12 @@ class Import(ActorMixin, Replayable):
     def needs_file(self) -> bool:
         """Whether the file may still be read. Otherwise it is deleted, and no new attempt starts.
 
-        Applying uses the stored rows, and not the file. Despite its name, `is_file_erased` only
-        marks the file for deletion, which waits until the preview is finished or has failed.
+        Applying uses the stored rows, and not the file. A file that is marked for deletion is kept
+        until the preview is finished or has failed.
         """
         if self.applied_at is not None or self.status == "cancelled":
             return False
-        if self.is_file_erased:
+        if self.is_file_marked_for_deletion:
             return self.status not in ("previewed", "failed")
         return True
 
@@ -212,7 +212,7 @@ class Import(ActorMixin, Replayable):
                 self.discard_attempt("failed")
             else:
                 self.expire_soon()
-        self.is_file_erased = True
+        self.is_file_marked_for_deletion = True
         self.has_leftovers = True
 
     def expire_soon(self) -> None:

@@ -47,7 +47,7 @@ def _was_stopped_by_erasure(upload: Import, details: Details) -> bool:
     if upload.status != "failed" or upload.applied_at is not None:
         return False
     # The only other reason for deleting the file is a failure that cannot be retried.
-    return upload.is_file_erased and not details.get("is_final")
+    return upload.is_file_marked_for_deletion and not details.get("is_final")
 
 
 def list_imports(
@@ -68,7 +68,7 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
     columns = [
         column | {"field": field} for column, field in zip(table["columns"], fields, strict=True)
     ]
-    if upload.is_file_erased or not upload.needs_file:
+    if upload.is_file_marked_for_deletion or not upload.needs_file:
         # The examples are cells from the file. Hide them, although a job may not have deleted them.
         columns = [column | {"examples": []} for column in columns]
     return schemas.ImportTableResponse(

@@ -36,7 +36,7 @@ def fail_import(
     """Mark the import as failed. Unless `can_retry`, its file is deleted, to protect privacy."""
     stop_import(session, upload, "failed")
     if not can_retry:
-        upload.is_file_erased = True
+        upload.is_file_marked_for_deletion = True
     if kind == "encoding":
         # The file is kept for a retry. But it could not be decoded, so people with protected
         # details may not have been removed from it.

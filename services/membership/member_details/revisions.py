@@ -29,7 +29,7 @@ def revision_of(member: Member) -> str:
     """Return a hash of the member's row, which changes whenever the member does.
 
     The hash includes the encrypted data, so a caller cannot use it to verify a guess at a hidden
-    value. The column `Member.revision` is something else: it numbers corrections in events.
+    value.
     """
     values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])
     return sha256(member.personal + values).hexdigest()[:16]

@@ -143,7 +143,7 @@ def _transfer(session: Session, members: Sequence[Member], into: str, on: date) 
     for member in members:
         republish_if_outdated(session, member)
         transfer = _move_record(session, member, into, on)
-        events.append(from_attributes(MemberTransferred, transfer, revision=member.revision))
+        events.append(from_attributes(MemberTransferred, transfer, revision=member.event_revision))
     outbox.append(session, *events)
 
 

@@ -48,7 +48,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
-from services.membership.register.address_retention import erase_address_changes
+from services.membership.register.address_retention import erase_sign_in_changes
 from services.membership.register.erasure_wait import earliest_erasure_day
 from services.membership.register.fee_system.retention import erase_changes
 from services.membership.register.lapses.endings import erase_ended_lapse
@@ -94,7 +94,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_flags,  # Bounces and opt-outs.
     erase_pairs,  # Their possible duplicates.
     erase_details,  # The snapshots for undoing merges.
-    erase_address_changes,
+    erase_sign_in_changes,
     erase_changes,  # Old values that the fee system may still have.
     erase_ended_lapse,
     erase_references,  # Their id in other people's records, such as a recruit's.

@@ -32,8 +32,8 @@ from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.privacy.readers import export_accesses
 from services.membership.register.address_retention import (
-    export_address_changes,
     export_address_requests,
+    export_sign_in_changes,
 )
 from services.membership.register.fee_system.retention import export_changes
 from services.membership.register.lapses.endings import export_ended_lapse
@@ -92,7 +92,7 @@ def export_transfers(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 EXPORTS: Mapping[str, ExportRows] = {
     "past_memberships": export_past_memberships,
     "transfers": export_transfers,
-    "address_changes": export_address_changes,
+    "sign_in_changes": export_sign_in_changes,
     "address_requests": export_address_requests,
     "unsent_changes": export_changes,
     "ended_lapse": export_ended_lapse,

@@ -25,9 +25,9 @@ from services.membership.member_details.vault import WrongDataKey
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.organisation.support import SupportAgreement
 from services.membership.register.address_models import (
-    AddressChange,
     AddressRequest,
     MembershipNotice,
+    SignInChange,
 )
 from services.membership.register.fee_system.retired_numbers import RetiredNumber
 from services.membership.register.merging.snapshots import MergeDetails
@@ -44,7 +44,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     MergeDetails.details,
     RetiredNumber.content,
     OfficerName.name,
-    AddressChange.former,
+    SignInChange.former,
     AddressRequest.wanted,
     MembershipNotice.address,
     Import.details,

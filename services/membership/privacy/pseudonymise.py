@@ -133,7 +133,7 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
         session.add(Transfer(**move))
         # An ordinary transfer may first publish the member's history again. This one must not,
         # because that `member_joined` would link the member to the code name.
-        outbox.append(session, MemberTransferred(**move, revision=member.revision))
+        outbox.append(session, MemberTransferred(**move, revision=member.event_revision))
     return branch
 
 

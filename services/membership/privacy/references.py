@@ -21,7 +21,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
-from services.membership.register.address_models import AddressChange, MembershipNotice
+from services.membership.register.address_models import MembershipNotice, SignInChange
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
 ERASED_CALLER = "forgotten"
@@ -51,7 +51,7 @@ SECTIONS = {
     "imported": Section(
         select(Import.created_at, Import.unit, Import.rows.label("count")), Import.who
     ),
-    "changed_addresses": Section(select(AddressChange.at, AddressChange.cause), AddressChange.who),
+    "changed_addresses": Section(select(SignInChange.at, SignInChange.cause), SignInChange.who),
     "membership_notices": Section(
         select(MembershipNotice.at, MembershipNotice.unit, MembershipNotice.left_on),
         MembershipNotice.member_id,

@@ -2,7 +2,7 @@
 
 A new officer's invitation is mailed to that address. A registrar could therefore gain a role by
 putting their own address in the record of somebody who is about to be elected. `addresses.py`
-stores an `AddressChange` for each such change, and this module turns them into warnings.
+stores a `SignInChange` for each such change, and this module turns them into warnings.
 """
 
 from collections.abc import Collection, Sequence
@@ -25,7 +25,7 @@ from services.membership.member_details.bounces import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.vault import Vault
-from services.membership.register.address_models import AddressChange
+from services.membership.register.address_models import SignInChange
 from services.membership.register.addresses import UNSHARED, EmailCause, NoNoticeCause, NumberCause
 from services.membership.roles.shared_addresses import is_shared
 
@@ -99,11 +99,11 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     )
 
 
-def _read_changes(session: Session, member: Member) -> Sequence[AddressChange]:
+def _read_changes(session: Session, member: Member) -> Sequence[SignInChange]:
     """Return the changes of the member and of the duplicates merged into them, oldest first."""
     member_ids = merged_ids_of(session, member.id)
-    query = select(AddressChange).where(AddressChange.member_id.in_(member_ids))
-    return session.scalars(query.order_by(AddressChange.at, AddressChange.id)).all()
+    query = select(SignInChange).where(SignInChange.member_id.in_(member_ids))
+    return session.scalars(query.order_by(SignInChange.at, SignInChange.id)).all()
 
 
 def _member_id_of(token_subject: str | None) -> UUID | None:
@@ -120,7 +120,7 @@ def _kind_of_author(author: Member | None, member: Member) -> str:
 
 
 def _warnings(
-    session: Session, vault: Vault, changes: Sequence[AddressChange]
+    session: Session, vault: Vault, changes: Sequence[SignInChange]
 ) -> list[RecordWarning]:
     """Return one warning for each cause and author, with the time of their latest such change."""
     own_and_higher_units = load_tree(session).path(context.current().unit or ROOT)
@@ -136,7 +136,7 @@ def _warnings(
     ]
 
 
-def _needs_warning(change: AddressChange, own_and_higher_units: Collection[str]) -> bool:
+def _needs_warning(change: SignInChange, own_and_higher_units: Collection[str]) -> bool:
     """Return whether the change is recent, and its author could not have made the appointment."""
     if change.cause == UNSHARED:
         # Nobody changed this member's record. The response reports it as `was_shared`.

@@ -1,4 +1,4 @@
-"""The tables for changes of a member's e-mail address, and for the notices that are mailed."""
+"""The tables for changes that affect who can sign in as a member, and for the mailed notices."""
 
 from datetime import date, datetime
 from typing import TypedDict
@@ -20,7 +20,7 @@ class FormerAddressData(TypedDict):
     unit: str
 
 
-class AddressChange(Base):
+class SignInChange(Base):
     """A change of a member's e-mail address, or of the details that say who the member is.
 
     `who` made the change. `appoints_in` is the unit, if any, in which `who` was allowed to appoint
@@ -28,7 +28,7 @@ class AddressChange(Base):
     notice can be mailed to it.
     """
 
-    __tablename__ = "address_change"
+    __tablename__ = "sign_in_change"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     # None if the member has been erased, and the row is kept only for mailing the notice.

@@ -10,9 +10,9 @@ from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from services.membership.member_details.vault import EmailData, Vault
 from services.membership.register.address_models import (
-    AddressChange,
     AddressRequest,
     MembershipNotice,
+    SignInChange,
 )
 
 
@@ -20,18 +20,18 @@ def delete_old_addresses(session: Session) -> None:
     """Delete old notices, requests and former e-mail addresses. Who made each change is kept."""
     oldest = clock.now() - RETENTION.former_addresses
     session.execute(delete(MembershipNotice).where(MembershipNotice.at < oldest))
-    expired_condition = AddressChange.former.is_not(None) & (AddressChange.at < oldest)
+    expired_condition = SignInChange.former.is_not(None) & (SignInChange.at < oldest)
     # An erased member's row was kept only for its notice, so all of it is deleted.
-    session.execute(delete(AddressChange).where(expired_condition).filter_by(member_id=None))
-    session.execute(update(AddressChange).where(expired_condition).values(former=None))
+    session.execute(delete(SignInChange).where(expired_condition).filter_by(member_id=None))
+    session.execute(update(SignInChange).where(expired_condition).values(former=None))
     old_condition = AddressRequest.sent_at < clock.now() - RETENTION.forms
     session.execute(delete(AddressRequest).where(old_condition))
 
 
-def export_address_changes(
+def export_sign_in_changes(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
-    query = select(AddressChange).where(AddressChange.member_id == member_id)
+    query = select(SignInChange).where(SignInChange.member_id == member_id)
     return [
         {
             "at": change.at,
@@ -39,7 +39,7 @@ def export_address_changes(
             "cause": change.cause,
             "former": _email_in(vault, change.former),
         }
-        for change in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
+        for change in session.scalars(query.order_by(SignInChange.at, SignInChange.id))
     ]
 
 
@@ -60,16 +60,16 @@ def _email_in(vault: Vault, encrypted: bytes | None) -> str | None:
     return vault.decrypt_as(EmailData, encrypted)["email"] if encrypted else None
 
 
-def erase_address_changes(session: Session, member_id: UUID) -> None:
+def erase_sign_in_changes(session: Session, member_id: UUID) -> None:
     """Erase the member's history of e-mail addresses, and the notices about their membership.
 
     If somebody else changed the address, the pending notice to the old address is kept, so that
     pseudonymising a member cannot hide that their account was hijacked.
     """
-    notice_condition = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
-    notices = update(AddressChange).where(notice_condition).filter_by(member_id=member_id)
+    notice_condition = SignInChange.former.is_not(None) & (SignInChange.who != str(member_id))
+    notices = update(SignInChange).where(notice_condition).filter_by(member_id=member_id)
     # Detach these rows from the member, so that the last statement below does not delete them.
     session.execute(notices.values(member_id=None))
     session.execute(delete(MembershipNotice).filter_by(member_id=member_id))
     session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
-    session.execute(delete(AddressChange).where(AddressChange.member_id == member_id))
+    session.execute(delete(SignInChange).where(SignInChange.member_id == member_id))

@@ -88,7 +88,7 @@ def end_membership(
                 unit=member.unit,
                 left_on=left_on,
                 reason=reason,
-                revision=member.revision,
+                revision=member.event_revision,
             ),
         )
     end_roles_and_mentorships(session, member.id, left_on, who_unit=who_unit)
@@ -114,8 +114,8 @@ def end_roles_and_mentorships(
 ) -> None:
     """End the open roles and mentorships of a member who leaves the party.
 
-    The date is also stored in `ended_by_departure`, so that they can be reopened if the departure
-    is undone.
+    The date is also stored in `departure_or_merge_on`, so that they can be reopened if the
+    departure is undone.
     """
     held_roles = lock_open_roles(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
@@ -125,4 +125,4 @@ def end_roles_and_mentorships(
     end_mentorships(session, mentorships, left_on)
     periods: list[Period] = [*held_roles, *mentorships]
     for period in periods:
-        period.ended_by_departure = left_on
+        period.departure_or_merge_on = left_on

@@ -147,4 +147,6 @@ def _add_transfer(session: Session, member: Member, request: TransferRequest) ->
         member.unit = request.unit
         member.moved_on = request.on
     session.add(transfer)
-    outbox.append(session, from_attributes(MemberTransferred, transfer, revision=member.revision))
+    outbox.append(
+        session, from_attributes(MemberTransferred, transfer, revision=member.event_revision)
+    )

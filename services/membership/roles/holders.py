@@ -140,7 +140,7 @@ def _role_units(session: Session, member: Member, left_on: date | None) -> set[s
         HeldRole.member_id == member.id,
         HeldRole.role.in_(OFFICER_ROLES),
         ~HeldRole.voided,
-        or_(HeldRole.ended_on.is_(None), HeldRole.ended_by_departure.in_(departure_days)),
+        or_(HeldRole.ended_on.is_(None), HeldRole.departure_or_merge_on.in_(departure_days)),
     )
     return set(session.scalars(roles))
 

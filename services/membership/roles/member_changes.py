@@ -40,7 +40,7 @@ def resume_roles(
     refusals = {}
     query = select(HeldRole).where(
         HeldRole.member_id == member_id,
-        HeldRole.ended_by_departure == left_on,
+        HeldRole.departure_or_merge_on == left_on,
         ~HeldRole.voided,
     )
     for held_role in session.scalars(query.order_by(HeldRole.id).with_for_update()).all():
@@ -51,7 +51,7 @@ def resume_roles(
         else:
             with correcting_role(session, held_role):
                 held_role.ended_on = None
-                held_role.ended_by_departure = None
+                held_role.departure_or_merge_on = None
             record_roles(session, "role_resumed", held_role)
     return refusals
 

@@ -24,13 +24,14 @@ REQUIRED_ROLES = tuple(UNIT_KINDS_OF_ROLE)
 class Period:
     """Mixin for rows with a start date and an optional end date.
 
-    If the row ended because the member left the party, `ended_by_departure` is the date they left.
+    If a member's departure or merge ended the row, `departure_or_merge_on` is the date of that
+    departure or merge, so that undoing it can find the row and reopen it.
     `original_ended_on` is an end that a departure, reported late, has replaced with an earlier one.
     """
 
     started_on: Mapped[date]
     ended_on: Mapped[date | None]
-    ended_by_departure: Mapped[date | None]
+    departure_or_merge_on: Mapped[date | None]
     original_ended_on: Mapped[date | None]
 
     def end(self, on: date) -> bool:

@@ -1,9 +1,9 @@
 """Updates a member's mentorships when the member leaves, is merged or is erased, and exports them.
 
-A departure or a merge can end a mentorship, and then stores its own day in `ended_by_departure`. If
-it is voided, `resume_mentorships` finds the mentorship by that day. For example, Anna is recorded
-as having left on 3 May, which ends her mentorship of Bo. Voiding that departure reopens it, but not
-a mentorship that an officer happened to end on 3 May.
+A departure or a merge can end a mentorship, and stores its own day in `departure_or_merge_on`.
+If it is voided, `resume_mentorships` finds the mentorship by that day. For example, Anna is
+recorded as having left on 3 May, which ends her mentorship of Bo. Voiding that departure reopens
+it, but not a mentorship that an officer happened to end on 3 May.
 """
 
 from collections.abc import Mapping, Sequence
@@ -39,7 +39,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     """
     refusals = {}
     query = select(Mentorship).where(
-        involved_condition(member_id), Mentorship.ended_by_departure == left_on
+        involved_condition(member_id), Mentorship.departure_or_merge_on == left_on
     )
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         pair_condition = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
@@ -52,7 +52,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
         elif has_other_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."
         else:
-            mentorship.ended_by_departure = None
+            mentorship.departure_or_merge_on = None
             correct_mentorship_end(session, mentorship, ended_on=None)
     return refusals
 
@@ -76,9 +76,7 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
         would_be_second_mentor = survivor_has_mentor and mentorship.mentee_id == from_id
         if would_mentor_self or would_be_second_mentor:
             ending.append(mentorship)
-            # Despite its name, this column also holds the day of a merge. It lets
-            # `resume_mentorships` reopen the mentorship if the merge is voided.
-            mentorship.ended_by_departure = clock.today()
+            mentorship.departure_or_merge_on = clock.today()
     end_mentorships(session, ending, clock.today())
     # Store the ends first, because the database allows a mentee only one open mentorship.
     session.flush()

@@ -454,7 +454,7 @@ def test_file_is_refused_if_a_protected_row_could_be_its_header(
     assert upload.state.problem.kind == "protected"
     assert "Sara" not in str(upload.state)
     with database.read_only() as session:
-        assert session.scalars(select(Import.is_file_erased)).one()
+        assert session.scalars(select(Import.is_file_marked_for_deletion)).one()
 
 
 def test_protected_row_with_one_cell_is_dropped_below_an_unknown_header(

@@ -109,7 +109,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "merge_details.details": 0,
             "retired_number.content": 0,
             "officer_name.name": 0,
-            "address_change.former": 0,
+            "sign_in_change.former": 0,
             "membership_notice.address": 0,
             "address_request.wanted": 0,
             "member_import.details": 0,

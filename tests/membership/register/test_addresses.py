@@ -17,7 +17,7 @@ from services.membership.member_details.bounces import BouncedAddress
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.address_check import WARNING_PERIOD
-from services.membership.register.address_models import AddressChange
+from services.membership.register.address_models import SignInChange
 from services.membership.register.address_retention import delete_old_addresses
 from tests.membership.factories.addresses import address, former_address, published_address_changes
 from tests.membership.factories.changes import Changes
@@ -36,7 +36,7 @@ def do(database: Database, vault: Vault) -> Changes:
 
 def exported(do: Changes, member_id: UUID) -> Any:
     with do.database.read_only() as session:
-        return export_member(session, do.vault, member_id)["address_changes"]
+        return export_member(session, do.vault, member_id)["sign_in_changes"]
 
 
 CAUSES: dict[str, Callable[[Changes, UUID], object]] = {
@@ -122,7 +122,7 @@ def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
         do.edit(member_id, email=None)
 
     with do.database.transaction() as session:
-        of_old = update(AddressChange).where(AddressChange.member_id == old)
+        of_old = update(SignInChange).where(SignInChange.member_id == old)
         session.execute(
             of_old.values(at=clock.now() - RETENTION.former_addresses - timedelta(minutes=1))
         )
@@ -155,12 +155,12 @@ def test_notice_that_outlived_an_erasure_is_deleted_later(do: Changes) -> None:
     do.erase(member_id)
 
     with do.database.transaction() as session:
-        session.scalars(select(AddressChange)).one().at -= RETENTION.former_addresses + timedelta(
+        session.scalars(select(SignInChange)).one().at -= RETENTION.former_addresses + timedelta(
             minutes=1
         )
         session.flush()
         delete_old_addresses(session)
-        assert session.scalar(select(AddressChange.id)) is None
+        assert session.scalar(select(SignInChange.id)) is None
 
 
 @pytest.mark.parametrize(
@@ -179,7 +179,7 @@ def test_lower_officers_changes_warn_for_90_days(
         causes = [warning.cause for warning in address(do, member_id).warnings]
         assert causes == (["registration", "details"] if is_lower else [])
         with do.database.transaction() as session:
-            session.execute(update(AddressChange).values(at=clock.now() - WARNING_PERIOD))
+            session.execute(update(SignInChange).values(at=clock.now() - WARNING_PERIOD))
         assert address(do, member_id).warnings == []
 
 

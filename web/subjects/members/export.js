@@ -47,7 +47,7 @@ const tag = (name, content, attributes = "") => `<${name}${attributes}>${[conten
  * @type {(reader: Reader, field: string, value: unknown) => string}
  */
 function describe(reader, field, value) {
-  if (value === null || value === undefined || field === "revision") return "";
+  if (value === null || value === undefined || field === "event_revision") return "";
   if (Array.isArray(value))
     return value
       .map((element) => describe(reader, field, element))

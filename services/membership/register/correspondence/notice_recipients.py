@@ -18,9 +18,9 @@ from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.address_models import (
-    AddressChange,
     FormerAddressData,
     MembershipNotice,
+    SignInChange,
 )
 from services.membership.register.correspondence.recipients import first_name
 
@@ -34,7 +34,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
     The result has the change's id instead of the member's, so that the notice to the old address is
     still sent if the member is merged or erased.
     """
-    change = session.get(AddressChange, change_id)
+    change = session.get(SignInChange, change_id)
     if change is None or change.former is None:
         raise NotFound("There is no such former address.")
     former = vault.decrypt_as(FormerAddressData, change.former)

@@ -142,7 +142,7 @@ def _publish_merge(session: Session, duplicate: Member, target: Member) -> None:
     republish_if_outdated(session, duplicate)
     for membership in describe_memberships(session, duplicate):
         event = from_attributes(
-            MemberMerged, membership, into_id=target.id, revision=duplicate.revision
+            MemberMerged, membership, into_id=target.id, revision=duplicate.event_revision
         )
         outbox.append(session, event)
 

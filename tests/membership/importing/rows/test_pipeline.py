@@ -31,7 +31,7 @@ def person(**changes: Any) -> Row:
     return {**row, "joined_on": "2020-01-01", **changes}
 
 
-DIFFERENCES: list[Row] = [
+CHANGED_VALUES: list[Row] = [
     {"name": "Ulf Provberg"},
     {"email": "ulf@example.org"},
     {"phone": "070-174 06 20"},
@@ -54,14 +54,14 @@ DIFFERENCES: list[Row] = [
 
 
 def test_every_updatable_field_has_test_case() -> None:
-    covered = {name for changes in DIFFERENCES for name in changes}
+    covered = {name for changes in CHANGED_VALUES for name in changes}
     covered.add("recruited_by")  # In test_recruiters.py, since it needs a whole file.
     assert covered | {"id", "member_number", *ROW_ONLY_FIELDS} == set(
         RegisterRow.__dataclass_fields__
     )
 
 
-@pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)
+@pytest.mark.parametrize("changes", CHANGED_VALUES, ids="-".join)
 def test_changed_field_is_applied_once(register: Register, changes: Row) -> None:
     register.add(person())
 

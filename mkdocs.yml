@@ -66,7 +66,7 @@ nav:
               - rules/training.md
               - rules/mail.md
               - rules/targets.md
-              - rules/this-week.md
+              - rules/to-do-list.md
               - rules/daily-limits.md
               - rules/personal-data.md
           - goals.md

@@ -717,7 +717,7 @@ const OUTSIDE_PLACES = [
   },
   {
     path: addresses.unsubscribe,
-    title: "choices.title",
+    title: "preferences.title",
     scope: null,
     screen: () => import("./screens/public/unsubscribe/page.js"),
   },

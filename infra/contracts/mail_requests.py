@@ -33,7 +33,7 @@ MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
 
 
 @dataclass(frozen=True, kw_only=True)
-class SpecialMailsRequest:
+class RecordMailsRequest:
     """Asks for the mail to records that hold an e-mail address of their own."""
 
     record_type: RecordType
@@ -41,7 +41,7 @@ class SpecialMailsRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SpecialMail:
+class RecordMail:
     """The e-mail address of a record, and what else its type of record has to tell.
 
     `code` confirms an application, a signature or a new e-mail address, until it is used.
@@ -70,10 +70,10 @@ class SpecialMail:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SpecialMails:
+class RecordMails:
     """The mail that is still needed. A record that is gone, or needs no mail, is left out."""
 
-    mails: list[SpecialMail]
+    mails: list[RecordMail]
 
 
-GET_SPECIAL_MAILS = Call("membership", "get_special_mails", SpecialMailsRequest, SpecialMails)
+GET_RECORD_MAILS = Call("membership", "get_record_mails", RecordMailsRequest, RecordMails)

@@ -1,11 +1,11 @@
 """The RPC calls that fetch the data for the weekly mail that suggests what a unit should do.
 
 The mail service sends one `WeekRequest` to each of the other services, and chooses from their
-answers a few *things* to do, such as "call three new members". The overview screen shows them too.
+answers a few *to-dos*, such as "call three new members". The overview screen shows them too.
 
-- A *chore* is a thing for which people are waiting, such as `call_newcomers`.
-- A *remedy* is the thing to do about a goal that is behind, such as `knock` on doors.
-- The *turn of the year* lasts from January to April. The overview then also lists yearly *steps*,
+- *Waiting people* are those for whom an officer must do something, such as `call_newcomers`.
+- A *remedy* is what to do about a goal that is behind, such as `knock` on doors.
+- The *yearly steps* are a checklist that the overview also has from January to April, with steps
   such as printing last year's report, setting targets and holding the annual meeting.
 """
 
@@ -53,11 +53,11 @@ SCOPES_OF_ACTIONS: Mapping[str, str] = {
     "plan": "campaign:activities",
     "teach": "training:write",
 }
-"""The scopes that an officer needs for each kind of thing. If two are listed, both are needed."""
+"""The scopes that an officer needs for each kind of to-do. If two are listed, both are needed."""
 
 
-def year_turn_ends_on(today: date) -> date:
-    """Return the last day on which this year's overview lists the steps of the year's turn."""
+def yearly_steps_end_on(today: date) -> date:
+    """Return the last day on which this year's overview lists the yearly steps."""
     return date(today.year, 4, 30)
 
 
@@ -71,7 +71,8 @@ class WeekRequest:
     skip_branch_work: bool = False
     """Set for the overview of a district or the party, which should not do the branches' work.
 
-    The answers then have no `GoalPace`, no `Seats`, and no chore that has an officer further down.
+    The answers then have no `GoalPace` and no `Seats`. They also leave out the waiting people whom
+    an officer further down can look after.
     """
 
     def units(self, tree: Tree) -> list[str]:
@@ -93,8 +94,8 @@ class PeopleFacts:
     """The people and vacant roles in a unit that need attention, for its weekly mail."""
 
     unit: UnitCode
-    chores: dict[str, Group] = field(default_factory=dict)
-    """The people who wait for an officer, also in subunits, by the kind of thing to do."""
+    waiting_people: dict[str, Group] = field(default_factory=dict)
+    """The people who wait for an officer, also in subunits, by the kind of to-do."""
     willing: Group | None = None
     """The members who have volunteered for a small task. Counted only if a role is vacant."""
     like_expelled: int = 0
@@ -122,17 +123,17 @@ class PeopleOfUnits:
     items: list[PeopleFacts]
     """The facts of that unit, followed by those of any child units that were asked for."""
     waiting: dict[str, int] = field(default_factory=dict)
-    """How many nominations and likely duplicates wait for an officer, by the thing to do."""
+    """How many nominations and likely duplicates wait for an officer, by the kind of to-do."""
     passed_up: dict[str, list[UnitCode]] = field(default_factory=dict)
-    """The branches that have a chore but no officer for it, by the kind of thing to do."""
+    """The branches that have waiting people but no officer for them, by the kind of to-do."""
     records_fees: bool = False
-    """At the turn of the year, whether the unit has recorded any fees.
+    """For the yearly steps: whether the unit has recorded any fees.
 
     If so, and it has no lapsed members left, the step "end lapsed memberships" is shown as done.
     A district or the party always gets False, because it is not told of its branches' lapses.
     """
     first_term_ends_on: date | None = None
-    """At the turn of the year, when the first term of office expires, and an election is due."""
+    """For the yearly steps: when the first term of office expires, and an election is due."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -153,7 +154,7 @@ class Calendar:
 
 @dataclass(frozen=True, kw_only=True)
 class Calendars:
-    """Campaign's answer: the units' calendars, and the things that wait in that service."""
+    """Campaign's answer: the units' calendars, and the work that waits in that service."""
 
     items: list[Calendar]
     """A calendar for each unit in the subtree that has any activities."""
@@ -166,7 +167,7 @@ class Calendars:
     unreported: Group | None = None
     """The requested unit's own activities that await a report, except those only for its board."""
     waiting: dict[str, int] = field(default_factory=dict)
-    """How many records wait for the requested unit, by the kind of thing to do."""
+    """How many records wait for the requested unit, by the kind of to-do."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -234,9 +235,9 @@ class GoalPaces:
     targets_year: int | None = None
     """The year for which the unit should now set targets, if any."""
     has_last_report: bool = False
-    """At the turn of the year, whether there is anything to report for last year."""
+    """For the yearly steps: whether there is anything to report for last year."""
     has_divided_targets: bool | None = None
-    """At the turn of the year, whether this year's targets are divided. None if there are none."""
+    """For the yearly steps: whether this year's targets are divided. None if there are none."""
 
 
 @dataclass(frozen=True, kw_only=True)

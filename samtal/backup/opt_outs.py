@@ -10,7 +10,7 @@ from infra.config import Config
 from infra.core.chunks import in_chunks
 from infra.domain.organisation.merges import with_duplicates
 from samtal.installation.migrate import open_database
-from services.mail.choices.preferences import (
+from services.mail.preferences.preferences import (
     Choice,
     MergedPerson,
     OptOutData,

@@ -8,7 +8,7 @@ import click
 from infra import config
 from infra.config.mail_settings import ASCII_ADDRESS
 from infra.localisation import clock
-from services.mail.sending.smtp import (
+from services.mail.sending.transports import (
     RELAYED,
     Envelope,
     ServerDown,

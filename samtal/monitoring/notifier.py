@@ -19,7 +19,7 @@ from samtal.doctor.finding import (
     Finding,
 )
 from services.mail.sending.refusals import Refusal
-from services.mail.sending.smtp import Envelope, ServerDown, mailbox_path, open_transport
+from services.mail.sending.transports import Envelope, ServerDown, mailbox_path, open_transport
 
 log = structlog.get_logger(__name__)
 

@@ -8,12 +8,12 @@ events.
 
 from infra.service.unit_handlers import UnitHandlers
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
-from services.mail.choices.entrypoints import ChoiceEntrypoints
 from services.mail.mailings.entrypoints import MailingEntrypoints
 from services.mail.members.entrypoints import MemberEntrypoints
+from services.mail.preferences.entrypoints import PreferenceEntrypoints
 from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.texts.entrypoints import TextEntrypoints
-from services.mail.this_week.entrypoints import WeekEntrypoints
+from services.mail.to_do.entrypoints import ToDoEntrypoints
 
 
 class MailService(
@@ -21,8 +21,8 @@ class MailService(
     MailingEntrypoints,
     SendingEntrypoints,
     TextEntrypoints,
-    WeekEntrypoints,
-    ChoiceEntrypoints,
+    ToDoEntrypoints,
+    PreferenceEntrypoints,
     MemberEntrypoints,
     UnitHandlers,
 ):

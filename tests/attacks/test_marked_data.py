@@ -204,7 +204,7 @@ def open_mail(site: Site, person: Person) -> list[str]:
     site.ask("GET", "mail", f"/unsubscribe?token={latest['k']}")
     assert site.tell("POST", "mail", f"/unsubscribe?token={latest['k']}").ok
     assert site.tell("POST", "mail", f"/unsubscribe?token={latest['k']}x").status_code == 404
-    assert site.tell("PATCH", "mail", "/choices", {"token": latest["k"], "calls": False}).ok
+    assert site.tell("PATCH", "mail", "/preferences", {"token": latest["k"], "calls": False}).ok
     assert site.tell("GET", "mail", "/mailbox").status_code == 404
     return [token for _, token in tokens]
 

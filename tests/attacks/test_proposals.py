@@ -44,8 +44,8 @@ def test_proposal_and_its_mail_leave_no_trace_of_the_author(embedded: System) ->
 
         body = {"topic": "skola", "text": TEXT}
         ids = [ok(send(embedded, token, "campaign POST /me/proposals", body))["id"] for _ in "ab"]
-        things = as_chair(f"mail GET /week?unit={BRANCH}")["things"]
-        assert "handle_proposals" in [thing["kind"] for thing in things]
+        to_dos = as_chair(f"mail GET /week?unit={BRANCH}")["to_dos"]
+        assert "handle_proposals" in [to_do["kind"] for to_do in to_dos]
         as_chair("campaign POST /proposals/answer", {"ids": ids, "text": ANSWER})
         eventually(lambda: "/me/say" in str(texts_sent_to(embedded, author.email)), "the mail")
         embedded.settle_mail()

@@ -18,7 +18,7 @@ pytestmark = EMBEDDED
 
 READS = (
     "campaign GET /me/activities",
-    "mail GET /me/choices",
+    "mail GET /me/preferences",
     "membership GET /me",
     "metrics GET /goals",
     "training GET /me/introduction",
@@ -63,7 +63,7 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
     answer_token = consultation_link_token(system.running["access"], str(uuid4()), member.member_id)
     links = {
         "/access/consultation-links/token": answer_token,
-        "/mail/choices/lookup": unsubscribe_token(member),
+        "/mail/preferences/lookup": unsubscribe_token(member),
     }
 
     def statuses() -> list[int]:

@@ -26,7 +26,7 @@ from infra.domain.organisation.units import load_tree
 from infra.events.event import type_of
 from infra.events.feed_table import Entry
 from infra.localisation import clock
-from services.mail.choices.preferences import save_choices
+from services.mail.preferences.preferences import save_preferences
 from services.membership.register.correspondence.recipients import address_id
 from tests.campaign.factories import activities
 from tests.campaign.factories.organisation import add_sample_units
@@ -88,7 +88,7 @@ def store_own_records(service: str, database: Database) -> dict[UUID, UUID]:
             apply_units(session)
         elif service == "mail":
             for person_id in (history.JOINING, history.FIRST, history.WRONG_WAY, history.ERASED):
-                save_choices(session, person_id, {"mailings": False})
+                save_preferences(session, person_id, {"mailings": False})
         elif service in ("campaign", "training"):
             store_seats(service, session)
     if service != "membership":

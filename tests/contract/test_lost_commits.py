@@ -25,8 +25,8 @@ from services.campaign import member_merges
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.publishing import publish_new_version
-from services.mail.choices.preferences import MergedPerson, save_choices
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import MergedPerson, save_preferences
 from services.membership.member_details.contact_flags import CallChoice
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import update_unit
@@ -347,7 +347,7 @@ def test_refusal_of_calls_reaches_the_register_after_mail_lost_choices(party: Pa
 
     def choose(*, wants_calls: bool) -> None:
         with party.databases["mail"].transaction() as session:
-            save_choices(session, member_id, {"calls": wants_calls})
+            save_preferences(session, member_id, {"calls": wants_calls})
 
     with party.losing_commits("mail"):
         choose(wants_calls=False)

@@ -162,7 +162,7 @@ class RegisterChanges:
 
     def _choose_mailings(self, member: dict[str, Any], *, is_wanted: bool) -> None:
         token = self.client.sign_in(member)
-        ok(self.system.call("PATCH", "mail", "/me/choices", {"mailings": is_wanted}, token))
+        ok(self.system.call("PATCH", "mail", "/me/preferences", {"mailings": is_wanted}, token))
         self.opt_outs[member["id"]] = not is_wanted
 
     def _details(self) -> dict[str, str]:

@@ -291,10 +291,10 @@ class Life:
         for person in to_end:
             self.party.record_departure(person, person.without_renewal().left_on, "unpaid")
 
-    def do_task(self, unit: str, thing: Mapping[str, Any]) -> None:
+    def do_task(self, unit: str, to_do: Mapping[str, Any]) -> None:
         party = self.party
-        year = thing["year"]
-        match thing["kind"]:
+        year = to_do["year"]
+        match to_do["kind"]:
             case "confirm_board":
                 self.elect(unit, party.today.replace(year=party.today.year + 1) - ONE_DAY)
             case "set_targets":
@@ -318,7 +318,7 @@ class Life:
         """Nobody is ever reminded here, so ending must wait unless only officers have lapsed."""
         party = self.party
         week = self.call("GET", "mail", f"/week?unit={unit}")
-        lines = week["year_turn"] + week["things"]
+        lines = week["yearly_steps"] + week["to_dos"]
         states = {line["state"] or "open" for line in lines if line["kind"] == "end_lapses"}
         expected = set()
         # Every branch has a convenor, so no lapses go to the units above.
@@ -335,17 +335,17 @@ class Life:
             self.end_lapses(PARTY)
         for unit in self.party.units:
             week = self.call("GET", "mail", f"/week?unit={unit}")
-            listed = [thing for thing in week["things"] if not thing["state"]]
-            steps = [step for step in week["year_turn"] if step["state"] == "open"]
+            listed = [to_do for to_do in week["to_dos"] if not to_do["state"]]
+            steps = [step for step in week["yearly_steps"] if step["state"] == "open"]
             # The model follows the report and the targets only until the end of January.
             is_january = self.party.today.month == 1
             listed += steps if is_january else []
-            things = [thing for thing in listed if thing["kind"] in YEARLY_TASKS]
-            kinds = {thing["kind"] for thing in things}
+            to_dos = [to_do for to_do in listed if to_do["kind"] in YEARLY_TASKS]
+            kinds = {to_do["kind"] for to_do in to_dos}
             self.compare(f"tasks of {unit}", kinds, self.party.tasks(unit))
             self.seen |= kinds
-            for thing in things if does_them else ():
-                self.do_task(unit, thing)
+            for to_do in to_dos if does_them else ():
+                self.do_task(unit, to_do)
 
     # The comparisons.
 

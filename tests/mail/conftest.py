@@ -11,7 +11,7 @@ from infra import config
 from infra.config import SERVICES
 from infra.database import Database
 from infra.localisation import clock
-from services.mail.sending.smtp import _tls_context
+from services.mail.sending.transports import _tls_context
 from tests.mail.client import MailSystem
 from tests.mail.harness import MailHarness
 from tests.servers import free_ports

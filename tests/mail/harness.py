@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from infra.config import Config
 from infra.config.mail_settings import read_mail_settings
-from infra.contracts.mail_requests import RecordType, SpecialMail
+from infra.contracts.mail_requests import RecordMail, RecordType
 from infra.contracts.occasions import OccasionDetails, Participants, WelcomeOccasion
 from infra.contracts.recipients import (
     AudiencePage,
@@ -35,7 +35,7 @@ from services.mail.sending.claiming import next_priority
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.rate_limit import RateLimiter
 from services.mail.sending.sender import Sender
-from services.mail.sending.smtp import Outcome
+from services.mail.sending.transports import Outcome
 from services.mail.texts.contents import ContentReader
 
 PRIORITIES = range(BULK + 1)
@@ -84,7 +84,7 @@ class FakeLookups:
     people: dict[UUID, Recipient] = field(default_factory=dict)
     gone: set[UUID] = field(default_factory=set)
     bounced: set[UUID] = field(default_factory=set)
-    special: dict[UUID, SpecialMail] = field(default_factory=dict)
+    records: dict[UUID, RecordMail] = field(default_factory=dict)
     waiting: set[UUID] = field(default_factory=set)
     details: OccasionDetails = field(default_factory=activity)
     contacts: dict[str | None, str] = field(default_factory=dict)
@@ -141,11 +141,9 @@ class FakeLookups:
         ids = [*people.seated, *people.waiting]
         return WelcomeOccasion(occasion=self.details, participant_ids=ids)
 
-    def special_mails(
-        self, record_type: RecordType, ids: Sequence[UUID]
-    ) -> dict[UUID, SpecialMail]:
+    def record_mails(self, record_type: RecordType, ids: Sequence[UUID]) -> dict[UUID, RecordMail]:
         return {
-            record_id: self.special[record_id] for record_id in ids if record_id in self.special
+            record_id: self.records[record_id] for record_id in ids if record_id in self.records
         }
 
     def occasion(self, source: str, occasion_id: UUID) -> OccasionDetails:

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from playwright.sync_api import Page, expect
 
-from services.mail.choices.preferences import CHOICES
+from services.mail.preferences.preferences import CHOICES
 from tests.conftest import System
 from tests.mail.factories import token_in
 from tests.web.conftest import check_accessibility
@@ -17,7 +17,7 @@ def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: 
     no_calls = page.get_by_label("Ring mig inte")
 
     def turned_off() -> list[str]:
-        choices = embedded.call("POST", "mail", "/choices/lookup", {"token": token}).json()
+        choices = embedded.call("POST", "mail", "/preferences/lookup", {"token": token}).json()
         return [name for name, wanted in choices.items() if wanted is False and name in CHOICES]
 
     page.goto(f"/avregistrera#k={token}")
@@ -32,7 +32,7 @@ def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: 
     page.get_by_role("button", name="Ångra").click()
     expect(stop).to_be_visible()
 
-    page.route("**/mail/choices", lambda route: route.abort(), times=1)
+    page.route("**/mail/preferences", lambda route: route.abort(), times=1)
     no_calls.click()
     expect(page.get_by_text("kanske inte sparat")).to_be_visible()
     expect(no_calls).not_to_be_checked()
@@ -40,7 +40,7 @@ def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: 
     expect(no_calls).to_be_checked()
     assert turned_off() == ["calls"]
 
-    page.route("**/mail/choices/lookup", lambda route: route.abort(), times=1)
+    page.route("**/mail/preferences/lookup", lambda route: route.abort(), times=1)
     page.reload()
     expect(page.get_by_text("går inte att hämta just nu")).to_be_visible()
     page.goto(f"/avregistrera#k={token[:-1]}")

@@ -221,7 +221,7 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     sign_in(page, embedded, unit="gotland", paid_until=str(today()))
     page.goto("/")
     page.locator(".week li").first.wait_for()
-    # Other tests in this installation can give the district more urgent things to do.
+    # Other tests in this installation can give the district more urgent to-dos.
     for show_more in page.get_by_role("button", name=re.compile(r"Visa \d+ till")).all():
         show_more.click()
     line = page.get_by_role("link", name="Börja ringa")

@@ -52,7 +52,7 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
     assert statuses() == ["member", "member"]
 
 
-def test_match_with_expelled_member_is_among_the_weeks_things(page: Page, embedded: System) -> None:
+def test_match_with_expelled_member_is_among_the_to_dos(page: Page, embedded: System) -> None:
     same = {"unit": "2029", "email": "ulf@example.se"}
     old = join(embedded, name="Ulf Ek", joined_on="2001-03-04", **same)
     departure = {"left_on": "2005-06-07", "reason": "exclusion"}

@@ -125,7 +125,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect(page.get_by_role("listitem").filter(has_text=ACTIVITY)).to_contain_text("Anmäld")
 
     ok(member.use_code())
-    assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]
+    assert not ok(member.call("GET", "mail", "/me/preferences"))["mailings"]
     enrolled = ok(embedded.call("GET", "training", f"{paths['session']}/enrolments"))["items"]
     assert [enrolment["member_id"] for enrolment in enrolled] == [member.member_id]
     signups = ok(embedded.call("GET", "campaign", f"{paths['activity']}/signups"))["items"]

@@ -38,7 +38,7 @@ def test_tap_draws_nothing_for_a_session_that_has_ended(page: Page, embedded: Sy
     page.route("**/me/token", lambda route: renewals.append(route), times=1)  # noqa: PLW0108
     ok(member.post("/access/sign-out"))
 
-    with page.expect_request_finished(lambda request: "/me/choices" in request.url):
+    with page.expect_request_finished(lambda request: "/me/preferences" in request.url):
         page.locator(".menu [href='/me/details']").click()
     expect(page.locator("body")).to_have_text("")
     assert page.evaluate("sessionStorage.getItem('handover')") is None

@@ -14,9 +14,9 @@ from infra.database import insert_ignore
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import follow_merges
 from infra.events.event import Event
-from services.mail.choices.preferences import MergedPerson, lock_choices
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message, new_message
+from services.mail.preferences.preferences import MergedPerson, lock_preferences
 from services.mail.sending.queueing import new_delivery
 
 
@@ -28,7 +28,7 @@ def message_for(event: Event[object], **columns: Any) -> Message:
 
 def lock_and_follow_merges(session: Session, person_ids: Collection[UUID]) -> list[UUID]:
     """Replace the id of each merged duplicate by that of the member who remains."""
-    lock_choices(session)
+    lock_preferences(session)
     return [end.last_id for end in follow_merges(session, MergedPerson, person_ids).values()]
 
 
@@ -38,7 +38,7 @@ def queue_with_deliveries(
     """Store the messages that are new, with a delivery to each recipient who is not erased."""
     if not recipients:
         return
-    lock_choices(session)
+    lock_preferences(session)
     messages: dict[UUID, Message] = {}
     for message in recipients:
         message.is_prepared = True  # No recipients remain to be looked up.

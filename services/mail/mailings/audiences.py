@@ -8,9 +8,9 @@ from infra.contracts.recipients import COUNT_AUDIENCE, MAX_IDS, AudienceRequest
 from infra.core.chunks import in_chunks
 from infra.core.errors import invalid
 from infra.database import Database
-from services.mail.choices.preferences import Choice
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Addressees
+from services.mail.preferences.preferences import Choice
 
 CHOICE_OF = {"mailing": "mailings", "invitation": "invitations", "summons": None}
 

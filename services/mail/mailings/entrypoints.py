@@ -49,7 +49,7 @@ from services.mail.mailings import (
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending import stopping
-from services.mail.sending.smtp import mailbox_path
+from services.mail.sending.transports import mailbox_path
 from services.mail.texts.kinds import MAILING
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for

@@ -23,14 +23,14 @@ from infra.database import Database
 from infra.database.idempotent_create import digest
 from infra.localisation import clock
 from infra.validation.fields import MAX_LINE_LENGTH, NewId, Text, UnitCode
-from services.mail.choices.preferences import unsubscribed
-from services.mail.choices.reminder_limit import INTERVAL, count_unwarned, last_reminded
 from services.mail.lookups import Lookups, debtor_pages
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import TO_DEBTORS_CONDITION, Message, new_message
+from services.mail.preferences.preferences import unsubscribed
+from services.mail.preferences.reminder_limit import INTERVAL, count_unwarned, last_reminded
 from services.mail.texts.kinds import FEE_REMINDER
 from services.mail.texts.templates import render, template_for, with_payment_link
-from services.mail.this_week.things import Thing
+from services.mail.to_do.to_dos import ToDo
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,7 +89,7 @@ def preview_reminder(
 
 def suggest_reminder(
     database: Database, lookups: Lookups, unit: str, branches: Sequence[str] = ()
-) -> list[Thing]:
+) -> list[ToDo]:
     """Return the line about fees for a unit's weekly to-do list, if there is one.
 
     Only the first page of debtors is read. For a district or the party, `branches` are those that
@@ -103,10 +103,10 @@ def suggest_reminder(
             _add_debtors(session, preview, page)
     if preview.is_due:
         count = SEVERAL_PAGES if page.next else preview.recipients + preview.letters
-        return [Thing(kind="remind_of_fee", count=count, branches=[*branches])]
+        return [ToDo(kind="remind_of_fee", count=count, branches=[*branches])]
     if page.stale:
         # These debtors may well have paid, so they cannot be reminded until fees are recorded.
-        return [Thing(kind="record_fees", branches=[*branches])]
+        return [ToDo(kind="record_fees", branches=[*branches])]
     return []
 
 

@@ -23,14 +23,14 @@ from infra.localisation import clock
 from infra.security import context
 from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import Paging
-from services.mail.choices.preferences import unsubscribed
-from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Reason
 from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message, restored_at
+from services.mail.preferences.preferences import unsubscribed
+from services.mail.preferences.reminder_limit import lock_reminded
 from services.mail.sending.queueing import add_deliveries
-from services.mail.sending.screening import EXPIRED, outcome_for_all
+from services.mail.sending.recipient_checks import EXPIRED, outcome_for_all
 from services.mail.texts.kind_types import PersonKind
 from services.mail.texts.kinds import KINDS, choice_of
 

@@ -11,7 +11,7 @@ from services.mail.mailings.schemas import (
 )
 from services.mail.sending.composing import Composer, encode_files
 from services.mail.sending.refusals import Refusal
-from services.mail.sending.smtp import Envelope, ServerDown, open_transport
+from services.mail.sending.transports import Envelope, ServerDown, open_transport
 from services.mail.texts.contents import Content
 from services.mail.texts.kinds import MAILING
 from services.mail.texts.templates import Wording

@@ -15,17 +15,17 @@ from sqlalchemy.orm import Session
 from infra.database import insert_ignore
 from infra.domain.organisation.merges import MergeData, follow_merges, store_merges
 from infra.events.event import Event
-from services.mail.choices.preferences import (
-    Choice,
-    MergedPerson,
-    inherit_opt_out,
-    lock_choices,
-    remove_inherited_opt_outs,
-    save_choices,
-)
 from services.mail.members.erasure import erase_again_if_erased
 from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import (
+    Choice,
+    MergedPerson,
+    inherit_opt_out,
+    lock_preferences,
+    remove_inherited_opt_outs,
+    save_preferences,
+)
 from services.mail.sending.queueing import add_deliveries
 
 
@@ -49,7 +49,7 @@ def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
 
     A void takes the copied opt-outs away from the former survivor again.
     """
-    lock_choices(session)
+    lock_preferences(session)
     member_ids = {
         member_id for event in events for member_id in (event.data.member_id, event.data.into_id)
     }
@@ -69,7 +69,7 @@ def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) ->
     """Give new members the opt-outs they had as prospects, given {prospect id: member id}."""
     if not member_ids:
         return
-    lock_choices(session)
+    lock_preferences(session)
     rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
     newly_linked_ids = insert_ignore(session, MergedPerson, rows, returning="member_id")
     _give_to_survivors(session, newly_linked_ids, can_be_undone=False)
@@ -80,17 +80,19 @@ def _give_to_survivors(session: Session, old_ids: set[UUID], *, can_be_undone: b
     """Give the opt-outs and unsent notices of each old id to the person's current id."""
     ends = follow_merges(session, MergedPerson, old_ids)
     new_ids = {old_id: ends[old_id].last_id for old_id in old_ids if ends[old_id].last_id != old_id}
-    _transfer_choices(session, new_ids, can_be_undone)
+    _transfer_preferences(session, new_ids, can_be_undone)
     _transfer_waiting_mail(session, new_ids)
 
 
-def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID], can_be_undone: bool) -> None:
+def _transfer_preferences(
+    session: Session, new_ids: Mapping[UUID, UUID], can_be_undone: bool
+) -> None:
     query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
     for old_id, name in session.execute(query.where(~Choice.wanted)).all():
         if can_be_undone:
             inherit_opt_out(session, new_ids[old_id], name)
         else:
-            save_choices(session, new_ids[old_id], {name: False})
+            save_preferences(session, new_ids[old_id], {name: False})
 
 
 def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:

@@ -13,7 +13,6 @@ from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
 from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
-from services.mail.choices.preferences import OptOutData, apply_opt_outs
 from services.mail.members.changes import (
     ErasedData,
     LinkedData,
@@ -27,6 +26,7 @@ from services.mail.members.erasure import (
     revoke_unsubscribe_tokens,
 )
 from services.mail.members.privacy import SECTIONS, history_of
+from services.mail.preferences.preferences import OptOutData, apply_opt_outs
 
 
 class MemberEntrypoints(PersonExports, TokenRevocations):

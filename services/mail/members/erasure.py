@@ -13,14 +13,14 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import with_duplicates
-from services.mail.choices.preferences import (
-    Choice,
-    MergedPerson,
-    lock_choices,
-)
 from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.households import SharedCopy
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import (
+    Choice,
+    MergedPerson,
+    lock_preferences,
+)
 
 
 def erase_again_if_erased(session: Session, member_ids: Collection[UUID]) -> None:
@@ -28,7 +28,7 @@ def erase_again_if_erased(session: Session, member_ids: Collection[UUID]) -> Non
 
     Call this after handling an event, which may have arrived late and stored data about them.
     """
-    lock_choices(session)
+    lock_preferences(session)
     erased = find_erased(session, member_ids)
     if erased:
         erase_people(session, erased)
@@ -36,7 +36,7 @@ def erase_again_if_erased(session: Session, member_ids: Collection[UUID]) -> Non
 
 def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     """Erase members' mail data, also under ids from before a merge. Deliveries are anonymised."""
-    lock_choices(session)
+    lock_preferences(session)
     ids = with_duplicates(session, MergedPerson, member_ids)
     _remove_from_audiences(session, {str(person_id) for person_id in ids})
     session.execute(update(Message).where(Message.creator.in_(ids)).values(creator=None))
@@ -53,7 +53,7 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:
-    """Stop the unsubscribe links in a member's earlier mail from changing the member's choices."""
+    """Stop the unsubscribe links in a member's earlier mail from changing their preferences."""
     ids = with_duplicates(session, MergedPerson, [member_id])
     # A SharedCopy lets the link in a mailing to somebody else at the same e-mail address
     # unsubscribe this member too. All of them are deleted, whenever the mailing was sent.

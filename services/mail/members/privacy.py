@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 from infra.contracts.export_sections import Section
 from infra.contracts.privacy import HistoryEntry
 from infra.localisation import clock
-from services.mail.choices.preferences import Choice
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import SharedCopy
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import Choice
 from services.mail.texts.kinds import names_where
 
 _SUBJECT = case((Message.board_only, null()), else_=Message.subject).label("subject")

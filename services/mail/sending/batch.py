@@ -9,7 +9,7 @@ from infra.contracts.recipients import Recipient
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 from services.mail.sending.refusals import Refusal
-from services.mail.sending.smtp import Outcome
+from services.mail.sending.transports import Outcome
 from services.mail.texts.contents import Content
 from services.mail.texts.kind_types import Kind
 from services.mail.texts.kinds import KINDS

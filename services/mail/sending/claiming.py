@@ -9,7 +9,7 @@ from infra.database.queries import rows_by_id
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
-from services.mail.sending import relay
+from services.mail.sending import relay_pauses
 from services.mail.sending.batch import BATCH_SECONDS, Attempt, Batch, RelayState
 from services.mail.sending.quota import count_remaining, reserve
 
@@ -21,17 +21,17 @@ def next_priority(session: Session, quota: Quota | None, priorities: Collection[
     if quota:
         remaining = count_remaining(session, quota)
         priorities = [priority for priority in priorities if remaining[priority]]
-    sendable_condition = relay.sendable_condition(relay.read_relay(session))
+    sendable_condition = relay_pauses.sendable_condition(relay_pauses.read_relay(session))
     return deliveries.first_due_priority(session, priorities, sendable_condition)
 
 
 def claim_batch(session: Session, mail: MailSettings, priorities: Collection[int]) -> Batch | None:
     """Lease the next deliveries of these priorities. Returns None if none may be sent now."""
     # The row exists only while the SMTP relay has refused mail since it last accepted any.
-    relay_row = relay.read_relay(session)
+    relay_row = relay_pauses.read_relay(session)
     if mail.quota or relay_row:
         # All replicas share the quota and the pause, so only one of them may decide at a time.
-        relay_row = relay.lock_relay(session)
+        relay_row = relay_pauses.lock_relay(session)
 
     limit = min(BATCH_SIZE, mail.rate * BATCH_SECONDS)
     if mail.quota:
@@ -43,7 +43,7 @@ def claim_batch(session: Session, mail: MailSettings, priorities: Collection[int
         limit = min(limit, count_remaining(session, mail.quota)[priority])
 
     if relay_row and relay_row.paused_until:
-        claimed = relay.claim_probe(session, relay_row, priorities)
+        claimed = relay_pauses.claim_probe(session, relay_row, priorities)
     else:
         claimed = deliveries.claim(session, priorities, limit)
     if not claimed:

@@ -18,11 +18,11 @@ from infra.database import Database
 from infra.database.job_records import not_skipped_condition, skip_failed_records
 from infra.localisation import clock
 from infra.validation.schema import load
-from services.mail.choices.preferences import unsubscribed
-from services.mail.choices.reminder_limit import lock_reminded
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message, morning_of
+from services.mail.preferences.preferences import unsubscribed
+from services.mail.preferences.reminder_limit import lock_reminded
 from services.mail.sending.queueing import add_deliveries
 from services.mail.sending.stopping import pause_if_unauthorised
 from services.mail.texts.kinds import KINDS, choice_of

@@ -9,7 +9,7 @@ from contextlib import suppress
 from infra.config import Config
 from infra.core.concurrency import call_in_background, time_limit
 from services.mail.sending.refusals import Refusal
-from services.mail.sending.smtp import Envelope, ServerDown, open_transport
+from services.mail.sending.transports import Envelope, ServerDown, open_transport
 
 PROBE_TIMEOUT_SECONDS = 5.0
 CACHE_SECONDS = 10

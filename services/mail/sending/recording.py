@@ -2,7 +2,7 @@
 
     `attempt.result`   what happened                        what becomes of the delivery
     Outcome            it was dropped, or got a reply       it gets the outcome's state and reason
-    Refusal            the SMTP relay refused it            `relay.py` defers it or fails it
+    Refusal            the SMTP relay refused it            `relay_pauses.py` defers or fails it
     Skipped            an earlier stage held it back        it is retried when its lease expires
     None               the batch ended before it was tried  `close_batch` requeues it at once
 
@@ -18,10 +18,10 @@ from infra.database import Database
 from services.mail.messages import course_offers, deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import CODE
-from services.mail.sending import quota, relay
+from services.mail.sending import quota, relay_pauses
 from services.mail.sending.batch import Attempt, Batch, Group, RelayState, Skipped
 from services.mail.sending.refusals import Refusal
-from services.mail.sending.smtp import Outcome, has_reached_recipient
+from services.mail.sending.transports import Outcome, has_reached_recipient
 
 log = structlog.get_logger(__name__)
 
@@ -72,7 +72,7 @@ def _record_relay_accepts(database: Database, batch: Batch, attempt: Attempt) ->
     """
     if batch.relay is RelayState.REFUSING and attempt.delivery.priority != CODE:
         with database.transaction() as session:
-            relay.record_acceptance(session, attempt.message.id)
+            relay_pauses.record_acceptance(session, attempt.message.id)
         batch.relay = RelayState.ACCEPTING
 
 
@@ -82,7 +82,7 @@ def _record_failure(
     # `has_begun` means that the state "sending" was committed before the failure.
     expected_states = deliveries.BEGUN if attempt.has_begun else ("waiting",)
     with database.transaction() as session:
-        relay_row = relay.lock_relay(session)
+        relay_row = relay_pauses.lock_relay(session)
         delivery = session.get_one(Delivery, attempt.delivery.id, with_for_update=True)
         if delivery.state not in expected_states:
             # A bounce or an erasure has settled the delivery meanwhile.
@@ -92,7 +92,7 @@ def _record_failure(
         is_recipient_erased = delivery.addressee_id is None
         delivery.address_id = None if is_recipient_erased else attempt.address_id
         if isinstance(failure, Refusal):
-            is_paused = relay.record_refusal(session, relay_row, delivery, failure)
+            is_paused = relay_pauses.record_refusal(session, relay_row, delivery, failure)
             batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING
         else:
             deliveries.settle(session, delivery, *failure)

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.config.mail_settings import Quota
 from infra.observability import outages
 from services.mail.sending.quota import count_remaining, find_renewal
-from services.mail.sending.relay import find_paused_relay
+from services.mail.sending.relay_pauses import find_paused_relay
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Lets a recipient change their choices with the token in a message's unsubscribe link."""
+"""Lets a recipient change their preferences with the token in a message's unsubscribe link."""
 
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal, NamedTuple
@@ -14,19 +14,19 @@ from infra.events import outbox
 from infra.security import link_tokens
 from infra.validation.fields import Text
 from infra.validation.schema import UNSET
-from services.mail.choices.preferences import (
-    CHOICES,
-    Choices,
-    ChoicesPatch,
-    MergedPerson,
-    lock_choices,
-    read_choices,
-    save_choices,
-)
 from services.mail.events import MailEvent
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import housemates_of
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import (
+    CHOICES,
+    MergedPerson,
+    Preferences,
+    PreferencesPatch,
+    lock_preferences,
+    read_preferences,
+    save_preferences,
+)
 from services.mail.texts.kinds import choice_of
 
 URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the token exactly as it is in the link.")
@@ -40,12 +40,12 @@ class LinkTokenRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChoicesRequest(ChoicesPatch, LinkTokenRequest):
-    """An unsubscribe link's token, and the mail choices to change. Omitted ones are unchanged."""
+class PreferencesRequest(PreferencesPatch, LinkTokenRequest):
+    """An unsubscribe link's token, and the preferences to change. Omitted ones are unchanged."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChoicesResponse(Choices):
+class PreferencesResponse(Preferences):
     """The mail and calls that the recipient of an unsubscribe link accepts.
 
     `group` names the choice, if any, that turns off mail like the message with the link. If
@@ -76,33 +76,33 @@ class TokenOwner(NamedTuple):
     is_prospect: bool
 
 
-def get_choices(session: Session, token: str) -> ChoicesResponse:
-    """Return the choices of the token's recipient. Raises NotFound for an unknown token."""
+def get_preferences(session: Session, token: str) -> PreferencesResponse:
+    """Return the preferences of the token's recipient. Raises NotFound for an unknown token."""
     return _describe(session, _find_owner(session, token))
 
 
-def unsubscribe(session: Session, token: str) -> ChoicesResponse:
+def unsubscribe(session: Session, token: str) -> PreferencesResponse:
     """Turn off the group of mail that the token came in, or withdraw a prospect's consent."""
-    lock_choices(session)
+    lock_preferences(session)
     owner = _find_owner(session, token)
     if owner.is_prospect and (address_id := owner.delivery.address_id):
         # This stops the mail that waits, until membership has erased the prospect.
-        save_choices(session, owner.person_id, {"invitations": False, "mailings": False})
+        save_preferences(session, owner.person_id, {"invitations": False, "mailings": False})
         outbox.append(session, ConsentWithdrawn(prospect_id=owner.person_id, address_id=address_id))
         # Forget the e-mail address, so that a repeated request publishes no second event.
         owner.delivery.address_id = None
     elif owner.group is not None:
-        save_choices(session, owner.person_id, {owner.group: False})
+        save_preferences(session, owner.person_id, {owner.group: False})
         unsubscribe_household(session, owner.delivery.id)
     return _describe(session, owner)
 
 
-def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse:
-    lock_choices(session)
+def update_preferences(session: Session, request: PreferencesRequest) -> PreferencesResponse:
+    lock_preferences(session)
     owner = _find_owner(session, request.token)
     values = {name: getattr(request, name) for name in CHOICES}
     changes = {name: wanted for name, wanted in values.items() if wanted is not UNSET}
-    save_choices(session, owner.person_id, changes)
+    save_preferences(session, owner.person_id, changes)
     if changes.get("mailings") is False:
         unsubscribe_household(session, owner.delivery.id)
     return _describe(session, owner)
@@ -112,10 +112,10 @@ def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
     """Turn off mailings for the other members who share a delivery's e-mail address.
 
     A shared mailbox gets one copy of a mailing, so it would otherwise keep getting mailings in
-    another member's name. The caller must hold `lock_choices`.
+    another member's name. The caller must hold `lock_preferences`.
     """
     for end in follow_merges(session, MergedPerson, housemates_of(session, delivery_id)).values():
-        save_choices(session, end.last_id, {"mailings": False})
+        save_preferences(session, end.last_id, {"mailings": False})
 
 
 def _find_owner(session: Session, token: str) -> TokenOwner:
@@ -130,6 +130,6 @@ def _find_owner(session: Session, token: str) -> TokenOwner:
     return TokenOwner(person_id, delivery, choice_of(message), is_prospect)
 
 
-def _describe(session: Session, owner: TokenOwner) -> ChoicesResponse:
-    fields: dict[str, Any] = {"group": owner.group, **read_choices(session, owner.person_id)}
-    return ChoicesResponse(**fields, is_prospect=owner.is_prospect)
+def _describe(session: Session, owner: TokenOwner) -> PreferencesResponse:
+    fields: dict[str, Any] = {"group": owner.group, **read_preferences(session, owner.person_id)}
+    return PreferencesResponse(**fields, is_prospect=owner.is_prospect)

@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from uuid import UUID
 
-from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.mail_requests import RecordMail
 from infra.contracts.occasions import OccasionDetails
 from infra.contracts.recipients import Question, Recipient
 from infra.core.errors import NotFound
@@ -30,7 +30,7 @@ from services.mail.lookups import Lookups
 from services.mail.messages.models import Message
 from services.mail.texts.contents import Content, ContentReader, Contents
 from services.mail.texts.occasions import Occasions, Recipients, skip_cancelled_date
-from services.mail.texts.special_mail import Fetch
+from services.mail.texts.record_mail import Fetch
 
 DECLARED: dict[str, "Kind"] = {}
 """The kinds by name. Each adds itself when it is created, as `kinds.py` is imported.
@@ -266,7 +266,7 @@ class QuestionKind(PersonKind):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SpecialKind(Kind):
+class RecordMailKind(Kind):
     """Mail to the e-mail address of a record, such as an application, and not of a member.
 
     Its delivery is addressed to the record's id. The mail counts as outdated if the owning service
@@ -274,8 +274,8 @@ class SpecialKind(Kind):
     """
 
     fetch: Fetch
-    is_outdated: Callable[[SpecialMail], bool]
-    read: Callable[[ContentReader, Message, SpecialMail], Content]
+    is_outdated: Callable[[RecordMail], bool]
+    read: Callable[[ContentReader, Message, RecordMail], Content]
     is_security: bool = True
     flags_address: bool = False
 

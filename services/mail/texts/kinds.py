@@ -10,13 +10,12 @@ for its template. Creating a kind adds it to KINDS. The class says whom and what
     BatchKind       the same, but `read` serves many recipients at once
     OccasionKind    the same, about an activity or a course session
     QuestionKind    the same, about a consultation or a survey
-    SpecialKind     the e-mail address in a record, such as an application, which `fetch` gets
+    RecordMailKind  the e-mail address in a record, such as an application, which `fetch` gets
     CodeKind        the e-mail address for which a sign-in code was requested
 """
 
 from collections.abc import Callable, Mapping
 
-from services.mail.choices.reminder_limit import FEE_REMINDER_CHOICE
 from services.mail.messages.models import Message
 from services.mail.messages.priorities import (
     BULK,
@@ -27,7 +26,8 @@ from services.mail.messages.priorities import (
     TIMELY,
     URGENT,
 )
-from services.mail.texts import monday_mail, occasions, plain_mail, signup_mail, special_mail
+from services.mail.preferences.reminder_limit import FEE_REMINDER_CHOICE
+from services.mail.texts import monday_mail, occasions, plain_mail, record_mail, signup_mail
 from services.mail.texts.kind_types import (
     DECLARED,
     BatchKind,
@@ -37,9 +37,9 @@ from services.mail.texts.kind_types import (
     OccasionKind,
     PlainKind,
     QuestionKind,
+    RecordMailKind,
     Retention,
     SentByOfficers,
-    SpecialKind,
     never,
 )
 
@@ -166,7 +166,7 @@ WEEK = BatchKind(
     is_outdated=monday_mail.is_too_late,
     find_people_with_content=monday_mail.read_for_officers,
     read=monday_mail.read_monday_mail,
-    own_template_variables=(*_COMMON_VARIABLES, "things", "overview_link"),
+    own_template_variables=(*_COMMON_VARIABLES, "to_dos", "overview_link"),
 )
 BOARD_ANSWER = QuestionKind(
     name="board_answer",
@@ -280,34 +280,34 @@ ROLE_INVITATION = PlainKind(
     read=plain_mail.read_role_invitation,
     is_security=True,
 )
-ADDRESS_CODE = SpecialKind(
+ADDRESS_CODE = RecordMailKind(
     name="address_code",
     priority=OTHER_SECRET,
     requested_by="membership",
-    fetch=special_mail.fetch_address_code,
+    fetch=record_mail.fetch_address_code,
     is_outdated=never,
-    read=special_mail.read_address_code,
+    read=record_mail.read_address_code,
 )
 
 # Mail to people who have filled in a form
 
-APPLICATION = SpecialKind(
+APPLICATION = RecordMailKind(
     name="joining",
     priority=JOINING,
     requested_by="membership",
-    fetch=special_mail.fetch_from("application"),
+    fetch=record_mail.fetch_from("application"),
     # An applicant who has joined gets the welcome instead.
     is_outdated=lambda mail: mail.has_joined,
-    read=special_mail.read_application,
+    read=record_mail.read_application,
     retention=Retention.AS_FORMS,
 )
-DECLINED_APPLICATION = SpecialKind(
+DECLINED_APPLICATION = RecordMailKind(
     name="joining_declined",
     priority=URGENT,
     requested_by="membership",
-    fetch=special_mail.fetch_from("application"),
+    fetch=record_mail.fetch_from("application"),
     is_outdated=lambda mail: mail.has_joined,
-    read=special_mail.read_application,
+    read=record_mail.read_application,
 )
 SUBSCRIPTION = PlainKind(
     name="subscription",
@@ -318,32 +318,32 @@ SUBSCRIPTION = PlainKind(
     is_security=True,
     flags_address=False,
 )
-SIGNATURE_CODE = SpecialKind(
+SIGNATURE_CODE = RecordMailKind(
     name="signature_code",
     priority=OTHER_FORM,
     requested_by="membership",
-    fetch=special_mail.fetch_from("signature"),
+    fetch=record_mail.fetch_from("signature"),
     is_outdated=never,
-    read=special_mail.read_signature_code,
+    read=record_mail.read_signature_code,
     retention=Retention.AS_FORMS,
 )
 # A signer has no choices to turn off, but gets a link that deletes their e-mail address.
-PETITION_OUTCOME = SpecialKind(
+PETITION_OUTCOME = RecordMailKind(
     name="petition_outcome",
     priority=BULK,
     requested_by="membership",
-    fetch=special_mail.fetch_from("signature"),
+    fetch=record_mail.fetch_from("signature"),
     is_outdated=lambda mail: not mail.outcome,
-    read=special_mail.read_petition_outcome,
+    read=record_mail.read_petition_outcome,
 )
 # Nothing may tie this mail to a member, so it quotes no proposal.
-PROPOSAL_OUTCOME = SpecialKind(
+PROPOSAL_OUTCOME = RecordMailKind(
     name="proposal_outcome",
     priority=TIMELY,
     requested_by="campaign",
-    fetch=special_mail.fetch_authors,
+    fetch=record_mail.fetch_authors,
     is_outdated=never,
-    read=special_mail.read_nothing,
+    read=record_mail.read_nothing,
     # Delete the deliveries soon. An author of several proposals gets only one mail, so their states
     # hint at which proposals have the same author.
     retention=Retention.AS_FORMS_ONCE_SENT,
@@ -352,13 +352,13 @@ PROPOSAL_OUTCOME = SpecialKind(
 # Security notices
 
 
-def _notice_to_former_address(name: str) -> SpecialKind:
-    return SpecialKind(
+def _notice_to_former_address(name: str) -> RecordMailKind:
+    return RecordMailKind(
         name=name,
         priority=URGENT,
-        fetch=special_mail.fetch_from("address_change"),
+        fetch=record_mail.fetch_from("address_change"),
         is_outdated=never,
-        read=special_mail.read_address_change,
+        read=record_mail.read_address_change,
     )
 
 
@@ -366,14 +366,14 @@ ADDRESS_CHANGED = _notice_to_former_address("address_changed")
 NUMBER_CHANGED = _notice_to_former_address("number_changed")
 MEMBER_MERGED = _notice_to_former_address("member_merged")
 MERGE_VOIDED = _notice_to_former_address("merge_voided")
-MEMBERSHIP_CHANGED = SpecialKind(
+MEMBERSHIP_CHANGED = RecordMailKind(
     name="membership_changed",
     # A file can end thousands of memberships, which must not delay urgent mail.
     priority=TIMELY,
     requested_by="membership",
-    fetch=special_mail.fetch_from("membership_notice"),
+    fetch=record_mail.fetch_from("membership_notice"),
     is_outdated=never,
-    read=special_mail.read_membership_change,
+    read=record_mail.read_membership_change,
 )
 PASSKEY_REGISTERED = PlainKind(
     name="passkey_registered",

@@ -1,12 +1,12 @@
 """The variables of the mail that officers get on Mondays, with the top of their to-do list.
 
-Each line of the list is a `Thing`, and becomes one paragraph:
+Each line of the list is a `ToDo`, and becomes one paragraph:
 
     1. Call 4 new members and 3 others
     Somebody has waited for the welcome call since 2 March 2026.
     Open the list: https://samtal.example/calls?unit=1280
 
-The texts are in `data/monday_mail/`, which has a TOML table for each kind of thing:
+The texts are in `data/monday_mail/`, which has a TOML table for each kind of to-do:
 
     [call_newcomers]
     one = "Call a new member"    # Optional. It replaces the title if the count is 1.
@@ -34,14 +34,14 @@ from infra.validation.schema import not_none
 from services.mail.messages.models import Message
 from services.mail.texts.contents import Content, ContentReader, Contents
 from services.mail.texts.phrases import Phrases
-from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
-from services.mail.this_week.skipped_steps import list_skipped
-from services.mail.this_week.things import Thing
+from services.mail.to_do.queries import is_mailed, list_for_reader, read_week
+from services.mail.to_do.skipped_steps import list_skipped
+from services.mail.to_do.to_dos import ToDo
 
 Texts = Mapping[str, Mapping[str, str]]
 """One language's TOML tables."""
 
-MAX_THINGS = 3
+MAX_TO_DOS = 3
 MAX_WAIT = timedelta(days=2)
 FOLDER = files("services.mail.texts") / "data/monday_mail"
 TEXTS = {
@@ -67,7 +67,7 @@ PAGES = {
     "talk": "/doors/reports?",
     "teach": "/courses?",
 }
-"""The page for each `Thing.action`. The query is completed with `unit=`."""
+"""The page for each `ToDo.action`. The query is completed with `unit=`."""
 
 OVERVIEW_PAGE = "/?"
 
@@ -102,33 +102,33 @@ def read_for_officers(reader: ContentReader, message: Message) -> Contents:
         roles = {officer.role for officer in officers if officer.member_id == member_id}
         is_for_officer = partial(is_mailed, unit_kind, roles)
         own_list = list_for_reader(week, skipped, is_for_officer)
-        if own_list.things:
-            things = format_things(own_list.things, reader.phrases, reader.site, unit)
-            contents[member_id] = Content(values | {"things": things})
+        if own_list.to_dos:
+            to_dos = format_to_dos(own_list.to_dos, reader.phrases, reader.site, unit)
+            contents[member_id] = Content(values | {"to_dos": to_dos})
     return contents
 
 
-def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
+def format_to_dos(to_dos: Sequence[ToDo], phrases: Phrases, site: str, unit: str) -> str:
     """Format the first three suggested actions, each with its reason and a link."""
     texts = TEXTS[phrases.language]
     paragraphs = []
-    for number, thing in enumerate(things[:MAX_THINGS], start=1):
-        values = _placeholder_values(thing, phrases)
-        title = _title(thing, texts).format_map(values)
-        reason = _reason(thing, texts).format_map(values)
-        button = texts[thing.kind][thing.remedy or "button"]
-        page = PAGES.get(thing.action, OVERVIEW_PAGE).format(year=thing.year)
+    for number, to_do in enumerate(to_dos[:MAX_TO_DOS], start=1):
+        values = _placeholder_values(to_do, phrases)
+        title = _title(to_do, texts).format_map(values)
+        reason = _reason(to_do, texts).format_map(values)
+        button = texts[to_do.kind][to_do.remedy or "button"]
+        page = PAGES.get(to_do.action, OVERVIEW_PAGE).format(year=to_do.year)
         link = f"{site}{page}unit={quote(unit)}"
         paragraphs.append(f"{number}. {title}\n{reason}\n{button}: {link}")
     return "\n\n".join(paragraphs)
 
 
-def _title(thing: Thing, texts: Texts) -> str:
+def _title(to_do: ToDo, texts: Texts) -> str:
     """Return the title, with its placeholders unfilled."""
-    title = _singular_or_plural(texts[thing.kind], thing.count)
-    if thing.others:
+    title = _singular_or_plural(texts[to_do.kind], to_do.count)
+    if to_do.others:
         # One line covers all kinds of call, so add " and {others} others".
-        title += _singular_or_plural(texts["others"], thing.others)
+        title += _singular_or_plural(texts["others"], to_do.others)
     return title
 
 
@@ -136,27 +136,27 @@ def _singular_or_plural(table: Mapping[str, str], count: int) -> str:
     return table["one"] if count == 1 and "one" in table else table["title"]
 
 
-def _reason(thing: Thing, texts: Texts) -> str:
+def _reason(to_do: ToDo, texts: Texts) -> str:
     """Return the text that says why the action is suggested, with its placeholders unfilled."""
-    table = texts[thing.kind]
-    if thing.kind == "plan_activity" and not thing.day:
+    table = texts[to_do.kind]
+    if to_do.kind == "plan_activity" and not to_do.day:
         return table["never"]  # The unit has never held an activity.
-    if thing.goal and thing.goal.carried_from:
+    if to_do.goal and to_do.goal.carried_from:
         return f"{table['reason']} {table['carried_over']}"  # The target is an earlier year's.
-    if thing.is_undone and "late" in table:
+    if to_do.is_undone and "late" in table:
         return table["late"]  # The deadline has passed.
     return table["reason"]
 
 
-def _placeholder_values(thing: Thing, phrases: Phrases) -> dict[str, object]:
-    values = vars(thing) | {"day": _format_date(thing.day, phrases)}
-    values["role"] = phrases.roles.get(thing.role or "", "")
-    if thing.seats:
-        values["place"] = thing.seats.place or phrases.online
-        values["on"] = _format_date(thing.seats.starts_on, phrases)
-    if thing.goal:
-        values |= vars(thing.goal)
-        values["goal"] = _goal_name(thing.goal.key, phrases)
+def _placeholder_values(to_do: ToDo, phrases: Phrases) -> dict[str, object]:
+    values = vars(to_do) | {"day": _format_date(to_do.day, phrases)}
+    values["role"] = phrases.roles.get(to_do.role or "", "")
+    if to_do.seats:
+        values["place"] = to_do.seats.place or phrases.online
+        values["on"] = _format_date(to_do.seats.starts_on, phrases)
+    if to_do.goal:
+        values |= vars(to_do.goal)
+        values["goal"] = _goal_name(to_do.goal.key, phrases)
     return values
 
 

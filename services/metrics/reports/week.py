@@ -1,6 +1,6 @@
 """Metrics' part of the weekly suggestions to a unit's officers.
 
-All year, it has the progress on the main goals. At the turn of the year, it also says whether last
+All year, it has the progress on the main goals. From January to April, it also says whether last
 year's annual report is there to read, and whether the unit has divided its targets.
 """
 
@@ -9,7 +9,7 @@ from infra.contracts.weeks import (
     GoalPace,
     GoalPaces,
     WeekRequest,
-    year_turn_ends_on,
+    yearly_steps_end_on,
 )
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.programme import goals_of
@@ -22,11 +22,13 @@ def describe_week(reader: GoalReader, request: WeekRequest) -> GoalPaces:
     """`reader` must be for the current year, viewed from today."""
     today = reader.period.day
     unit = request.unit
-    is_year_turn = today <= year_turn_ends_on(today)
-    has_report = is_year_turn and has_last_report(reader.session, reader.tree, unit, today)
+    has_yearly_steps = today <= yearly_steps_end_on(today)
+    has_report = has_yearly_steps and has_last_report(reader.session, reader.tree, unit, today)
     if not queries.is_set_up(reader):
         return GoalPaces(items=[], has_last_report=has_report)
-    has_divided = queries.has_divided_targets(reader, unit, today.year) if is_year_turn else None
+    has_divided = (
+        queries.has_divided_targets(reader, unit, today.year) if has_yearly_steps else None
+    )
     targets_year = queries.year_to_set_targets(reader, unit)
     return GoalPaces(
         items=[] if request.skip_branch_work else _main_goal_paces(reader, unit),

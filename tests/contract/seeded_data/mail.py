@@ -74,7 +74,7 @@ EXAMPLES = {
     "mail POST /audience": Example(
         lambda seeded: {"unit": seeded.home, "member_list": "all"}, replay="harmless"
     ),
-    "mail PATCH /choices": Example(
+    "mail PATCH /preferences": Example(
         lambda seeded: {
             "token": seeded.mail.unsubscribe_token,
             **dict.fromkeys(
@@ -83,7 +83,7 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "mail POST /choices/lookup": Example(
+    "mail POST /preferences/lookup": Example(
         lambda seeded: {"token": seeded.mail.unsubscribe_token}, replay="harmless"
     ),
     "mail POST /fee-reminders": Example(
@@ -93,7 +93,7 @@ EXAMPLES = {
     "mail POST /mailings": Example(_mailing, conflict={"subject": "Ett annat"}),
     "mail POST /mailings/preview": Example(lambda _: {"text": "**Kom!**"}, replay="harmless"),
     "mail POST /mailings/test": Example(_draft, replay="differs"),
-    "mail PATCH /me/choices": Example(
+    "mail PATCH /me/preferences": Example(
         lambda _: dict.fromkeys(
             ("reminders", "invitations", "questions", "mailings", "week", "calls"), True
         ),

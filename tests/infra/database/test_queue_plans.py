@@ -13,10 +13,10 @@ from infra.domain.organisation.units import load_tree
 from infra.events import dead_letters, feed_table, outbox
 from infra.programme.tree import ROOT, Tree
 from services.access.webhooks.deliverer import PAGE_SIZE
-from services.mail.choices.reminder_limit import last_reminded
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import BULK, CODE, OTHER_SECRET, TIMELY
+from services.mail.preferences.reminder_limit import last_reminded
 from services.mail.sending.preparation import find_due_messages
 from services.membership.importing.absences import count_absent
 from services.membership.importing.applying import next_rows

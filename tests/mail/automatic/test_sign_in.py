@@ -18,7 +18,7 @@ from services.mail.messages.delivery_counts import measure_queue
 from services.mail.messages.models import Message
 from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.sending.retention import delete_old_messages
-from services.mail.sending.smtp import Outcome
+from services.mail.sending.transports import Outcome
 from services.mail.texts.phrases import PHRASES
 from tests.access.client import Member, ok
 from tests.conftest import System

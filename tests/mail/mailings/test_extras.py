@@ -16,14 +16,14 @@ from infra.contracts.occasions import SeriesDate
 from infra.core.errors import Invalid
 from infra.domain.organisation.units import UnitMergeData
 from infra.localisation import clock
-from services.mail.choices.preferences import MergedPerson
 from services.mail.mailings.files import MAX_BYTES, TYPES, read_files
 from services.mail.mailings.schemas import FileRequest, MailingRequest
 from services.mail.mailings.use_cases import hand_over, new_mailing
 from services.mail.messages.deliveries import Delivery
+from services.mail.preferences.preferences import MergedPerson
 from services.mail.sending.composing import Composer, File, encode_files
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.smtp import Outcome
+from services.mail.sending.transports import Outcome
 from services.mail.texts.contents import Content
 from services.mail.texts.occasions import calendar_entry
 from services.mail.texts.phrases import PHRASES

@@ -11,7 +11,6 @@ from sqlalchemy import update
 
 from infra.contracts.recipients import Fee
 from infra.localisation import clock
-from services.mail.choices.preferences import MergedPerson, save_choices
 from services.mail.mailings.fee_reminders import (
     FeeReminderRequest,
     new_reminder,
@@ -19,8 +18,9 @@ from services.mail.mailings.fee_reminders import (
     suggest_reminder,
 )
 from services.mail.messages.deliveries import Delivery
+from services.mail.preferences.preferences import MergedPerson, save_preferences
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.smtp import Outcome
+from services.mail.sending.transports import Outcome
 from services.mail.texts.kinds import KINDS
 from services.mail.texts.templates import TemplateRequest, replace_template
 from tests.mail.client import MailSystem
@@ -158,7 +158,7 @@ def test_refused_reminder_starts_the_wait_but_an_untried_one_does_not(
 def test_nobody_waits_for_a_lapsed_member_who_refuses_reminders(mail_harness: MailHarness) -> None:
     member = mail_harness.person()
     with mail_harness.database.transaction() as session:
-        save_choices(session, member.person_id, {KINDS["fee_reminder"].choice: False})
+        save_preferences(session, member.person_id, {KINDS["fee_reminder"].choice: False})
     assert count_unwarned(mail_harness) == 0
 
 
@@ -209,5 +209,5 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
 def test_old_records_ask_for_payments_instead_of_a_reminder(mail_harness: MailHarness) -> None:
     lookups = Mock()
     lookups.debtor_page.return_value = Mock(ids=[], reachable=[], to_end=[], next=None, stale=3)
-    [thing] = suggest_reminder(mail_harness.database, lookups, "1280")
-    assert thing.kind == "record_fees"
+    [to_do] = suggest_reminder(mail_harness.database, lookups, "1280")
+    assert to_do.kind == "record_fees"

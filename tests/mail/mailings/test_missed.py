@@ -11,11 +11,11 @@ from infra.core.errors import Conflict
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
-from services.mail.choices.preferences import save_choices
 from services.mail.mailings.letters import read_paper_copy
 from services.mail.mailings.missed import list_missed, resend
 from services.mail.messages.models import Message
-from services.mail.sending.smtp import Outcome
+from services.mail.preferences.preferences import save_preferences
+from services.mail.sending.transports import Outcome
 from tests.mail.factories import stored_delivery, stored_message
 from tests.mail.harness import MailHarness, activity
 from tests.servers.smtp import SmtpServer
@@ -45,7 +45,7 @@ def sent_long_ago(
         message = stored_message(session, due_at=due_at, **values | fields)
         for reason, state in OUTCOMES.items():
             stored_delivery(session, message, ids[reason], state=state, reason=reason)
-        save_choices(session, ids["unsubscribed"], {"mailings": False})
+        save_preferences(session, ids["unsubscribed"], {"mailings": False})
     return message, ids
 
 

@@ -16,7 +16,7 @@ from services.mail.mailings.schemas import InvitationRequest
 from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.smtp import Outcome
+from services.mail.sending.transports import Outcome
 from services.mail.sending.unsubscribe_links import unsubscribe
 from tests.mail.factories import published_data, stored_message, stored_token
 from tests.mail.harness import TREE, FakeLookups, MailHarness, activity

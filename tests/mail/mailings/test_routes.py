@@ -173,8 +173,8 @@ def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> 
     outsider = mail.join("2521")
 
     def to_do() -> list[str]:
-        things = mail.call("GET", "mail", "/week?unit=2523").json()["things"]
-        return [thing["kind"] for thing in things]
+        to_dos = mail.call("GET", "mail", "/week?unit=2523").json()["to_dos"]
+        return [to_do["kind"] for to_do in to_dos]
 
     mail.post("campaign", f"{path}/close", {})
     assert "answer_consultation" in to_do()

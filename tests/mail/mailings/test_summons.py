@@ -8,13 +8,13 @@ import pytest
 from infra.contracts.recipients import AudienceCounts, AudienceRequest, MailList, Recipient
 from infra.localisation import clock
 from infra.security.caller import Caller
-from services.mail.choices.preferences import save_choices
 from services.mail.mailings.audiences import count_audience
 from services.mail.mailings.invitations import new_invitation
 from services.mail.mailings.letters import read_paper_copy
 from services.mail.mailings.missed import resend
 from services.mail.mailings.schemas import InvitationRequest
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import save_preferences
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.harness import TREE, MailHarness, activity
 from tests.servers.smtp import SmtpServer
@@ -28,7 +28,7 @@ UNSUBSCRIBED = ("suppressed", "unsubscribed")
 def opted_out(mail_harness: MailHarness) -> Recipient:
     person = mail_harness.person()
     with mail_harness.database.transaction() as session:
-        save_choices(session, person.person_id, {"invitations": False})
+        save_preferences(session, person.person_id, {"invitations": False})
     return person
 
 

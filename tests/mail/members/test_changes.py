@@ -9,18 +9,18 @@ from infra.core.errors import NotFound
 from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
 from infra.localisation import clock
-from services.mail.choices.preferences import (
+from services.mail.members.changes import ErasedData, merge_joined_prospects
+from services.mail.members.entrypoints import MemberEntrypoints
+from services.mail.messages.deliveries import Delivery
+from services.mail.preferences.preferences import (
     MAIL_CHOICES,
     Choice,
     MergedPerson,
     OptOutData,
-    read_choices,
-    save_choices,
+    read_preferences,
+    save_preferences,
 )
-from services.mail.members.changes import ErasedData, merge_joined_prospects
-from services.mail.members.entrypoints import MemberEntrypoints
-from services.mail.messages.deliveries import Delivery
-from services.mail.sending.unsubscribe_links import get_choices, unsubscribe
+from services.mail.sending.unsubscribe_links import get_preferences, unsubscribe
 from tests.mail.factories import (
     membership_event,
     published_data,
@@ -51,13 +51,13 @@ def handle(session: Session, *events: Event[Any]) -> None:
 
 
 def turned_off(session: Session, person_id: UUID) -> set[str]:
-    return {name for name, wanted in read_choices(session, person_id).items() if not wanted}
+    return {name for name, wanted in read_preferences(session, person_id).items() if not wanted}
 
 
 def test_merge_keeps_opt_outs_of_both_members(session: Session) -> None:
-    save_choices(session, ASA, {"questions": False})
-    save_choices(session, DUPLICATE, {"questions": False, "calls": False})
-    save_choices(session, DUPLICATE, {"questions": True})
+    save_preferences(session, ASA, {"questions": False})
+    save_preferences(session, DUPLICATE, {"questions": False, "calls": False})
+    save_preferences(session, DUPLICATE, {"questions": True})
     handle(session, merged(DUPLICATE, ASA))
     assert turned_off(session, ASA) == {"questions", "calls"}
     change = {"person_id": str(ASA), "do_not_call": True, "version": 1}
@@ -65,13 +65,13 @@ def test_merge_keeps_opt_outs_of_both_members(session: Session) -> None:
 
 
 def test_voided_merge_removes_only_the_opt_outs_that_it_copied(session: Session) -> None:
-    save_choices(session, ASA, {"questions": False})
-    save_choices(session, BO, {"week": False})
-    save_choices(
+    save_preferences(session, ASA, {"questions": False})
+    save_preferences(session, BO, {"week": False})
+    save_preferences(
         session, DUPLICATE, dict.fromkeys(("questions", "calls", "week", "mailings"), False)
     )
     handle(session, merged(DUPLICATE, ASA), merged(BO, ASA))
-    save_choices(session, ASA, {"mailings": False})
+    save_preferences(session, ASA, {"mailings": False})
 
     handle(session, unmerged(DUPLICATE, ASA))
 
@@ -81,7 +81,7 @@ def test_voided_merge_removes_only_the_opt_outs_that_it_copied(session: Session)
 
 def test_voided_merge_does_not_override_a_late_opt_out(session: Session) -> None:
     opt_out = OptOutData(member_id=ASA, channel="calls", recorded_at=clock.now())
-    save_choices(session, DUPLICATE, {"calls": False})
+    save_preferences(session, DUPLICATE, {"calls": False})
     handle(session, merged(DUPLICATE, ASA))
 
     handle(session, membership_event("opt_out_recorded", opt_out), unmerged(DUPLICATE, ASA))
@@ -90,7 +90,7 @@ def test_voided_merge_does_not_override_a_late_opt_out(session: Session) -> None
 
 
 def test_voided_merge_keeps_own_opt_out_that_the_duplicate_repeated(session: Session) -> None:
-    save_choices(session, ASA, {"calls": False})
+    save_preferences(session, ASA, {"calls": False})
     handle(session, merged(DUPLICATE, ASA))
     opt_out = OptOutData(member_id=DUPLICATE, channel="calls", recorded_at=clock.now())
     handle(session, membership_event("opt_out_recorded", opt_out))
@@ -112,15 +112,15 @@ def test_recorded_opt_out_follows_merge_and_keeps_later_choice(session: Session)
     assert turned_off(session, ASA) == {*MAIL_CHOICES, "calls"}
     assert published_data(session, "call_choice_changed")[-1]["do_not_call"]
 
-    save_choices(session, ASA, {"mailings": True})
+    save_preferences(session, ASA, {"mailings": True})
     handle(session, *opt_outs)
     assert "mailings" not in turned_off(session, ASA)
 
 
 def test_second_event_of_merge_keeps_later_choice(session: Session) -> None:
-    save_choices(session, DUPLICATE, {"mailings": False})
+    save_preferences(session, DUPLICATE, {"mailings": False})
     handle(session, merged(DUPLICATE, ASA))
-    save_choices(session, ASA, {"mailings": True})
+    save_preferences(session, ASA, {"mailings": True})
     handle(session, merged(DUPLICATE, ASA))
     assert turned_off(session, ASA) == set()
 
@@ -142,7 +142,7 @@ def test_old_link_follows_merge_until_it_is_voided(session: Session) -> None:
 
 def test_prospect_keeps_choices_and_links_after_joining(session: Session) -> None:
     token = stored_token(session, PROSPECT, "reminder")
-    save_choices(session, PROSPECT, {"calls": False})
+    save_preferences(session, PROSPECT, {"calls": False})
     handle(session, merged(DUPLICATE, ASA))
     merge_joined_prospects(session, {PROSPECT: DUPLICATE})
     unsubscribe(session, token)
@@ -180,9 +180,9 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
     assert {
         (delivery.addressee_id, delivery.address_id, delivery.token_digest) for delivery in others
     } == {(None,) * 3}
-    assert not get_choices(session, tokens[BO]).mailings
+    assert not get_preferences(session, tokens[BO]).mailings
     with pytest.raises(NotFound):
-        get_choices(session, tokens[ASA])
+        get_preferences(session, tokens[ASA])
 
 
 def test_erasure_clears_creator_of_mailing(session: Session) -> None:

@@ -12,14 +12,18 @@ from sqlalchemy.orm import Session
 from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import PersonRequest
 from infra.contracts.recipients import Recipient
-from services.mail.choices.preferences import save_choices, unsubscribed
 from services.mail.members.erasure import erase_people
 from services.mail.members.privacy import SECTIONS
 from services.mail.messages.deliveries import SENDING
 from services.mail.messages.households import SharedCopy, claim_copy
+from services.mail.preferences.preferences import save_preferences, unsubscribed
 from services.mail.sending.retention import delete_old_messages
-from services.mail.sending.smtp import Outcome
-from services.mail.sending.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
+from services.mail.sending.transports import Outcome
+from services.mail.sending.unsubscribe_links import (
+    PreferencesRequest,
+    unsubscribe,
+    update_preferences,
+)
 from tests.mail.factories import stored_delivery, stored_message
 from tests.mail.harness import MailHarness
 from tests.servers.smtp import SmtpServer
@@ -72,7 +76,9 @@ def test_unsubscribe_link_covers_housemate_outside_the_list(
         if is_one_click:
             unsubscribe(session, token)
         else:
-            update_choices(session, ChoicesRequest(token=token, mailings=False, invitations=False))
+            update_preferences(
+                session, PreferencesRequest(token=token, mailings=False, invitations=False)
+            )
         assert not unsubscribed(session, "invitations", [second.person_id])
     mail_harness.lookups.people[second.person_id] = second
     send(mail_harness, travel)
@@ -84,7 +90,7 @@ def test_own_choice_does_not_stop_the_housemates_copy(
 ) -> None:
     first, second = couple(mail_harness)
     with mail_harness.database.transaction() as session:
-        save_choices(session, first.person_id, {"mailings": False})
+        save_preferences(session, first.person_id, {"mailings": False})
     send(mail_harness, travel)
     assert len(smtp.received(first.email)) == 1
     assert mail_harness.state_of(second) == Outcome("sent")

@@ -6,9 +6,9 @@ from sqlalchemy.orm import Session
 
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
-from services.mail.choices.preferences import read_choices
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
+from services.mail.preferences.preferences import read_preferences
 from services.mail.sending.retention import delete_old_messages
 from services.mail.sending.unsubscribe_links import unsubscribe
 from tests.mail.factories import stored_delivery, stored_message, stored_token
@@ -29,7 +29,7 @@ def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Sessio
     assert [delete_old_messages(session, limit=2) for _ in range(3)] == [True, True, False]
     assert session.scalars(select(Message.id)).all() == [recent.id]
     assert session.scalars(select(Delivery.id)).all() == [kept.id]
-    assert not read_choices(session, person_id)["mailings"]
+    assert not read_preferences(session, person_id)["mailings"]
 
 
 def test_mail_to_authors_of_proposals_is_deleted_a_day_after_it_was_sent(session: Session) -> None:

@@ -10,9 +10,9 @@ from structlog.testing import capture_logs
 from infra.contracts.recipients import Recipient, RecipientsRequest, RecipientsResponse
 from infra.localisation import clock
 from services.mail.messages.models import new_message
-from services.mail.sending import claiming, sender, stages
+from services.mail.sending import claiming, composing, sender
 from services.mail.sending.queueing import add_deliveries
-from services.mail.sending.smtp import Outcome, open_transport
+from services.mail.sending.transports import Outcome, open_transport
 from tests.mail.harness import PRIORITIES, MailHarness
 from tests.support.job_runs import run_job
 
@@ -104,14 +104,14 @@ def test_message_whose_template_fails_does_not_block_later_mail(
     new_member = mail_harness.person()
     queue(mail_harness, mentor, "new_mentee", due_at=clock.now() - timedelta(minutes=1))
     queue(mail_harness, new_member)
-    load = stages.template_for
+    load = composing.template_for
 
     def load_or_fail(session, kind: str, language):
         if kind == "new_mentee":
             raise ValueError("broken template")
         return load(session, kind, language)
 
-    monkeypatch.setattr(stages, "template_for", load_or_fail)
+    monkeypatch.setattr(composing, "template_for", load_or_fail)
     with pytest.raises(ValueError, match="broken template"):
         mail_harness.send()
     mail_harness.send()

@@ -7,7 +7,7 @@ from contextlib import suppress
 import pytest
 from eventlet.green import socket as green_socket
 
-from services.mail.sending import smtp
+from services.mail.sending import transports
 from services.mail.sending.probe import SmtpRelayProbe
 from tests.mail.harness import MailHarness
 from tests.mail.sending.odd_server import Conversation
@@ -72,7 +72,10 @@ def test_endless_reply_times_out(
 
     script_smtp(drip)
     monkeypatch.setattr(smtplib, "socket", green_socket)
-    with pytest.raises(smtp.ServerDown), smtp.open_transport(mail_harness.settings, 0.2):
+    with (
+        pytest.raises(transports.ServerDown),
+        transports.open_transport(mail_harness.settings, 0.2),
+    ):
         pass
 
 

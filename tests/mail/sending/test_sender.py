@@ -14,11 +14,11 @@ from infra.core.errors import Unavailable
 from infra.localisation import clock
 from infra.security.context import Context, use_context
 from samtal.backup.finish_restore import mark_restored
-from services.mail.choices.preferences import Choice, save_choices
 from services.mail.messages import deliveries
+from services.mail.preferences.preferences import Choice, save_preferences
 from services.mail.sending import sender
 from services.mail.sending.rate_limit import RateLimiter
-from services.mail.sending.smtp import (
+from services.mail.sending.transports import (
     Envelope,
     Outcome,
     ServerDown,
@@ -188,7 +188,7 @@ def test_recorded_opt_out_applies_before_its_event_arrives(mail_harness: MailHar
     returner = mail_harness.person(opted_out_at=at)
     with mail_harness.database.transaction() as session:
         for wanted in (False, True):
-            save_choices(session, returner.person_id, {"mailings": wanted})
+            save_preferences(session, returner.person_id, {"mailings": wanted})
     mail_harness.write()
     mail_harness.send()
     assert mail_harness.state_of(refuser) == Outcome("suppressed", "unsubscribed")

@@ -5,10 +5,10 @@ from uuid import uuid4
 import pytest
 
 from infra.contracts.languages import LANGUAGES, Language
-from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.mail_requests import RecordMail
 from infra.contracts.recipients import Recipient
 from services.mail.messages.models import new_message
-from services.mail.sending.screening import screen
+from services.mail.sending.recipient_checks import screen
 from services.mail.texts.contents import ContentReader
 from services.mail.texts.templates import BUILT_IN
 from tests.mail.harness import TREE, MailHarness
@@ -29,8 +29,8 @@ def test_signer_gets_the_link_with_or_without_a_code(
         address_id=signer,
         language=language,
     )
-    mail = SpecialMail(recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None)
-    mail_harness.lookups.special[signer] = mail
+    mail = RecordMail(recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None)
+    mail_harness.lookups.records[signer] = mail
     reader = ContentReader(
         mail_harness.database, mail_harness.lookups, TREE, "https://party.example", "Partiet"
     )

@@ -14,7 +14,7 @@ from jinja2 import meta
 from infra.contracts import weeks
 from infra.contracts.call import Call
 from infra.contracts.languages import LANGUAGES, Language
-from infra.contracts.mail_requests import MailRequest, RecordType, SpecialMail
+from infra.contracts.mail_requests import MailRequest, RecordMail, RecordType
 from infra.contracts.recipients import Question, Recipient
 from infra.contracts.sign_in import SecretMessage
 from infra.database import Database
@@ -23,7 +23,7 @@ from infra.security.encryption import Cipher
 from samtal.feeds.catalogue import all_event_classes
 from services.mail.messages.deliveries import StoredSecret
 from services.mail.messages.models import MAX_KIND_LENGTH, new_message
-from services.mail.sending.screening import Screening, screen, screen_secret
+from services.mail.sending.recipient_checks import Screening, screen, screen_secret
 from services.mail.texts.contents import Content, ContentReader
 from services.mail.texts.kinds import KINDS
 from services.mail.texts.templates import BUILT_IN, ENVIRONMENT
@@ -38,12 +38,10 @@ WITH_SECRET = get_args(get_type_hints(SecretMessage)["kind"])
 class EveryRecord(FakeLookups):
     """Has whatever record a kind of mail can ask for, with every field filled in."""
 
-    def special_mails(
-        self, record_type: RecordType, ids: Sequence[UUID]
-    ) -> dict[UUID, SpecialMail]:
+    def record_mails(self, record_type: RecordType, ids: Sequence[UUID]) -> dict[UUID, RecordMail]:
         words = dict.fromkeys(("code", "title", "outcome", "path", "contacts"), "1234")
         return {
-            person_id: SpecialMail(recipient=person, changed_at=clock.now(), **words)
+            person_id: RecordMail(recipient=person, changed_at=clock.now(), **words)
             for person_id, person in self.people.items()
         }
 
@@ -63,8 +61,8 @@ class EveryRecord(FakeLookups):
         ]
 
     def ask(self, call: Call[Any, Any], request: weeks.WeekRequest) -> object:
-        chores = {"call_newcomers": weeks.Group(count=3, first_on=clock.today())}
-        people = weeks.PeopleFacts(unit="1280", chores=chores, vacancies=[])
+        waiting_people = {"call_newcomers": weeks.Group(count=3, first_on=clock.today())}
+        people = weeks.PeopleFacts(unit="1280", waiting_people=waiting_people, vacancies=[])
         return {
             "membership": weeks.PeopleOfUnits(items=[people]),
             "campaign": weeks.Calendars(items=[]),

@@ -8,7 +8,7 @@ import orjson
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.mail_requests import RecordMail
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from services.membership.joining.applications import codes
@@ -66,7 +66,7 @@ class Form:
             self.session, self.tree, self.vault, accepted.form_id, token
         ).status
 
-    def mail(self) -> SpecialMail:
+    def mail(self) -> RecordMail:
         return mail_to(self.session, self.tree, self.vault, self.row.id)
 
     def approve(self) -> None:

@@ -139,7 +139,7 @@ def test_nominations_are_deleted_after_a_year(do: Changes) -> None:
     assert set(stored(do)) == {new}
 
 
-def test_nominations_leave_the_things_to_do_after_a_month(do: Changes) -> None:
+def test_nominations_leave_the_to_do_list_after_a_month(do: Changes) -> None:
     nominate(do, do.join(), unit="SE")
     for days, expected in ((29, 1), (30, 0)):
         with do.database.transaction() as session:

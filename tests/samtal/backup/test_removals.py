@@ -25,7 +25,7 @@ from services.access.links.canvasses import CanvassLink
 from services.access.members.owners import sync_suspensions
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.access.webhooks.models import Webhook
-from services.mail.choices.preferences import Choice, MergedPerson, save_choices
+from services.mail.preferences.preferences import Choice, MergedPerson, save_preferences
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
@@ -312,7 +312,7 @@ def test_opt_outs_are_repeated_unless_erased(
         newer_id = uuid4()
         session.add(MergedPerson(member_id=STAYS, into_id=newer_id))
         for member_id, name in ((STAYS, "calls"), (newer_id, "mailings"), (ERASED, "mailings")):
-            save_choices(session, member_id, {name: False})
+            save_preferences(session, member_id, {name: False})
 
     samtal.samtal("restore", "--replace", tmp_path / "night")
 

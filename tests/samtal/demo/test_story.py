@@ -114,7 +114,7 @@ def test_results_follow_from_roles_and_doors() -> None:
 
 
 @on_any_day
-def test_demo_branch_has_things_to_do(today: date) -> None:
+def test_demo_branch_has_to_dos(today: date) -> None:
     paths = {request.path for request in requests_of(first_run(today))}
     activities = [
         activity for activity in bodies(today, "/activities") if activity["unit"] == DEMO_BRANCH

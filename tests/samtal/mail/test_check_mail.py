@@ -6,7 +6,7 @@ import pytest
 from click.testing import CliRunner
 
 from samtal.mail.check_mail import command
-from services.mail.sending import smtp
+from services.mail.sending import transports
 from tests.servers import free_ports
 from tests.servers.smtp import LOGIN, SmtpServer
 
@@ -27,8 +27,8 @@ def test_check_mail_succeeds_only_if_server_takes_message(
     with SmtpServer(tmp_path, port, "starttls") as server:
         url = server.env["SAMTAL_SMTP_URL"].replace(LOGIN, login)
         env = {**server.env, "SAMTAL_SMTP_URL": url, "SAMTAL_HOME": str(tmp_path / "var")}
-        smtp._tls_context.cache_clear()
+        transports._tls_context.cache_clear()
         result = CliRunner().invoke(command, [address], env=env)
-        smtp._tls_context.cache_clear()
+        transports._tls_context.cache_clear()
         assert text in result.output
         assert len(server.received()) == (result.exit_code == 0) == ("took" in text)

@@ -6,11 +6,11 @@ import { card, page, rows, tag } from "../../parts/layout.js";
 import { lockedRoles, roleName } from "../../subjects/roles/own_roles.js";
 import { programme } from "../../texts/programme.js";
 import { columns } from "./cards.js";
-import { choicesCard } from "./choices.js";
 import { contactsCard, visibilityCard } from "./contacts.js";
 import { detailsCard } from "./details.js";
 import { harassmentCard } from "./harassment.js";
 import { membershipCard } from "./membership.js";
+import { preferencesCard } from "./preferences.js";
 import { changesCard, readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
 import { willingnessCard } from "./tasks.js";
@@ -34,7 +34,7 @@ export default function ownDetails({ session }) {
     contactsCard(),
     visibilityCard(),
     () => rolesCard(session),
-    choicesCard(session.roles.length > 0),
+    preferencesCard(session.roles.length > 0),
   ];
   const second = [
     willingnessCard(),

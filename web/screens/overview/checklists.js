@@ -1,7 +1,7 @@
 /**
  * The two checklists. Each has its own source, and both are converted to a `Line` for each step:
  *
- * - The turn of the year: the mail service sends its steps as `Thing`s, like the other things to do this week.
+ * - The yearly steps: the mail service sends them as `ToDo`s, each with a `state`.
  * - The first day: the browser works out its `Step`s by itself.
  *
  * The mail service stores which steps of both are skipped.
@@ -16,28 +16,31 @@ import { icon } from "../../parts/icon.js";
 import { bar, button, card, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
-import { thingButton } from "../../subjects/week/thing_button.js";
-import { loadWeek, missingNotice, thingRow } from "../../subjects/week/week.js";
+import { toDoButton } from "../../subjects/week/to_do_button.js";
+import { loadWeek, missingNotice, toDoRow } from "../../subjects/week/week.js";
 import { noteIfFinished, readAllSteps } from "./first_day_cache.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {"first_day" | "year_turn"} ChecklistName */
+/** @typedef {"first_day" | "yearly_steps"} ChecklistName */
 /**
- * A row of a checklist or of the to-do list. `key` is the thing's kind or the step's key. Only a step of a checklist has a `state`, such as
+ * A row of a checklist or of the to-do list. `key` is the to-do's kind or the step's key. Only a step of a checklist has a `state`, such as
  * "open", "done" or "skipped". `action` draws the row's button, which is the primary one for the first row.
- * @typedef {ReturnType<typeof thingRow> & {key: string, state: Mail["Thing"]["state"], action: (isMain: boolean) => Content}} Line
+ * @typedef {ReturnType<typeof toDoRow> & {key: string, state: Mail["ToDo"]["state"], action: (isMain: boolean) => Content}} Line
  */
 
-export const CHECKLIST_TITLES = /** @type {const} */ ({ first_day: "first_day.title", year_turn: "year_turn.title" });
+export const CHECKLIST_TITLES = /** @type {const} */ ({
+  first_day: "first_day.title",
+  yearly_steps: "yearly_steps.title",
+});
 const MAX_NAMES = 5;
 
-/** @type {(things: Mail["Thing"][], unit: Unit) => Line[]} */
-export const thingLines = (things, unit) =>
-  things.map((thing) => ({
-    ...thingRow(thing),
-    key: thing.kind,
-    state: thing.state,
-    action: (isMain) => thingButton(thing, unit, isMain),
+/** @type {(toDos: Mail["ToDo"][], unit: Unit) => Line[]} */
+export const toDoLines = (toDos, unit) =>
+  toDos.map((toDo) => ({
+    ...toDoRow(toDo),
+    key: toDo.kind,
+    state: toDo.state,
+    action: (isMain) => toDoButton(toDo, unit, isMain),
   }));
 
 /** @type {(step: Step, skipped: string[]) => Line["state"]} */
@@ -124,13 +127,13 @@ export function checklistPage(context, list) {
   }
   /** @typedef {(response: Mail["WeekResponse"]) => Content} WeekView */
   /** @type {WeekView} */
-  const yearTurnView = (response) => view(thingLines(response.year_turn, unit));
+  const yearlyStepsView = (response) => view(toDoLines(response.yearly_steps, unit));
   /** @returns {WeekView} */
   function loadFirstDayView() {
     const steps = load(() => readAllSteps(context));
     return (response) => part(steps, (loaded) => view(firstDayLines(loaded, response, unit)));
   }
-  const content = list === "first_day" ? loadFirstDayView() : yearTurnView;
+  const content = list === "first_day" ? loadFirstDayView() : yearlyStepsView;
   const back = { label: t("overview.title"), address: addressOf("/") };
   return () => page({ title: t(CHECKLIST_TITLES[list]), back }, card({}, part(week, content)));
 }

@@ -58,7 +58,7 @@ export function comingCard({ session, unit }, isAbove) {
     items.length
       ? rows(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
       : empty(t("overview.nothing_planned"));
-  // The list of things to do already tells those who can plan that nothing is planned.
+  // The to-do list already tells those who can plan that nothing is planned.
   return () =>
     (isAbove || canPlan) && !activities.value?.length && !activities.error
       ? null

@@ -1,4 +1,4 @@
-/** The overview: the main goals, the things to do, and a branch's people or the map of a district or the party. */
+/** The overview: the main goals, the to-dos, and a branch's people or the map of a district or the party. */
 
 /** @import { Content, Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -85,7 +85,7 @@ export default function overview(context) {
   const title = t("overview.title");
   if (!isMeasured(unit)) return () => page({ title }, notMeasured());
   const list = query.get("list");
-  if (list === "first_day" || list === "year_turn") return checklistPage(context, list);
+  if (list === "first_day" || list === "yearly_steps") return checklistPage(context, list);
   if (list === "unplanned") return unplannedBranches(context);
   // Everybody may read every unit's goals, but the rest only in their own units.
   const isWithinReach = unit.code === session.unit.code || isLowerUnit(unit.code);
@@ -106,8 +106,8 @@ export default function overview(context) {
     // Until the party has a register, the first day's checklist takes the place of the goals and the other cards.
     const firstDay = week?.value && firstSteps?.value && firstDayCard(context, week.value, firstSteps.value);
     if (firstDay) {
-      const things = week?.value?.things.length ? toDo?.() : nothing;
-      return html`${banner(null)}<div class="overview">${firstDay}${things}</div>`;
+      const toDoList = week?.value?.to_dos.length ? toDo?.() : nothing;
+      return html`${banner(null)}<div class="overview">${firstDay}${toDoList}</div>`;
     }
     // An empty installation's zeros must not flash by before its checklist, so the goals say "Loading" until then.
     const isChecklistLoading = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;

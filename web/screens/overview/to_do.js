@@ -1,7 +1,7 @@
 /**
- * The overview's to-do list. It has the things that the mail service suggests for the week, some of which are steps of the
- * turn of the year. For those who set Samtal up, it also has the next step of the first day, which the browser works out
- * by itself. Both a thing and a step are turned into a `Line`, so that they are drawn alike.
+ * The overview's to-do list. It has the to-dos that the mail service suggests for the week, some of which are
+ * yearly steps. For those who set Samtal up, it also has the next step of the first day, which the browser works out
+ * by itself. Both a to-do and a step are turned into a `Line`, so that they are drawn alike.
  */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
@@ -14,21 +14,21 @@ import { button, card, empty, rows } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
 /** @import { loadWeek } from "../../subjects/week/week.js" */
 import { missingNotice } from "../../subjects/week/week.js";
-import { CHECKLIST_TITLES, firstDayLines, isEmptyInstallation, thingLines } from "./checklists.js";
+import { CHECKLIST_TITLES, firstDayLines, isEmptyInstallation, toDoLines } from "./checklists.js";
 /** @import { loadFirstSteps } from "./first_day_cache.js" */
 import { t } from "./texts/index.js";
 
 /** How many lines show until the user asks for more. */
 const MAX_LINES = 3;
-/** By a step of the first day, the kind of thing that asks for the same work, and is hidden while that step is next. @type {Record<string, Mail["Thing"]["kind"]>} */
-const SAME_THINGS = { officers: "fill_role", activity: "plan_activity", course: "plan_course", targets: "set_targets" };
+/** By a step of the first day, the kind of to-do that asks for the same work, and is hidden while that step is next. @type {Record<string, Mail["ToDo"]["kind"]>} */
+const SAME_TO_DOS = { officers: "fill_role", activity: "plan_activity", course: "plan_course", targets: "set_targets" };
 
 /**
  * Replaces a step's explanation with its position, such as step 2 of 6, and a link to the whole checklist.
  * @type {(line: Line, list: ChecklistName, steps: Line[]) => Line}
  */
 function withPosition(line, list, steps) {
-  const isStep = Boolean(line.state); // An ordinary thing has no state.
+  const isStep = Boolean(line.state); // An ordinary to-do has no state.
   if (!isStep || steps.length < 2) return line;
   const words = {
     name: t(CHECKLIST_TITLES[list]),
@@ -40,18 +40,18 @@ function withPosition(line, list, steps) {
 }
 
 /**
- * Returns the week's things, with the next step of the first day among them.
+ * Returns the week's to-dos, with the next step of the first day among them.
  * @type {(week: Mail["WeekResponse"], firstSteps: Step[] | undefined, unit: Unit) => Line[]}
  */
-function toDoLines(week, firstSteps, unit) {
+function listLines(week, firstSteps, unit) {
   const firstDay = firstSteps ? firstDayLines(firstSteps, week, unit) : [];
   const nextStep = firstDay.find(({ state }) => state === "open");
-  const things = week.things.filter(({ kind }) => kind !== SAME_THINGS[nextStep?.key ?? ""]);
-  const yearTurn = thingLines(week.year_turn ?? [], unit);
-  const lines = thingLines(things, unit).map((line) => withPosition(line, "year_turn", yearTurn));
+  const toDos = week.to_dos.filter(({ kind }) => kind !== SAME_TO_DOS[nextStep?.key ?? ""]);
+  const yearlySteps = toDoLines(week.yearly_steps ?? [], unit);
+  const lines = toDoLines(toDos, unit).map((line) => withPosition(line, "yearly_steps", yearlySteps));
   // An empty installation shows the whole checklist instead, in `firstDayCard`.
   if (nextStep && !isEmptyInstallation(firstDay)) {
-    // The step takes the last of the lines that always show, so that the most urgent things stay first.
+    // The step takes the last of the lines that always show, so that the most urgent to-dos stay first.
     lines.splice(MAX_LINES - 1, 0, withPosition(nextStep, "first_day", firstDay));
   }
   return lines;
@@ -68,7 +68,7 @@ export function toDoCard({ unit }, week, firstSteps) {
     redraw();
   };
   return () => {
-    const lines = week.value ? toDoLines(week.value, firstSteps?.value, unit) : [];
+    const lines = week.value ? listLines(week.value, firstSteps?.value, unit) : [];
     const extraCount = lines.length - MAX_LINES;
     const label = t(showsAll ? "week.fewer" : "week.more", { count: extraCount });
     const actions = extraCount > 0 && button(label, toggle, { variant: "tertiary" });

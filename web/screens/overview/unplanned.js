@@ -1,4 +1,4 @@
-/** The branches that the week's things count as having nothing planned. */
+/** The branches that the week's to-dos count as having nothing planned. */
 
 /** @import { Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -13,11 +13,11 @@ import { t } from "./texts/index.js";
 
 /** The largest come first. @param {string} unit */
 async function readUnplanned(unit) {
-  const [{ things, missing }, { children }] = await Promise.all([
+  const [{ to_dos: toDos, missing }, { children }] = await Promise.all([
     get("/mail/week", { query: { unit } }),
     get("/metrics/member-counts", { query: { unit, level: "branch" } }),
   ]);
-  const codes = new Set(things.find(({ kind }) => kind === "support_branches")?.branches);
+  const codes = new Set(toDos.find(({ kind }) => kind === "support_branches")?.branches);
   return {
     missing,
     branches: children.filter((branch) => codes.has(branch.unit)).sort((a, b) => b.members - a.members),

@@ -1,15 +1,15 @@
 /**
- * The icon, the title and the reason of each thing to do. `services/mail/this_week/rules.py` decides what to suggest.
+ * The icon, the title and the reason of each to-do. `services/mail/to_do/rules.py` decides what to suggest.
  *
  * For example, `{ kind: "call_newcomers", count: 3, day: "2026-05-03" }` gets a title that asks for three calls, and a
  * reason with the day since which they have waited. Most kinds simply use the texts `week.<kind>` and `week.why.<kind>`,
  * so `titleOf` and `reasonOf` list only the exceptions.
  *
- * Besides `count` and its key date `day`, a thing can have:
+ * Besides `count` and its key date `day`, a to-do can have:
  *
  * - `others`: how many more people the call list has, since all calls share one line.
  * - `branches`: the branches that it is about. Usually they have no officer for the work, so it is passed up to this unit.
- * - `state`: set only for a step of the turn of the year. It is "later" if the step cannot be done yet.
+ * - `state`: set only for a yearly step. It is "later" if the step cannot be done yet.
  * - `goal` and `remedy`, for `catch_up`: the goal that is behind, and what would help, such as "knock" on doors.
  * - `seats`, for the kinds about courses: a nearby course session that members could be offered.
  * - `sessions`, for `record_completions`: a course session whose completions are not recorded.
@@ -26,10 +26,10 @@ import { roleInSentence } from "../../texts/roles.js";
 import { nameOf } from "../goals/goal_card.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Mail["Thing"]} Thing */
+/** @typedef {Mail["ToDo"]} ToDo */
 
 export const MAX_NAMED_UNITS = 5;
-/** @type {Record<Thing["kind"], IconName>} */
+/** @type {Record<ToDo["kind"], IconName>} */
 const ICONS = {
   check_expelled: "users",
   decide_applications: "user-plus",
@@ -66,22 +66,22 @@ const ICONS = {
 const dayText = (day) =>
   day.startsWith(String(thisYear())) ? formatDate(day, { day: "numeric", month: "long" }) : formatDay(day);
 
-/** @type {(thing: Thing) => string} */
-export function titleOf(thing) {
-  const { kind, count = 0, others, role, remedy, state } = thing;
-  const isYearTurnStep = Boolean(state);
-  if (others) return t("week.and_others", { title: titleOf({ ...thing, others: 0 }), count: others });
+/** @type {(toDo: ToDo) => string} */
+export function titleOf(toDo) {
+  const { kind, count = 0, others, role, remedy, state } = toDo;
+  const isYearlyStep = Boolean(state);
+  if (others) return t("week.and_others", { title: titleOf({ ...toDo, others: 0 }), count: others });
   // These steps are about last year, so their titles leave out the count, which includes this year.
-  if (isYearTurnStep && (kind === "report_activities" || kind === "record_completions")) return t(`year_turn.${kind}`);
+  if (isYearlyStep && (kind === "report_activities" || kind === "record_completions")) return t(`yearly_steps.${kind}`);
   // These two have a general title when there is nobody to count yet.
   if (kind === "remind_of_fee" && !count) return t("fee_reminder.title");
-  if (kind === "end_lapses" && (!count || state === "later")) return t("year_turn.end_lapses");
+  if (kind === "end_lapses" && (!count || state === "later")) return t("yearly_steps.end_lapses");
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
-  return t(`week.${kind}`, { count, year: String(thing.year) });
+  return t(`week.${kind}`, { count, year: String(toDo.year) });
 }
 
-/** Names the deadline for offering a course, and a session that has room. @param {Thing} thing */
+/** Names the deadline for offering a course, and a session that has room. @param {ToDo} toDo */
 function courseReason({ kind, day, seats: session }) {
   const deadline = day && t(day < today() ? "week.why.late" : "week.why.deadline", { day: dayText(day) });
   if (!session) return kind === "plan_course" ? `${deadline} ${t("week.why.no_seats")}` : deadline;
@@ -94,13 +94,13 @@ function courseReason({ kind, day, seats: session }) {
 const namesOf = (codes) =>
   [...codes.slice(0, MAX_NAMED_UNITS).map(unitName), ...(codes.length > MAX_NAMED_UNITS ? ["…"] : [])].join(", ");
 
-/** Says whose terms of office have expired: the unit's own board's since `day`, or those in `branches`. @param {Thing} thing */
+/** Says whose terms of office have expired: the unit's own board's since `day`, or those in `branches`. @param {ToDo} toDo */
 function expiredTermsReason({ day, count = 0, branches = [] }) {
   if (day) return t("week.why.expired", { count, day: dayText(day) });
   return t("week.why.expired_below", { units: namesOf(branches) });
 }
 
-/** Says how far behind the goal is. `count` is how many are needed each week to reach it. @param {Thing} thing */
+/** Says how far behind the goal is. `count` is how many are needed each week to reach it. @param {ToDo} toDo */
 function goalBehindReason({ goal, count = 0 }) {
   if (!goal) return "";
   const value = formatNumber(goal.value);
@@ -109,21 +109,21 @@ function goalBehindReason({ goal, count = 0 }) {
   return goal.carried_from ? `${behind} ${t("week.why.carried_over", { year: String(goal.carried_from) })}` : behind;
 }
 
-/** @param {Thing} thing */
-function reasonOf(thing) {
-  const { kind, count = 0, others = 0, day, branches = [] } = thing;
+/** @param {ToDo} toDo */
+function reasonOf(toDo) {
+  const { kind, count = 0, others = 0, day, branches = [] } = toDo;
   const words = { count: count + others, day: day ? dayText(day) : "" };
   const isPast = day && day < today();
-  // These two reasons come first, because they also apply to a thing that has `branches`.
-  if (kind === "confirm_board" || kind === "confirm_boards_below") return expiredTermsReason(thing);
-  if (kind === "end_lapses" && thing.state === "later") return t("week.why.remind_first");
-  // Supporting branches is the unit's own work. Any other thing with `branches` is theirs, and has been passed up.
+  // These two reasons come first, because they also apply to a to-do that has `branches`.
+  if (kind === "confirm_board" || kind === "confirm_boards_below") return expiredTermsReason(toDo);
+  if (kind === "end_lapses" && toDo.state === "later") return t("week.why.remind_first");
+  // Supporting branches is the unit's own work. Any other to-do with `branches` is theirs, and has been passed up.
   const isPassedUp = branches.length > 0 && kind !== "support_branches";
   if (isPassedUp) return t("week.why.passed_up", { units: namesOf(branches) });
-  if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(thing);
-  if (kind === "catch_up") return goalBehindReason(thing);
-  if (thing.sessions) {
-    const { title, enrolled } = thing.sessions;
+  if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(toDo);
+  if (kind === "catch_up") return goalBehindReason(toDo);
+  if (toDo.sessions) {
+    const { title, enrolled } = toDo.sessions;
     return `${t("week.why.record_completions", { ...words, title })} ${t("week.why.enrolled", { count: enrolled })}`;
   }
   if (kind === "answer_consultation") return t(isPast ? "week.why.answer_late" : "week.why.answer_due", words);
@@ -134,8 +134,8 @@ function reasonOf(thing) {
   return t(`week.why.${kind}`, words);
 }
 
-/** @type {(thing: Thing) => {lead: Content, title: string, about: Content}} */
-export const thingRow = (thing) => ({ lead: icon(ICONS[thing.kind]), title: titleOf(thing), about: reasonOf(thing) });
+/** @type {(toDo: ToDo) => {lead: Content, title: string, about: Content}} */
+export const toDoRow = (toDo) => ({ lead: icon(ICONS[toDo.kind]), title: titleOf(toDo), about: reasonOf(toDo) });
 
 /** Says that a service did not answer, so that a short list does not look like a finished week. @param {string[]} missing */
 export const missingNotice = (missing) =>

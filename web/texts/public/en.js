@@ -14,18 +14,18 @@ export default {
   "answer.end.used": "The link has been used, or the survey is closed",
   "answer.end.used_about": "If you answered before, that answer counts.",
 
-  "choices.bad_link": "The link does not work",
-  "choices.bad_link_about":
+  "preferences.bad_link": "The link does not work",
+  "preferences.bad_link_about":
     "It is incomplete or too old, or your details are already deleted. Use the link at the bottom of our latest e-mail.",
-  "choices.is_off": "You will get no more {what} from us.",
-  "choices.stop": "Turn off {what}",
-  "choices.withdraw": "Delete my details",
-  "choices.withdraw_about":
+  "preferences.is_off": "You will get no more {what} from us.",
+  "preferences.stop": "Turn off {what}",
+  "preferences.withdraw": "Delete my details",
+  "preferences.withdraw_about":
     "We stop writing and calling, and delete the contact details that you gave us. Sign-ups for activities are cancelled too.",
-  "choices.withdraw_title": "Would you rather not hear from us?",
-  "choices.withdrawn": "We will not contact you again",
-  "choices.withdrawn_about": "Your details are being deleted.",
-  "choices.subtitle": "Your choices are saved at once, and do not affect a membership.",
+  "preferences.withdraw_title": "Would you rather not hear from us?",
+  "preferences.withdrawn": "We will not contact you again",
+  "preferences.withdrawn_about": "Your details are being deleted.",
+  "preferences.subtitle": "Your choices are saved at once, and do not affect a membership.",
 
   "mailbox.about": "The demo sends nothing out. All messages end up here instead, each in its recipient’s language.",
   "mailbox.calendar": "Has a calendar file",

@@ -15,18 +15,18 @@ export default {
   "answer.end.used": "Länken är använd, eller omgången är stängd",
   "answer.end.used_about": "Har du svarat förut, så räknas det svaret.",
 
-  "choices.bad_link": "Länken fungerar inte",
-  "choices.bad_link_about":
+  "preferences.bad_link": "Länken fungerar inte",
+  "preferences.bad_link_about":
     "Den är ofullständig eller för gammal, eller så är dina uppgifter redan raderade. Använd länken längst ned i det senaste mejlet från oss.",
-  "choices.is_off": "Du får inga fler {what} från oss.",
-  "choices.stop": "Stäng av {what}",
-  "choices.withdraw": "Radera mina uppgifter",
-  "choices.withdraw_about":
+  "preferences.is_off": "Du får inga fler {what} från oss.",
+  "preferences.stop": "Stäng av {what}",
+  "preferences.withdraw": "Radera mina uppgifter",
+  "preferences.withdraw_about":
     "Vi slutar mejla och ringa, och raderar det som du lämnade för att bli kontaktad. Anmälningar till möten tas också bort.",
-  "choices.withdraw_title": "Vill du inte höra av oss?",
-  "choices.withdrawn": "Vi hör inte av oss igen",
-  "choices.withdrawn_about": "Dina uppgifter raderas nu.",
-  "choices.subtitle": "Dina val sparas direkt, och påverkar inte ett medlemskap.",
+  "preferences.withdraw_title": "Vill du inte höra av oss?",
+  "preferences.withdrawn": "Vi hör inte av oss igen",
+  "preferences.withdrawn_about": "Dina uppgifter raderas nu.",
+  "preferences.subtitle": "Dina val sparas direkt, och påverkar inte ett medlemskap.",
 
   "mailbox.about": "Demon skickar ingenting. Alla mejl hamnar här i stället.",
   "mailbox.calendar": "Har en kalenderfil",

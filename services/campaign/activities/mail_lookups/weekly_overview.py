@@ -9,7 +9,7 @@ from datetime import date
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from infra.contracts.weeks import AnnualMeeting, Calendar, Calendars, Group, year_turn_ends_on
+from infra.contracts.weeks import AnnualMeeting, Calendar, Calendars, Group, yearly_steps_end_on
 from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import Unit
 from infra.localisation import clock
@@ -73,7 +73,7 @@ def _count_unreported(
 
 def find_annual_meeting(session: Session, unit: str, today: date) -> AnnualMeeting | None:
     """Return the unit's first uncancelled annual meeting from January to April of this year."""
-    end_of_april = year_turn_ends_on(today)
+    end_of_april = yearly_steps_end_on(today)
     query = select(Activity).where(
         Activity.unit == unit,
         Activity.kind.in_(ELECTING_KINDS),

@@ -40,7 +40,7 @@ def lock_prospects(
 ) -> ClaimedProspects:
     """Lock the prospects with these ids, and return those that the caller may access."""
     # Ignore a prospect who has a member's id. A client could register a prospect with Anna's member
-    # id, and a new member who named that prospect would then inherit Anna's mail choices.
+    # id, and a new member who named that prospect would then inherit Anna's mail preferences.
     borrowed_id_condition = exists().where(Member.id == Prospect.id)
     # The exception is a prospect who has joined, and may rightly have kept their id as a member.
     has_joined_condition = Prospect.joined_on.is_not(None)

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
-from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.mail_requests import RecordMail
 from infra.contracts.recipients import Recipient
 from infra.core.errors import NotFound
 from services.membership.joining.applications.settings import get_fee
@@ -52,7 +52,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
 
 def read_notice(
     session: Session, vault: Vault, notice_id: UUID, contacts_of: Callable[[str], str], who: str
-) -> SpecialMail | None:
+) -> RecordMail | None:
     """Return the mail about a changed membership, or None if it has expired or has no recipient.
 
     As in `get_former_address`, the recipient has the notice's id instead of the member's.
@@ -77,7 +77,7 @@ def read_notice(
         fee=get_fee(session),
         language=known_language(personal.get("language")),
     )
-    return SpecialMail(
+    return RecordMail(
         recipient=recipient,
         change=notice.change,
         changed_at=notice.at,

@@ -1,9 +1,9 @@
 """Counts the people who wait for an officer, for a unit's weekly to-do list (see `weeks.py`).
 
-A "chore" is a kind of work that people wait for, such as `call_newcomers`. It is counted as one
-`Group` for each unit: how many people wait, and since when the first has waited.
+People are counted by the *kind* of to-do that they wait for, such as `call_newcomers`. Each kind
+has one `Group` for each unit: how many people wait, and since when the first has waited.
 
-A request with `children` is for an overview of overdue work, so it omits the chores that have no
+A request with `children` is for an overview of overdue work, so it omits the kinds that have no
 due date. One with `skip_branch_work` omits the work that an officer further down can do.
 """
 
@@ -43,11 +43,13 @@ GroupQuery = Select[str, int, Any]
 GroupsByUnit = dict[str, Group]
 
 
-def count_chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str, GroupsByUnit]:
-    """Count the people who wait, by kind of chore and by the people's own unit."""
-    queries = _chores_with_due_dates(tree, request.unit)
+def count_waiting_people(
+    session: Session, tree: Tree, request: WeekRequest
+) -> dict[str, GroupsByUnit]:
+    """Count the people who wait, by kind of to-do and by the people's own unit."""
+    queries = _queries_with_due_dates(tree, request.unit)
     if not request.children:
-        queries |= _chores_without_due_dates(tree, request.unit)
+        queries |= _queries_without_due_dates(tree, request.unit)
     if request.skip_branch_work:
         queries = _without_staffed_units(session, tree, request.unit, queries)
     return {kind: read_groups(session, query) for kind, query in queries.items()}
@@ -56,7 +58,7 @@ def count_chores(session: Session, tree: Tree, request: WeekRequest) -> dict[str
 def _without_staffed_units(
     session: Session, tree: Tree, top_unit: str, queries: Mapping[str, GroupQuery]
 ) -> dict[str, GroupQuery]:
-    """Limit each chore to the units in which no officer below `top_unit` is allowed to do it.
+    """Limit each kind to the units in which no officer below `top_unit` is allowed to do it.
 
     For example, a district is told to call Malmö's newcomers only if none of Malmö's officers may.
     """
@@ -72,8 +74,8 @@ def _without_staffed_units(
     return limited
 
 
-def _chores_with_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
-    """Return the queries for the chores that can be overdue, each with the date that decides it."""
+def _queries_with_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
+    """Return the queries for the kinds that can be overdue, each with the date that decides it."""
     newcomers = count_members(tree, unit, Member.joined_on).where(
         _on_call_list_condition(tree, unit, "newcomers")
     )
@@ -106,8 +108,8 @@ def _members_owed_education(tree: Tree, unit: str) -> GroupQuery:
     )
 
 
-def _chores_without_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
-    """Return the queries for the chores that are never overdue, and so are all dated today."""
+def _queries_without_due_dates(tree: Tree, unit: str) -> dict[str, GroupQuery]:
+    """Return the queries for the kinds that are never overdue, and so are all dated today."""
     today = clock.today()
     applications = select(Application).where(subtree_condition(Application.unit, tree, unit))
     applications = applications.where(Application.status == "waiting")
@@ -150,9 +152,11 @@ def _day(when: date) -> date:
     return clock.day_of(when) if isinstance(when, datetime) else when
 
 
-def sum_chores(chores: Mapping[str, GroupsByUnit], units: Collection[str]) -> dict[str, Group]:
-    """Add up each kind of chore over the units, and leave out the kinds for which nobody waits."""
-    sums = {kind: sum_over(by_unit, units) for kind, by_unit in chores.items()}
+def sum_waiting_people(
+    by_kind: Mapping[str, GroupsByUnit], units: Collection[str]
+) -> dict[str, Group]:
+    """Add up each kind over the units, and leave out the kinds for which nobody waits."""
+    sums = {kind: sum_over(by_unit, units) for kind, by_unit in by_kind.items()}
     return {kind: group for kind, group in sums.items() if group}
 
 

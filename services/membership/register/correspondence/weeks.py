@@ -8,8 +8,8 @@ The mail service builds that list, and asks for the facts in one of three ways:
 - For an overview of what is overdue in each unit below, it has `children`. The response then
   describes each child unit too, but leaves out the work that has no due date.
 
-A "chore" is a kind of work that people wait for, such as `call_newcomers`. `waiting_people.py`
-counts each as a `Group`: how many people wait, and since when the first has waited.
+*Waiting people* are those for whom an officer must do something, such as call them. They are
+counted by the kind of to-do, as a `Group`: how many wait, and since when the first has waited.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -25,7 +25,7 @@ from infra.contracts.weeks import (
     PeopleFacts,
     PeopleOfUnits,
     WeekRequest,
-    year_turn_ends_on,
+    yearly_steps_end_on,
 )
 from infra.database.queries import subtree_condition
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
@@ -40,11 +40,11 @@ from services.membership.member_details.started_units import with_members_condit
 from services.membership.register.correspondence.waiting_people import (
     GroupQuery,
     GroupsByUnit,
-    count_chores,
     count_members,
+    count_waiting_people,
     read_groups,
-    sum_chores,
     sum_over,
+    sum_waiting_people,
 )
 from services.membership.register.merging.duplicates import PairsQuery, count_duplicates
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
@@ -63,22 +63,22 @@ NOMINATION_IS_NEW_FOR = timedelta(days=30)
 
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
     """Return what needs an officer's attention in the request's unit, and perhaps its children."""
-    chores = count_chores(session, tree, request)
-    items = _describe_units(session, tree, request, chores)
+    waiting_people = count_waiting_people(session, tree, request)
+    items = _describe_units(session, tree, request, waiting_people)
 
     # From January to April, the list also has yearly steps: ending lapsed memberships, and entering
     # the new board. These two facts show whether the steps apply.
     records_fees = False
     first_term_ends_on = None
     today = clock.today()
-    if today <= year_turn_ends_on(today):
+    if today <= yearly_steps_end_on(today):
         records_fees = fees_recorded_on(session, tree, request.unit) is not None
         first_term_ends_on = _first_term_end(session, request.unit)
 
     passed_up = {}
     if request.skip_branch_work:
-        # The chores that remain have no officer below, so their branches pass them up to this unit.
-        passed_up = {kind: _branches_of(tree, by_unit) for kind, by_unit in chores.items()}
+        # No officer below can look after these people, so their branches pass the work up.
+        passed_up = {kind: _branches_of(tree, by_unit) for kind, by_unit in waiting_people.items()}
         # The branches' lapses are left out of this list, so the step of ending lapses would look
         # done. We hide that step by saying that the unit records no fees.
         records_fees = False
@@ -93,7 +93,7 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
 
 
 def _describe_units(
-    session: Session, tree: Tree, request: WeekRequest, chores: Mapping[str, GroupsByUnit]
+    session: Session, tree: Tree, request: WeekRequest, waiting_people: Mapping[str, GroupsByUnit]
 ) -> list[PeopleFacts]:
     """Describe the requested units. Each fact is read once for all of them, and then shared out."""
     units = request.units(tree)
@@ -115,7 +115,7 @@ def _describe_units(
         vacant_roles = vacancies.get(unit, [])
         facts = PeopleFacts(
             unit=unit,
-            chores=sum_chores(chores, subtree),
+            waiting_people=sum_waiting_people(waiting_people, subtree),
             willing=sum_over(volunteers, subtree),
             like_expelled=matches_with_expelled,
             vacancies=vacant_roles,

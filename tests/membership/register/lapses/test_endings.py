@@ -123,7 +123,7 @@ def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
         2025: 2,
         2026: 1,
     }
-    assert week.chores["end_lapses"].count == 7
+    assert week.waiting_people["end_lapses"].count == 7
     do.start(EndingRequest(unit="SE", count=6))
     do.finish()
 

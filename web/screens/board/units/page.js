@@ -24,7 +24,7 @@ export default function units({ session, unit, query }) {
   const listed = () => ({
     all: needs.value,
     support: needs.value?.filter((childUnit) => childUnit.need > 0),
-    undone: undone.value && needs.value?.filter((childUnit) => undone.value?.things.get(childUnit.unit)?.length),
+    undone: undone.value && needs.value?.filter((childUnit) => undone.value?.toDosByUnit.get(childUnit.unit)?.length),
     agreements: undefined,
   });
   const isBranch = unit.kind === "branch";

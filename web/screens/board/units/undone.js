@@ -1,10 +1,10 @@
-/** What stays undone in a unit: the week's things that have waited for more than a week. */
+/** What stays undone in a unit: the week's to-dos that have waited for more than a week. */
 
 import { get } from "../../../api/client.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, empty, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { missingNotice, thingRow, titleOf } from "../../../subjects/week/week.js";
+import { missingNotice, titleOf, toDoRow } from "../../../subjects/week/week.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {ReturnType<typeof loadUndone>} Undone */
@@ -13,13 +13,13 @@ import { t } from "../texts/index.js";
 export const loadUndone = (unit) =>
   load(async () => {
     const { items, missing } = await get("/mail/week/undone", { query: { unit } });
-    return { missing, things: new Map(items.map((childUnit) => [childUnit.unit, childUnit.things])) };
+    return { missing, toDosByUnit: new Map(items.map((childUnit) => [childUnit.unit, childUnit.to_dos])) };
   });
 
 /** @type {(undone: Undone, unit: string) => unknown} */
 export const undoneLines = (undone, unit) => {
-  const things = undone.value?.things.get(unit);
-  return things?.length ? things.map((thing) => html`<div>${titleOf(thing)}</div>`) : nothing;
+  const toDos = undone.value?.toDosByUnit.get(unit);
+  return toDos?.length ? toDos.map((toDo) => html`<div>${titleOf(toDo)}</div>`) : nothing;
 };
 
 /** @param {Undone} undone */
@@ -29,8 +29,8 @@ export const undoneNotice = (undone) =>
 /** @type {(undone: Undone, unit: string) => unknown} */
 export function undoneCard(undone, unit) {
   /** @param {NonNullable<Undone["value"]>} value */
-  function view({ things, missing }) {
-    const entries = (things.get(unit) ?? []).map((thing) => thingRow(thing));
+  function view({ toDosByUnit, missing }) {
+    const entries = (toDosByUnit.get(unit) ?? []).map((toDo) => toDoRow(toDo));
     if (!entries.length && !missing.length) return empty(t("units.nothing_undone"));
     return html`${missingNotice(missing)}${entries.length ? rows(entries) : nothing}`;
   }

@@ -15,7 +15,7 @@ import { reportDocument } from "./document.js";
 import { periodMenu, yearsOf } from "./period.js";
 
 /**
- * Opens the print dialog. A chair who prints their own unit's report for last year has done that step of the turn of the year.
+ * Opens the print dialog. A chair who prints their own unit's report for last year has done that yearly step.
  * @param {Metrics["AnnualReport"]} report
  * @param {Context} context
  */

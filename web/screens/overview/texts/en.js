@@ -96,5 +96,5 @@ export default {
   "week.unplanned": "{Branch.other} with nothing planned",
   "week.none_unplanned": "All have something planned.",
 
-  "year_turn.title": "The turn of the year",
+  "yearly_steps.title": "The yearly steps",
 };

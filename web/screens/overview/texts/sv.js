@@ -100,5 +100,5 @@ export default {
   "week.unplanned": "{Branch.other} utan planerade möten",
   "week.none_unplanned": "Alla har något planerat.",
 
-  "year_turn.title": "Årsskiftet",
+  "yearly_steps.title": "Årsskiftet",
 };

@@ -123,7 +123,7 @@ export default {
   "week.action.record_fees": "Open the fees",
   "week.why.record_fees": "Fees are overdue, but the records are too old to send a reminder.",
   "week.all_willing": "Everybody who would like a task",
-  "year_turn.report_activities": "Report last year’s activities",
-  "year_turn.record_completions": "Record who completed last year’s courses",
-  "year_turn.end_lapses": "Go through the lapsed memberships",
+  "yearly_steps.report_activities": "Report last year’s activities",
+  "yearly_steps.record_completions": "Record who completed last year’s courses",
+  "yearly_steps.end_lapses": "Go through the lapsed memberships",
 };

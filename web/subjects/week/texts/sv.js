@@ -120,7 +120,7 @@ export default {
   "week.action.record_fees": "Öppna avgifterna",
   "week.why.record_fees": "Avgifter är obetalda, men uppgifterna är för gamla för en påminnelse.",
   "week.all_willing": "Alla som vill hjälpa till",
-  "year_turn.report_activities": "Rapportera förra årets möten",
-  "year_turn.record_completions": "Bocka av förra årets kurser",
-  "year_turn.end_lapses": "Gå igenom förfallna medlemskap",
+  "yearly_steps.report_activities": "Rapportera förra årets möten",
+  "yearly_steps.record_completions": "Bocka av förra årets kurser",
+  "yearly_steps.end_lapses": "Gå igenom förfallna medlemskap",
 };

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import known_language
-from infra.contracts.mail_requests import SpecialMail
+from infra.contracts.mail_requests import RecordMail
 from infra.contracts.recipients import Recipient
 from infra.domain.takedowns import is_removed
 from infra.events import outbox
@@ -30,7 +30,7 @@ def mail_code_or_receipt(session: Session, form: Signature) -> None:
     outbox.append(session, MailRequested(kind="signature_code", to_ids=[form.id]))
 
 
-def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SpecialMail]:
+def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[RecordMail]:
     """Return what is needed to mail these signers, except unconfirmed ones whose code expired."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(Signature.id.in_(ids), SIGNED_CONDITION | Signature.open_condition())
@@ -46,7 +46,7 @@ def mails_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SpecialMai
             address_id=signature.id,
             language=known_language(details["language"]),
         )
-        mail = SpecialMail(
+        mail = RecordMail(
             recipient=recipient,
             title=petition.title,
             path=f"{ADDRESSES['petition']}/{petition.id}#s={details['link_token']}",

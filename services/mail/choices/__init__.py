@@ -1,1 +1,0 @@
-"""People's choices of mail and calls, and unsubscribe links."""

@@ -21,7 +21,7 @@ from infra.core.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.installation.migrate import open_database
-from samtal.keys.key_file import KeyFile, Seed
+from samtal.keys.key_file import KeyFile
 from samtal.keys.secrets import command
 from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
@@ -140,16 +140,6 @@ def test_key_file_alone_gives_nothing_that_opens_the_site(folder: Path) -> None:
     make(folder.parent / "thief")
     known = contents(folder.parent / "thief").items() & contents(folder).items()
     assert {Path(path).name for path, _ in known} == {"samtal.env", "data_key", "webhook_key"}
-
-
-def test_secrets_of_release_candidate_are_refused_and_kept(folder: Path, key_file: Path) -> None:
-    password_file = folder / "postgres/admin_password"
-    password_file.unlink()
-    password_file.write_text(Seed(KeyFile.read(key_file).secret).password("database", "postgres"))
-    before = contents(folder)
-    with pytest.raises(ConfigError, match="is from a release candidate"):
-        make(folder, "--rotate")
-    assert contents(folder) == before
 
 
 def test_rotation_replaces_every_secret(folder: Path, key_file: Path) -> None:

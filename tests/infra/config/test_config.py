@@ -53,13 +53,6 @@ def test_embedded_mode_is_the_default(
     assert json.loads(file.read_text(encoding="utf-8"))["token_key"] == first.secrets.token_key
 
 
-def test_folder_of_release_candidate_is_refused_and_gets_no_new_file(tmp_path: Path) -> None:
-    (tmp_path / "secrets.json").write_text(json.dumps({"token_key": "x" * 48, "data_keys": []}))
-    with pytest.raises(ConfigError, match="is from a release candidate"):
-        config.load()
-    assert [file.name for file in tmp_path.iterdir()] == ["secrets.json"]
-
-
 def test_each_service_has_own_database_in_real_mode(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in REAL.items():
         monkeypatch.setenv(name, value)

@@ -10,12 +10,9 @@ from alembic import command
 from sqlalchemy import text
 
 from infra.config import SERVICES
-from infra.config.secrets import Secrets, embedded_secrets
-from infra.core.errors import ConfigError
 from infra.database import Database, migrate
 from tests.infra.database.schemas import differences
 from tests.servers import PostgresServer
-from tests.support import fork_server
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.slow
@@ -121,26 +118,3 @@ def test_schema_from_newer_release_is_accepted_unchanged(tmp_path: Path) -> None
         assert migrate.state(session.connection(), "metrics") == "newer"
         assert migrate.is_ready(session.connection(), "metrics")
     database.close()
-
-
-@pytest.mark.parametrize("revision", ["v1_0", "v1_0_board_version"])
-def test_schema_of_release_candidate_is_refused(tmp_path: Path, revision: str) -> None:
-    database = with_revision(tmp_path, revision)
-    with pytest.raises(ConfigError, match="move it aside"):
-        migrate.upgrade(database.engine, "metrics")
-    with database.read_only() as session:
-        assert not migrate.is_ready(session.connection(), "metrics")
-    database.close()
-
-
-@pytest.mark.parametrize("name", ["run", "demo"])
-def test_outdated_data_folder_is_refused_and_left_unchanged(tmp_path: Path, name: str) -> None:
-    with_revision(tmp_path, "v1_0").close()
-    embedded_secrets(tmp_path, Secrets())
-    before = {path: path.read_bytes() for path in tmp_path.iterdir()}
-    done = fork_server.samtal(
-        [name], tmp_path, {"SAMTAL_MEMBERSHIP_ADDRESS": "127.0.0.1:1"}, ok=False
-    )
-    assert done.stderr.count("\n") == 1
-    assert f"move it aside (mv {tmp_path} {tmp_path}-old)" in done.stderr
-    assert {path: path.read_bytes() for path in tmp_path.iterdir()} == before

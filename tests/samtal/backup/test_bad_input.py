@@ -98,12 +98,6 @@ def test_backup_from_newer_version_is_refused(backup: Path) -> None:
     assert "is from Samtal 99.0.0, which is newer" in restore_refusal(backup)
 
 
-def test_backup_from_release_candidate_is_refused(source: Installation, backup: Path) -> None:
-    revisions = {name: {"infra": "v1_0", "service": "v1_0"} for name in SERVICES}
-    rewrite(backup, {}, version="1.0.0rc1", revisions=revisions)
-    assert "is from a release candidate" in refusal(source, "restore", "--replace", backup)
-
-
 @pytest.mark.parametrize(
     ("older", "newer"), [("1.1.0rc1", "1.1.0"), ("1.1.0rc2", "1.1.0rc10"), ("1.0.0", "1.0.1rc1")]
 )

@@ -45,7 +45,7 @@ class Course(Replayable):
     title: Mapped[str] = mapped_column(String(200))
     unit: Mapped[str] = mapped_column(String(64))
     description: Mapped[str | None] = mapped_column(types.Text)
-    partner_names: Mapped[list[str] | None] = mapped_column("partners", JSON(none_as_null=True))
+    partner_names: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     always_open: Mapped[bool] = mapped_column(server_default=false())
     link: Mapped[str | None] = mapped_column(String(500))
     version: Mapped[int] = mapped_column(server_default="1")

@@ -37,7 +37,7 @@ def upgrade() -> None:
         sa.Column("version", sa.Integer, nullable=False, server_default="1"),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("description", sa.Text),
-        sa.Column("partners", sa.JSON),
+        sa.Column("partner_names", sa.JSON),
         sa.Column("digest", sa.LargeBinary),
         sa.Column("always_open", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("link", sa.String(500)),

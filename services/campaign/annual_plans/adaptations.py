@@ -143,7 +143,7 @@ def entry_for_unit(
         raise NotFound("The entry does not apply to the unit.")
     adaptations = {} if unit is None else adaptations_for_unit(session, tree, [entry], unit)
     (planned,) = _with_counts(session, tree, unit or plan.unit, [entry], adaptations)
-    template = get_version(session, entry.template_id, entry.version)
+    template = get_version(session, entry.template_id, entry.template_version)
     material = template.material
     links = template.links
     if adaptations.get(entry.id):

@@ -61,7 +61,7 @@ def _copy_entries(
             id=new_id(),
             plan_id=request.id,
             template_id=entry.template_id,
-            version=latest_versions.get(entry.template_id, entry.version),
+            template_version=latest_versions.get(entry.template_id, entry.template_version),
             title=entry.title,
             phase=entry.phase,
             from_on=_later(entry.from_on, request.years),

@@ -74,7 +74,7 @@ class NextAnnualPlanRequest:
 class EntryRequest:
     id: NewId = field(default_factory=new_id)
     template_id: UUID
-    version: Annotated[int | None, StrictInt(1, MAX_VERSIONS)] = None
+    template_version: Annotated[int | None, StrictInt(1, MAX_VERSIONS)] = None
     title: Annotated[str, ImpersonalText()]
     phase: Annotated[str | None, Text(max_length=MAX_PHASE_LENGTH)] = None
     from_on: Annotated[date, IsoDate(FIRST_DAY, data_key="from")]
@@ -118,10 +118,10 @@ class AnnualPlanWhole(AnnualPlanResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryChange:
-    """A partial update of a plan entry. `version` selects a version of the entry's template."""
+    """A partial update of a plan entry."""
 
     title: Annotated[str, ImpersonalText()] = UNSET
-    version: Annotated[int, StrictInt(1, MAX_VERSIONS)] = UNSET
+    template_version: Annotated[int, StrictInt(1, MAX_VERSIONS)] = UNSET
     from_on: Annotated[date, IsoDate(FIRST_DAY, data_key="from")] = UNSET
     to_on: Annotated[date, IsoDate(FIRST_DAY, data_key="to")] = UNSET
     withdrawn: bool = UNSET

@@ -68,8 +68,8 @@ def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> Non
         ({"from_on": date(2026, 12, 31)}, "from"),
         ({"from_on": MAY}, "to"),
         ({"to_on": date(2031, 1, 1)}, "to"),
-        ({"version": 2}, "version"),
-        ({"version": 3}, "version"),
+        ({"template_version": 2}, "template_version"),
+        ({"template_version": 3}, "template_version"),
     ],
 )
 def test_invalid_change_leaves_the_entry_as_it_was(
@@ -99,9 +99,9 @@ def test_entry_cannot_get_another_version_of_an_unshared_template(session: Sessi
     add_version(session, template, version_request())
 
     with pytest.raises(Invalid) as refused:
-        change_entry(session, annual_plan, entry.id, EntryChange(version=2))
-    change_entry(session, annual_plan, entry.id, EntryChange(title="Ny", version=1))
+        change_entry(session, annual_plan, entry.id, EntryChange(template_version=2))
+    change_entry(session, annual_plan, entry.id, EntryChange(title="Ny", template_version=1))
 
-    assert list(refused.value.errors) == ["version"]
-    assert entry.version == 1
+    assert list(refused.value.errors) == ["template_version"]
+    assert entry.template_version == 1
     assert entry.title == "Ny"

@@ -54,8 +54,8 @@ def test_copied_entries_use_latest_template_versions(session: Session) -> None:
     assert copied.from_on == date(2031, 3, 1)
     assert copied.to_on == date(2031, 3, 31)
     assert copied.template_id == source_template.id
-    assert copied.version == 2
-    assert active.version == 1
+    assert copied.template_version == 2
+    assert active.template_version == 1
     assert copied.units == ["SE"]
     assert copied.unit_kind == "branch"
     assert copied.phase == "Lyssna"
@@ -98,4 +98,4 @@ def test_copied_entry_keeps_its_version_of_an_unshared_template(session: Session
     copy = copy_annual_plan(session, unit_tree_of(session), plan, next_annual_plan_request()).value
 
     (copied,) = entries_of_annual_plan(session, copy.id)
-    assert copied.version == 1
+    assert copied.template_version == 1

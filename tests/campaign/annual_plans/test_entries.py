@@ -39,19 +39,19 @@ def test_entry_keeps_its_original_template_version(session: Session) -> None:
 
     again = add_entry(session, unit_tree_of(session), plan, request)
     later = make_entry(session, plan.id, template_id=source_template.id)
-    earlier = make_entry(session, plan.id, template_id=source_template.id, version=1)
+    earlier = make_entry(session, plan.id, template_id=source_template.id, template_version=1)
 
     assert created.is_new is True
     assert again.is_new is False
     assert again.value.id == created.value.id
-    assert created.value.version == 1
-    assert later.version == 2
-    assert earlier.version == 1
+    assert created.value.template_version == 1
+    assert later.template_version == 2
+    assert earlier.template_version == 1
 
 
 @pytest.mark.parametrize(
     "changes",
-    [{"title": "Ett annat"}, {"version": 2}, {"units": ["skane"]}, {"phase": None}],
+    [{"title": "Ett annat"}, {"template_version": 2}, {"units": ["skane"]}, {"phase": None}],
 )
 def test_different_entry_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
@@ -59,7 +59,7 @@ def test_different_entry_with_same_id_raises_conflict(
     plan = make_annual_plan(session)
     source_template = make_template(session)
     add_version(session, source_template, version_request())
-    request = entry_request(source_template.id, version=1)
+    request = entry_request(source_template.id, template_version=1)
     add_entry(session, unit_tree_of(session), plan, request)
 
     with pytest.raises(Conflict):
@@ -72,7 +72,7 @@ def test_different_entry_with_same_id_raises_conflict(
     ("changes", "field"),
     [
         ({"template_id": NOBODY}, "template_id"),
-        ({"version": 2}, "version"),
+        ({"template_version": 2}, "template_version"),
         ({"phase": "Vila"}, "phase"),
         ({"from_on": date(2026, 12, 31)}, "from"),
         ({"from_on": date(2031, 1, 1), "to_on": date(2031, 1, 2)}, "from"),
@@ -104,7 +104,9 @@ def test_entry_cannot_use_hidden_or_empty_template(session: Session) -> None:
         assert set(refused.value.errors) == {"template_id"}
 
     foreign.share()
-    assert make_entry(session, plan.id, template_id=foreign.id, units=["skane"]).version == 1
+    assert (
+        make_entry(session, plan.id, template_id=foreign.id, units=["skane"]).template_version == 1
+    )
 
 
 @pytest.mark.parametrize(

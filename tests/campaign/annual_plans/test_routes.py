@@ -251,8 +251,8 @@ BAD_ANNUAL_PLANS: list[tuple[Row, str]] = [
 ]
 BAD_ENTRIES: list[tuple[Row, str]] = [
     ({"template_id": NOBODY}, "template_id"),
-    ({"version": 2}, "version"),
-    ({"version": 0}, "version"),
+    ({"template_version": 2}, "template_version"),
+    ({"template_version": 0}, "template_version"),
     ({"phase": "Vila"}, "phase"),
     ({"from": "2026-12-31"}, "from"),
     ({"to": "2031-01-01"}, "to"),

@@ -93,7 +93,7 @@ def entry_request(template_id: UUID, **changes: Any) -> EntryRequest:
     request = EntryRequest(
         id=uuid4(),
         template_id=template_id,
-        version=None,
+        template_version=None,
         title="Temamöte i mars",
         phase="Lyssna",
         from_on=date(2027, 3, 1),

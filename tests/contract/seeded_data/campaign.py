@@ -311,14 +311,14 @@ def _annual_plan(seeded: SeededData) -> Body:
 
 def _entry_change(seeded: SeededData) -> Body:
     days = {"from": str(RECENT), "to": str(TODAY)}
-    return {"title": "Temakväll", "version": 1, "withdrawn": False, **days}
+    return {"title": "Temakväll", "template_version": 1, "withdrawn": False, **days}
 
 
 def _entry(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
         "template_id": seeded.campaign.template_id,
-        "version": 1,
+        "template_version": 1,
         "title": "Temamöte",
         "phase": "Lyssna",
         "from": str(RECENT),

@@ -63,13 +63,13 @@ class Template(Replayable):
                 Forbidden("The template is not shared with the unit. Ask its owner to share it.")
             )
 
-    def resolve_version(self, version: int | None) -> int:
+    def resolve_version(self, version: int | None, field: str) -> int:
         """Return the requested version number, which defaults to the latest.
 
-        Raises Invalid if the template has no such version yet.
+        Raises Invalid on `field` if the template has no such version yet.
         """
         if version is not None and version > self.version:
-            raise invalid("version", f"The latest version of the template is {self.version}.")
+            raise invalid(field, f"The latest version of the template is {self.version}.")
         return version or self.version
 
 

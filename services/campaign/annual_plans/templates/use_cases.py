@@ -158,7 +158,7 @@ def review_template(
     template.check_visible_to(tree, request.unit)
     row = {
         **vars(request),
-        "version": template.resolve_version(request.version),
+        "version": template.resolve_version(request.version, field="version"),
         "template_id": template.id,
         "reviewed_at": clock.now(),
     }

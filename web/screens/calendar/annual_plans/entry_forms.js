@@ -79,21 +79,21 @@ export function addEntry(annualPlan, year) {
  */
 export function changeEntry(annualPlan, entry) {
   const { title, from, to, template_id } = entry;
-  const version = entry.version ?? 1;
+  const version = entry.template_version ?? 1;
   const template = loadOnce(() => get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }));
   /** @type {(fields: Fields, loaded: Campaign["TemplateWhole"]) => unknown} */
   const material = (fields, loaded) => html`
     <p>${t("activities.template")}: <a href=${addressOf(`/activities/templates/${template_id}`)}>${loaded.title}</a></p>
-    ${loaded.latest > version ? fields.checkbox("version", t("annual_plan.latest"), { value: true, invalid: t("annual_plan.no_material") }) : null}`;
+    ${loaded.latest > version ? fields.checkbox("template_version", t("annual_plan.latest"), { value: true, invalid: t("annual_plan.no_material") }) : null}`;
   return openForm({
     title: t("annual_plan.change"),
     fields: (fields) =>
       html`${entryFields(fields, annualPlan, entry)}${part(template, (loadedTemplate) => material(fields, loadedTemplate))}`,
     async save(values) {
-      const newerVersion = values.isTicked("version") ? template.value?.latest : undefined;
+      const newerVersion = values.isTicked("template_version") ? template.value?.latest : undefined;
       const { changes, earlier } = difference(
-        { title, from, to, version },
-        { ...entryValues(values), version: newerVersion || version },
+        { title, from, to, template_version: version },
+        { ...entryValues(values), template_version: newerVersion || version },
       );
       await save(entry, changes);
       return { done: t("annual_plan.changed"), undo: () => save(entry, earlier) };

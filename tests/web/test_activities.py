@@ -138,6 +138,12 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
     undo(page)
     expect(series.filter(has_text="Tisdag 18:00")).to_have_count(9)
 
+    # The undo has not made exceptions of the dates, so they follow the next change too.
+    press(page, "Ändra")
+    page.get_by_label("Det här och de följande").check()
+    field(page, "Från").fill("18:15")
+    save(page, "7 möten är ändrade")
+
 
 def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="gavleborg")

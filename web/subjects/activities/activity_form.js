@@ -119,6 +119,10 @@ function editableOf(activity) {
 /** @type {(activity_id: string, body: Campaign["ActivityChange"]) => Promise<unknown>} */
 const patchOne = (activity_id, body) => patch("/campaign/activities/{activity_id}", { path: { activity_id }, body });
 
+/** @type {(activity_id: string, body: Campaign["ActivityChange"]) => Promise<unknown>} */
+const patchSeries = (activity_id, body) =>
+  patch("/campaign/activities/{activity_id}/series", { path: { activity_id }, body });
+
 /**
  * @param {Activity} activity
  * @param {boolean} hasInvited Whether an invitation has been mailed.
@@ -147,23 +151,22 @@ export function changeActivity(activity, hasInvited) {
 }
 
 /**
- * Changes this date and the later ones. The dates may differ from each other, so the undo needs each one's own earlier
- * values. They are found by reading the dates before and after, and comparing those whose `version` has changed.
+ * Changes this date and the later ones.
+ *
+ * The dates may have differed from each other, so the undo gives each date its earlier values, earliest date first. It
+ * does so as changes to the series, because a date that is changed alone no longer follows the series afterwards.
  * @param {Activity} activity
  * @param {Campaign["ActivityChange"]} body
  */
 async function changeSeries(activity, body) {
   const before = await readLaterDates(activity);
-  await patch("/campaign/activities/{activity_id}/series", { path: { activity_id: activity.id }, body });
+  await patchSeries(activity.id, body);
   const after = await readDates(activity);
-  const changed = before.flatMap((date) => {
-    const now = after.find(({ id, version }) => id === date.id && version !== date.version);
-    return now ? { id: date.id, earlier: difference(editableOf(date), editableOf(now)).earlier } : [];
-  });
+  const changed = before.filter((date) => after.some(({ id, version }) => id === date.id && version !== date.version));
   return {
     done: withWhoIsTold(t("activities.changed_series", { count: changed.length }), activity, body),
     async undo() {
-      for (const { id, earlier } of changed) await patchOne(id, earlier);
+      for (const date of before) await patchSeries(date.id, editableOf(date));
     },
   };
 }

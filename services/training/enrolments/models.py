@@ -15,13 +15,12 @@ class Enrolment(Base):
     `number` is the position in enrolment order, starting at 1.
 
     `offer_id` identifies the training offer that this enrolment created, if any. `member_id` is
-    None after the member is erased.
+    None after the member is erased, or if a merge kept the person's other enrolment instead.
 
-    If the session was cancelled, or a member merge made the enrolment a duplicate,
-    `state_at_cancellation` is the enrolment's earlier state. It decides who is notified.
+    If the session was cancelled, `state_at_cancellation` is the enrolment's earlier state. It
+    decides who is notified.
 
-    If a merge moved the enrolment or made it a duplicate, `merged_from` is the member who enrolled.
-    A duplicate has no `member_id` until the merge is undone.
+    If a merge moved the enrolment, `merged_from` is the member who enrolled.
     """
 
     __tablename__ = "enrolment"

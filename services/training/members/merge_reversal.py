@@ -3,6 +3,9 @@
 For example, Bo was merged into Anna, so Anna received his completions, offers, enrolments and
 elected offices. Each record remembers whose it was: a completion or an enrolment in `merged_from`,
 an offer in a `MovedRecord`, and an office in `holder_id`. `return_records` gives them back to Bo.
+
+If both were enrolled in the same course session, the merge kept only one of the two enrolments. It
+goes to the member who made it, and the other member must enrol again.
 """
 
 from collections.abc import Collection, Sequence
@@ -12,11 +15,12 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.merges import with_duplicates
+from infra.validation.schema import not_none
 from services.training.completions.voiding import restore_completions
 from services.training.courses.models import CourseSession
+from services.training.enrolments.events import publish_release
 from services.training.enrolments.models import Enrolment
 from services.training.known_members import MergedMember, former_members
-from services.training.members.enrolment_reversal import give_back, return_enrolments
 from services.training.members.restorations import ReleasedSeat, restore_seats
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.records import Completion, MovedRecord, Offer
@@ -27,16 +31,14 @@ def return_records(session: Session, duplicate_id: UUID, survivor_id: UUID) -> N
 
     The reversal must already be stored in `MergedMember`.
     """
-    # Either member can have other duplicates, which remain merged into them.
+    # Bo can have duplicates of his own, which remain merged into him.
     ids_to_return = with_duplicates(session, MergedMember, [duplicate_id])
-    ids_to_keep = with_duplicates(session, MergedMember, [survivor_id])
-    owners = dict.fromkeys(ids_to_keep, survivor_id) | dict.fromkeys(ids_to_return, duplicate_id)
 
-    course_sessions = _lock_sessions_with_merged_enrolments(session, set(owners))
+    course_sessions = _lock_sessions_with_merged_enrolments(session, ids_to_return)
     _return_completions(session, ids_to_return, duplicate_id, survivor_id)
     _return_offers(session, ids_to_return, duplicate_id, survivor_id)
     for course_session in course_sessions:
-        return_enrolments(session, course_session, owners)
+        _return_enrolment(session, course_session, ids_to_return, duplicate_id)
     _return_released_seats(session, duplicate_id)
     offices = update(ElectedOffice).where(ElectedOffice.holder_id.in_(ids_to_return))
     session.execute(offices.values(member_id=duplicate_id))
@@ -58,7 +60,7 @@ def _return_completions(
         Completion.member_id == survivor_id, Completion.merged_from.in_(ids_to_return)
     )
     for completion in session.scalars(moved).all():
-        give_back(completion, duplicate_id)
+        _give_back(completion, duplicate_id)
     session.flush()
     restore_completions(session, [duplicate_id, survivor_id])
 
@@ -69,6 +71,32 @@ def _return_offers(
     moved_ids = select(MovedRecord.record_id).where(MovedRecord.member_id.in_(ids_to_return))
     offers = update(Offer).where(Offer.id.in_(moved_ids), Offer.member_id == survivor_id)
     session.execute(offers.values(member_id=duplicate_id))
+
+
+def _return_enrolment(
+    session: Session,
+    course_session: CourseSession,
+    ids_to_return: Collection[UUID],
+    duplicate_id: UUID,
+) -> None:
+    """Give Bo his enrolment in a locked course session, and announce that Anna has no seat."""
+    moved = select(Enrolment).where(
+        Enrolment.session_id == course_session.id,
+        Enrolment.merged_from.in_(ids_to_return),
+        Enrolment.member_id != duplicate_id,
+    )
+    enrolment = session.scalar(moved)
+    if enrolment is None:
+        return
+    if enrolment.state == "enrolled":
+        publish_release(session, course_session, enrolment, not_none(enrolment.member_id))
+    _give_back(enrolment, duplicate_id)
+
+
+def _give_back(record: Completion | Enrolment, owner_id: UUID) -> None:
+    record.member_id = owner_id
+    if record.merged_from == owner_id:
+        record.merged_from = None
 
 
 def _return_released_seats(session: Session, duplicate_id: UUID) -> None:

@@ -48,7 +48,9 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
     `number`, so it gets a free seat at once, or else waits ahead of those who enrolled later.
     """
     released = select(ReleasedSeat.enrolment_id).where(ReleasedSeat.member_id.in_(members))
-    enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
+    # An enrolment has no member if a merge has dropped it in favour of the person's other one.
+    owned = select(Enrolment).where(Enrolment.member_id.is_not(None))
+    enrolments = session.scalars(owned.where(Enrolment.id.in_(released))).all()
     if not enrolments:
         return
     session_condition = CourseSession.id.in_({enrolment.session_id for enrolment in enrolments})

@@ -89,16 +89,17 @@ def test_only_a_lost_seat_is_published_as_released(
 
 
 @pytest.mark.parametrize(
-    ("enrolled", "loser"), [([CILLA], ANNA), ([ANNA, CILLA, BO], CILLA), ([CILLA, ANNA, BO], ANNA)]
+    ("enrolled", "released"),
+    [([CILLA], [str(ANNA)]), ([CILLA, ANNA], [str(ANNA)]), ([ANNA, CILLA], [])],
 )
-def test_voided_merge_releases_the_seat_that_one_member_loses(
-    session: Session, two_seats: CourseSession, enrolled: list[UUID], loser: UUID
+def test_voided_merge_releases_the_seat_that_the_survivor_gives_back(
+    session: Session, two_seats: CourseSession, enrolled: list[UUID], released: list[str]
 ) -> None:
     enrol(session, two_seats, *enrolled)
     merge = make.merged(CILLA, ANNA)
     deliver(session, [merge])
     deliver(session, [make.membership_event("merge_voided", replace(merge.data, revision=9))])
-    assert published(session, "seat_released", "member_id") == [str(loser)]
+    assert published(session, "seat_released", "member_id") == released
 
 
 def test_restored_enrolment_is_recorded_again(session: Session, two_seats: CourseSession) -> None:

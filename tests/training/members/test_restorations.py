@@ -3,6 +3,7 @@
 from collections import Counter
 from dataclasses import replace
 from datetime import timedelta
+from itertools import permutations
 from uuid import UUID
 
 import pytest
@@ -77,32 +78,46 @@ def test_undo_restores_no_completion_that_an_officer_voided(
     assert holders(session) == [BO]
 
 
-def test_undo_restores_both_seats_in_a_past_session(session: Session, held: CourseSession) -> None:
-    make.enrol(session, held, ANNA, BO)
-    deliver(session, [merged(ANNA, BO)])
-
-    unmerge(session, ANNA, BO)
-
-    assert make.enrolment_states(session, held) == {ANNA: "enrolled", BO: "enrolled"}
-
-
-@pytest.mark.parametrize(("capacity", "state"), [(3, "enrolled"), (2, "waiting")])
 @pytest.mark.parametrize(("duplicate", "kept"), [(ANNA, BO), (BO, ANNA)])
-def test_undo_restores_both_enrolments(
-    session: Session, tree: Tree, duplicate: UUID, kept: UUID, capacity: int, state: str
+def test_undo_gives_the_one_kept_enrolment_to_the_member_who_made_it(
+    session: Session, tree: Tree, duplicate: UUID, kept: UUID
 ) -> None:
-    make.join(session, ANNA, BO, CILLA)
-    coming = make.plan(session, tree, make.course(session, tree), capacity=capacity)
-    make.enrol(session, coming, ANNA, BO, CILLA)
+    make.join(session, ANNA, BO)
+    coming = make.plan(session, tree, make.course(session, tree))
+    make.enrol(session, coming, ANNA, BO)
     deliver(session, [merged(duplicate, kept)])
 
     unmerge(session, duplicate, kept)
 
-    assert make.enrolment_states(session, coming) == {
-        ANNA: "enrolled",
-        BO: state,
-        CILLA: "enrolled",
-    }
+    assert make.enrolment_states(session, coming) == {ANNA: "enrolled", None: "withdrawn"}
+
+
+@pytest.mark.parametrize("undos", list(permutations([(BO, CILLA), (ANNA, BO)])))
+def test_enrolment_returns_through_two_merges_in_any_event_order(
+    session: Session, held: CourseSession, undos: tuple[tuple[UUID, UUID], ...]
+) -> None:
+    make.enrol(session, held, ANNA)
+    deliver(session, [merged(ANNA, BO)])
+    deliver(session, [merged(BO, CILLA)])
+
+    for duplicate, kept in undos:
+        unmerge(session, duplicate, kept)
+
+    assert make.enrolment_states(session, held) == {ANNA: "enrolled"}
+
+
+def test_voided_departure_restores_no_enrolment_that_a_merge_dropped(
+    session: Session, tree: Tree
+) -> None:
+    make.join(session, ANNA, BO)
+    coming = make.plan(session, tree, make.course(session, tree))
+    make.enrol(session, coming, ANNA, BO)
+    deliver(session, [make.left(TODAY, BO)])
+    deliver(session, [merged(ANNA, BO)])
+
+    deliver(session, [make.revised(make.joined(YESTERDAY, BO))])
+
+    assert make.enrolment_states(session, coming) == {BO: "enrolled", None: "withdrawn"}
 
 
 def test_undoing_a_merge_into_a_former_member_restores_the_seat(

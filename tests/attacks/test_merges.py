@@ -92,7 +92,7 @@ def test_chain_of_merges_warns_nominee_and_appointing_chair(
     first = invent(registrar, "Bulvan", false)
     spare = invent(registrar, "Reserv", new_address())
 
-    for member_id in (spare, nora.member_id):
+    for member_id in (nora.member_id, spare):
         call(registrar, f"POST /members/{member_id}/merge", {"into": first})
     call(registrar, f"POST /members/{spare}/merge/void", {})
     last = invent(registrar, nora.name, false)

@@ -168,7 +168,11 @@ NOT_ERASED = {
 FILLERS: Mapping[type, object] = {
     bool: False,
     bytes: VAULT.encrypt(
-        {"member": {"personal": {}, "columns": {}}, "member_consent": {}, "member_number": "1"}
+        {
+            "duplicate": {"personal": {}, "columns": {}},
+            "duplicate_consent": {},
+            "member_number": "1",
+        }
     ),
     date: date(2020, 1, 1),
     datetime: datetime(2020, 1, 1, tzinfo=UTC),
@@ -337,5 +341,6 @@ def test_readable_export_has_words_for_every_section_and_field(store: Store) -> 
     exports = [store.export(column, person_in(column)) for column in store.columns.values()]
     keys = {key for key in keys_in(exports) if not key.endswith("_id")}
     unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "event_revision"}
-    unprinted |= {"columns", "member_consent"}  # Only the filler of encrypted columns has these.
+    # Only the filler of encrypted columns has these.
+    unprinted |= {"columns", "duplicate", "duplicate_consent"}
     assert keys - unprinted - set(words) == set()

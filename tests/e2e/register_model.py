@@ -32,11 +32,13 @@ class Record:
     id: str
     number: str
     arrivals: list[Fact]
-    own_payments: list[date] = field(default_factory=list)
+    paid_until: date | None = None
     own_completions: list[Fact] = field(default_factory=list)
     duplicates: list["Record"] = field(default_factory=list)
     left_on: date | None = None
     reason: str | None = None
+    paid_before_merges: list[date | None] = field(default_factory=list)
+    """What `paid_until` was before each of the `duplicates` was merged into this record."""
 
     @property
     def joined_on(self) -> date:
@@ -51,11 +53,6 @@ class Record:
     def first_day_to_move(self) -> date:
         """A transfer can precede a merge of branches, but not the member's own latest transfer."""
         return max(arrival.day for arrival in self.arrivals if not isinstance(arrival, BranchMerge))
-
-    @property
-    def paid_until(self) -> date | None:
-        payments = [day for record in self.with_duplicates() for day in record.own_payments]
-        return max(payments, default=None)
 
     @property
     def last_paid(self) -> date:
@@ -81,6 +78,25 @@ class Record:
         """Return the one completion that counts in the year, which is the earliest."""
         return min((fact for fact in self.completions() if fact.day.year == year), default=None)
 
+    def pay(self, invoiced: "Record", paid_until: date) -> None:
+        """Credit the invoiced record, and each record that it has been merged into."""
+        for record in self.with_duplicates():
+            if invoiced in record.with_duplicates():
+                record.paid_until = latest_day(record.paid_until, paid_until)
+
+    def merge(self, duplicate: "Record") -> None:
+        self.duplicates.append(duplicate)
+        self.paid_before_merges.append(self.paid_until)
+        self.paid_until = latest_day(self.paid_until, duplicate.paid_until)
+
+    def undo_latest_merge(self) -> "Record":
+        """Return the duplicate. A payment since the merge stays only if it goes beyond its fee."""
+        duplicate = self.duplicates.pop()
+        paid_before = self.paid_before_merges.pop()
+        if self.paid_until == latest_day(paid_before, duplicate.paid_until):
+            self.paid_until = paid_before
+        return duplicate
+
     def move(self, day: date, branch: str) -> None:
         """Add a transfer. Moving back on the day of the latest transfer undoes that transfer."""
         self.arrivals = [arrival for arrival in self.arrivals if arrival.day <= day]
@@ -89,6 +105,10 @@ class Record:
             self.arrivals.pop()
         else:
             self.arrivals.append(Fact(day, branch))
+
+
+def latest_day(*days: date | None) -> date | None:
+    return max((day for day in days if day), default=None)
 
 
 def units_of(branch: str) -> tuple[str, ...]:

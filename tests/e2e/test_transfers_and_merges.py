@@ -168,15 +168,14 @@ class Registrar:
         if duplicate and kept:
             self.change(duplicate, "merge", into=kept.id)
             self.model.people.remove(duplicate)
-            kept.duplicates.append(duplicate)
+            kept.merge(duplicate)
 
     def undo_merge(self) -> None:
         kept = self.pick([person for person in self.model.people if person.duplicates])
         if kept is None:
             return
-        duplicate = self.chance.choice(kept.duplicates)
+        duplicate = kept.undo_latest_merge()
         self.change(duplicate, "merge/void")
-        kept.duplicates.remove(duplicate)
         self.model.people.append(duplicate)
 
     def merge_branches(self) -> None:
@@ -220,7 +219,7 @@ class Registrar:
         found = self.send("POST /fees/search", member_number=invoiced.number)
         assert [fee["id"] for fee in found["items"]] == [person.id]
         self.send(f"PUT /members/{invoiced.id}/fee", paid_until=paid_until)
-        invoiced.own_payments.append(paid_until)
+        person.pay(invoiced, paid_until)
 
     def move(self, member: Record, day: date, branch: str) -> None:
         revision = read(self.system, "membership", f"/members/{member.id}")["revision"]

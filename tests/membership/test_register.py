@@ -355,9 +355,10 @@ class Register(RuleBasedStateMachine):
                 min(holder.tasks, key=lambda task: (task.started_on, task.id)).first = True
 
     def reversible_merges(self) -> list[tuple[Person, Person, list[Task]]]:
-        """Return the merges that can be undone, which are those whose target still exists."""
+        """Return the merges that can be undone: the latest into each target that still exists."""
         there = [person.id for person in self.count.of_status("member", "left")]
-        return [merge for merge in self.merges if merge[1].id in there]
+        latest_by_target = {merge[1].id: merge for merge in self.merges}
+        return [merge for target_id, merge in latest_by_target.items() if target_id in there]
 
     @precondition(lambda self: self.count.of_status("member"))
     @rule(data=st.data())

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.units import Unit
 from infra.programme.tree import Tree
 from services.membership.member_details.member_history import Transfer
+from services.membership.member_details.transfers import LATEST_MEMBERSHIP_CONDITION
 from services.membership.roles.corrections import correcting_role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import (
@@ -67,7 +68,9 @@ def _lock_ended_since(session: Session, member_id: UUID, day: date) -> list[Held
 
 def _has_ended_by_move(session: Session, member_id: UUID, period: HeldRole | Mentorship) -> bool:
     day = period.ended_on
-    transfer_condition = exists().where(Transfer.member_id == member_id, Transfer.on == day)
+    transfer_condition = exists().where(
+        Transfer.member_id == member_id, LATEST_MEMBERSHIP_CONDITION, Transfer.on == day
+    )
     closing_condition = exists().where(Unit.code == period.unit, ~Unit.open, Unit.valid_from == day)
     return bool(session.scalar(select(transfer_condition | closing_condition)))
 

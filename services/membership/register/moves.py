@@ -26,6 +26,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.revisions import Revised
 from services.membership.member_details.transfers import (
+    after_past_departure_condition,
     find_unit_on,
     transfers_since_joining,
     update_moved_on,
@@ -88,7 +89,10 @@ def _is_transfer_replay(session: Session, member: Member, request: TransferReque
     Otherwise a delayed retry would move the member back.
     """
     stored_condition = exists().where(
-        Transfer.member_id == member.id, Transfer.to_unit == request.unit, Transfer.on == request.on
+        Transfer.member_id == member.id,
+        Transfer.to_unit == request.unit,
+        Transfer.on == request.on,
+        ~after_past_departure_condition(),
     )
     if not session.scalar(select(stored_condition)):
         return False

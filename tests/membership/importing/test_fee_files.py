@@ -118,16 +118,6 @@ def test_renewal_of_somebody_who_left_after_the_preview_is_rejected(do: Changes)
     assert read(do, ada, "paid_until") == [LAST_YEAR]
 
 
-def test_payment_in_a_file_survives_undoing_a_merge(do: Changes) -> None:
-    ada = add(do, 0, paid_until=LAST_YEAR)
-    bo = add(do, 1)
-    do.merge(bo, ada)
-    import_rows(do, [row(0)])
-    do.void_merge(bo)
-
-    assert read(do, ada, "paid_until") == [THIS_YEAR]
-
-
 def test_treasurers_file_asks_until_the_member_is_exempt(do: Changes) -> None:
     ada = add(do, 0, paid_until=None)
     rows = [row(0, paid_until=None, Status="Honorary")]

@@ -12,15 +12,18 @@ from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
+from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.roles.models import HeldRole
 from tests.membership.factories.mail import audience
 from tests.membership.factories.members import (
     clear_outbox,
+    leave,
     published_events,
     seed_member,
     stored_member,
@@ -73,6 +76,22 @@ def test_audience_since_a_day_has_the_members_of_a_merged_unit(
         since = clock.today() + timedelta(days=days)
         page = audience(small_database, units=["0001"], in_units_since=since)
         assert {*page.reachable, *page.no_address} == expected
+
+
+def test_audience_since_a_day_lacks_a_member_who_had_left_before_the_merge(
+    small_database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(small_database, vault, unit="0001")
+    merge(small_database, "0001", "0003")
+    today = clock.today()
+    leave(small_database, member_id, today - timedelta(days=1))
+    with small_database.transaction() as session:
+        request = RejoinRequest(unit="0003", joined_on=today, source="digital")
+        rejoin_member(session, lock_tree(session), session.get_one(Member, member_id), request)
+
+    page = audience(small_database, units=["0001"], in_units_since=today)
+
+    assert [*page.reachable, *page.no_address] == []
 
 
 def test_merge_ends_roles_that_it_leaves_behind(small_database: Database, vault: Vault) -> None:

@@ -128,6 +128,55 @@ def test_new_membership_does_not_inherit_the_merge(do: Register, eva: UUID) -> N
     assert do.history() == [(CLOSED, "left", LEFT)]
 
 
+def test_new_membership_can_repeat_a_transfer_that_did_not_count(do: Register) -> None:
+    member_id = do.join(unit=SUCCESSOR)
+    transfer(do.database, member_id, OTHER, LATER)
+    do.leave(member_id)
+    do.rejoin(member_id)
+
+    transfer(do.database, member_id, OTHER, LATER)
+
+    assert do.history() == [(SUCCESSOR, "left", LEFT), (SUCCESSOR, OTHER, LATER)]
+
+
+def test_transfers_on_the_day_of_a_return_stay_with_their_own_memberships(do: Register) -> None:
+    member_id = do.join(unit=OTHER)
+    transfer(do.database, member_id, CLOSED, LATER)
+    leave(do.database, member_id, LATER)
+    do.rejoin(member_id)
+    transfer(do.database, member_id, OTHER, LATER)
+
+    do.correct(member_id, unit=CLOSED)
+
+    first_membership = [(OTHER, CLOSED, LATER), (CLOSED, "left", LATER)]
+    assert do.history() == [*first_membership, (CLOSED, OTHER, LATER)]
+
+
+def test_voided_departure_connects_the_transfers_of_one_day_in_order(do: Register) -> None:
+    member_id = do.join(unit=OTHER)
+    transfer(do.database, member_id, CLOSED, LEFT)
+    do.leave(member_id)
+    do.rejoin(member_id)
+    transfer(do.database, member_id, OTHER, LATER)
+
+    do.void_departure(member_id)
+
+    assert do.history() == [
+        (OTHER, CLOSED, LEFT),
+        (CLOSED, SUCCESSOR, LATER),
+        (SUCCESSOR, OTHER, LATER),
+    ]
+
+
+def test_voided_departure_drops_its_transfers_after_the_return(do: Register, eva: UUID) -> None:
+    do.leave(eva)
+    do.rejoin(eva)
+
+    do.void_departure(eva)
+
+    assert do.history() == [(CLOSED, SUCCESSOR, LATER)]
+
+
 def test_return_under_a_new_record_counts_for_the_unit_of_its_day(do: Register) -> None:
     former_id = do.join(unit=OTHER)
     do.leave(former_id)

@@ -15,7 +15,6 @@ from infra.validation.schema import schema_of
 from services.membership.member_details.identities import LIKELY_INDEXES
 from services.membership.member_details.matches import Duplicate
 from services.membership.member_details.member import Member
-from services.membership.member_details.member_history import PastMembership
 from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
@@ -24,6 +23,7 @@ from services.membership.register import new_memberships
 from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.merging.merges import MergeRequest, merge_members
 from services.membership.register.moves import TransferRequest, transfer_member
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, join_request, published_events
 
@@ -128,6 +128,11 @@ def test_merge_event_omits_leaving_date_for_current_member(
     assert data["transfers"] == []
 
 
+def rejoin_in(session: Session, member: Member, day: date) -> None:
+    request = RejoinRequest(unit="1281", joined_on=day, source="union")
+    rejoin_member(session, lock_tree(session), member, request)
+
+
 def rejoined(session: Session, vault: Vault) -> Member:
     """Create a member who has left and rejoined the party twice.
 
@@ -136,31 +141,10 @@ def rejoined(session: Session, vault: Vault) -> Member:
     member = join_in(session, vault)
     transfer_in(session, member, "0114", date(2024, 6, 1))
     leave_in(session, member, date(2024, 7, 1))
-    for number, day in ((1, date(2024, 7, 1)), (2, date(2025, 2, 1))):
-        past = PastMembership(
-            member_id=member.id,
-            number=number,
-            unit=member.joined_unit,
-            source=member.source,
-            joined_on=member.joined_on,
-            left_unit=member.unit,
-            left_on=member.left_on,
-            reason=member.departure_reason,
-        )
-        session.add(past)
-        member.previous_left_on = member.left_on
-        member.status = "member"
-        member.unit = "1281"
-        member.joined_unit = "1281"
-        member.joined_on = day
-        member.source = "union"
-        member.left_on = None
-        member.departure_reason = None
-        member.moved_on = None
-        session.flush()
-        if number == 1:
-            transfer_in(session, member, "1280", date(2024, 8, 1))
-            leave_in(session, member, date(2025, 1, 1), "own_request")
+    rejoin_in(session, member, date(2024, 7, 1))
+    transfer_in(session, member, "1280", date(2024, 8, 1))
+    leave_in(session, member, date(2025, 1, 1), "own_request")
+    rejoin_in(session, member, date(2025, 2, 1))
     transfer_in(session, member, "1282", date(2025, 3, 1))
     return member
 

@@ -1,7 +1,6 @@
 """Tests for undoing a mistaken merge of two different people."""
 
 from datetime import date, timedelta
-from itertools import permutations
 from uuid import UUID
 
 import pytest
@@ -222,10 +221,20 @@ def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vaul
     assert void(database, vault, anna)
 
 
-@pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_merges_into_one_member_can_be_voided_in_any_order(
-    database: Database, vault: Vault, order: tuple[int, ...]
+def test_merge_cannot_be_voided_before_a_later_one_into_the_same_member(
+    database: Database, vault: Vault
 ) -> None:
+    anna, bo, cilla = (seed_member(database, vault) for _ in range(3))
+    merge(database, vault, bo, anna)
+    merge(database, vault, cilla, anna)
+
+    with pytest.raises(Conflict) as refusal:
+        void(database, vault, bo)
+
+    assert refusal.value.code == "later_merge_exists"
+
+
+def test_voiding_merges_latest_first_restores_the_target(database: Database, vault: Vault) -> None:
     def seed(interests: list[str], years_paid: int) -> UUID:
         member_id = seed_member(database, vault)
         with database.transaction() as session:
@@ -240,8 +249,8 @@ def test_merges_into_one_member_can_be_voided_in_any_order(
     for duplicate in duplicates:
         merge(database, vault, duplicate, target)
 
-    for position in order:
-        void(database, vault, duplicates[position])
+    for duplicate in reversed(duplicates):
+        void(database, vault, duplicate)
 
     after = state(database, vault, target)
     assert after["interests"] == before["interests"]
@@ -336,7 +345,7 @@ def test_voiding_merges_returns_each_members_own_consent(
     before = consents(database)
     for duplicate_id in ids[:2]:
         merge(database, vault, duplicate_id, ids[2])
-    for duplicate_id in ids[:2]:
+    for duplicate_id in reversed(ids[:2]):
         void(database, vault, duplicate_id)
     assert consents(database) == before
 

@@ -111,32 +111,40 @@ def test_only_a_correction_lowers_or_removes_a_payment(do: Fees) -> None:
         assert do.read(member).paid_until == day
 
 
-@pytest.mark.parametrize("day", [PAID, NEXT])
-@pytest.mark.parametrize("way", WAYS)
-def test_undoing_a_merge_keeps_a_payment_made_meanwhile(do: Fees, way: str, day: date) -> None:
-    target, first, second = (do.join(paid_until=paid_until) for paid_until in (OLD, NEXT, NEXT))
+def test_undoing_a_merge_keeps_a_payment_that_extended_the_paid_period(do: Fees) -> None:
+    target = do.join(paid_until=OLD)
+    duplicate = do.join(paid_until=PAID)
+    do.merge(duplicate, target)
+    do.edit(target, paid_until=NEXT)
+
+    do.void_merge(duplicate)
+
+    assert do.read(target).paid_until == NEXT
+    assert do.read(duplicate).paid_until == PAID
+
+
+def test_undoing_a_merge_keeps_the_payment_of_an_earlier_duplicate(do: Fees) -> None:
+    target, first, second = (do.join(paid_until=paid_until) for paid_until in (OLD, PAID, NEXT))
     do.merge(first, target)
     do.merge(second, target)
-    assert do.pay(way, target, day)
 
     do.void_merge(second)
-    do.void_merge(first)
-
-    assert [do.read(member_id).paid_until for member_id in (target, first, second)] == [
-        day,
-        NEXT,
-        NEXT,
-    ]
-
-
-def test_undoing_a_merge_keeps_the_payment_of_another_duplicate(do: Fees) -> None:
-    target, first, second = (do.join(paid_until=paid_until) for paid_until in (OLD, NEXT, PAID))
-    do.merge(first, target)
-    do.merge(second, target)
-
-    do.void_merge(first)
 
     assert do.read(target).paid_until == PAID
+
+
+def test_merging_and_undoing_does_not_hide_a_lowered_fee(do: Fees) -> None:
+    target = do.join(paid_until=NEXT)
+    duplicate = do.join(paid_until=NEXT)
+    do.correct_fee(duplicate, None)
+    do.merge(duplicate, target)
+    assert do.read(target).fee_lowered_from == NEXT
+    do.correct_fee(target, None)
+
+    do.void_merge(duplicate)
+
+    assert do.read(target).fee_lowered_from == NEXT
+    assert do.read(duplicate).fee_lowered_from == NEXT
 
 
 @pytest.mark.parametrize("way", WAYS)

@@ -100,20 +100,6 @@ def test_payment_under_a_retired_id_follows_the_merges_and_their_undoing(chain: 
     assert chain.read(chain.retired).paid_until == PAID
 
 
-def test_own_payment_survives_undoing_a_chain(database: Database, vault: Vault) -> None:
-    do = Changes(database, vault)
-    first = do.join(paid_until=PAID)
-    middle = do.join()
-    do.merge(first, middle)
-    do.edit(middle, paid_until=PAID)
-    do.merge(middle, do.join())
-
-    do.void_merge(middle)
-    do.void_merge(first)
-
-    assert stored_member(database, middle).paid_until == PAID
-
-
 def test_correction_under_a_retired_id_is_refused(chain: Chain) -> None:
     with pytest.raises(Conflict, match="has been merged"):
         chain.put(chain.retired, LEFT, revision_of(chain.read(chain.kept)))

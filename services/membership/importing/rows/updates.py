@@ -17,7 +17,7 @@ from infra.database.bulk import flush_all
 from infra.database.queries import among_condition
 from infra.validation.partial_dates import last_day
 from services.membership.importing.findings import Finding, Rejected
-from services.membership.importing.rows.changes import apply_row, find_changes, stored_value
+from services.membership.importing.rows.changes import apply_row, find_changes
 from services.membership.importing.rows.first_chair import is_unmatched_first_chair
 from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
 from services.membership.importing.rows.stale_cells import drop_stale_cells
@@ -55,7 +55,7 @@ def _lock_payers(run: Run, rows: list[WorkingRow]) -> None:
     ids = [
         row.member.id
         for row in rows
-        if row.values.paid_until and row.values.paid_until != stored_value(row.member, "paid_until")
+        if row.values.paid_until and row.values.paid_until != row.member.paid_until
     ]
     query = select(Member).where(among_condition(run.session, Member.id, ids)).order_by(Member.id)
     query = query.options(undefer("*")).execution_options(populate_existing=True)

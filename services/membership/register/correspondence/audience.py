@@ -29,6 +29,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.bounces import bounced_condition
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
+from services.membership.member_details.transfers import after_past_departure_condition
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.panel.models import SampledMember
 from services.membership.register.lists.named_lists import (
@@ -191,7 +192,9 @@ def _in_units_since_condition(
     of two units does both.
     """
     codes = _subtrees_since(session, units, since)
-    moved = select(Transfer.member_id).where(Transfer.from_unit.in_(codes), Transfer.on >= since)
+    moved = select(Transfer.member_id).where(
+        Transfer.from_unit.in_(codes), Transfer.on >= since, ~after_past_departure_condition()
+    )
     return Member.unit.in_(codes) | Member.id.in_(moved)
 
 

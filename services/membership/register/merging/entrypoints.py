@@ -140,7 +140,11 @@ class MergingEntrypoints(EntrypointsBase):
     def void_merge(
         self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EmptyRequest
     ) -> MemberResponse:
-        """Undo a mistaken merge within 30 days. This needs the same permissions as a merge."""
+        """Undo a mistaken merge within 30 days. This needs the same permissions as a merge.
+
+        If the remaining record has taken part in several merges, undo the latest first. Afterwards,
+        check both people's fees and course seats, which are not always restored.
+        """
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         require_access = partial(self.caller.require_access, tree)

@@ -627,7 +627,8 @@ export default {
   "person.merge": "Merge with a duplicate",
   "person.about.merge": "The person is in the register twice",
   "person.unmerge": "Separate again",
-  "person.unmerge_consequence": "The records become two members again. This works for 30 days after the merge.",
+  "person.unmerge_consequence":
+    "The records become two members again. This works for 30 days after the merge. Afterwards, check both people's fees and course seats, because a payment or a seat may have to be entered again.",
   "person.export": "Export the person's data",
   "person.about.export": "Everything that is stored about them",
   "person.erase": "Erase the person",

@@ -636,7 +636,8 @@ export default {
   "person.merge": "Slå ihop med en dubblett",
   "person.about.merge": "Personen står två gånger i registret",
   "person.unmerge": "Dela upp igen",
-  "person.unmerge_consequence": "Posterna blir två medlemmar igen. Det går i 30 dagar efter sammanslagningen.",
+  "person.unmerge_consequence":
+    "Posterna blir två medlemmar igen. Det går i 30 dagar efter sammanslagningen. Kontrollera sedan bådas avgifter och kursplatser, eftersom en betalning eller en plats kan behöva läggas in igen.",
   "person.export": "Lämna ut personens uppgifter",
   "person.about.export": "Ett registerutdrag med allt som är sparat",
   "person.erase": "Radera personen",

@@ -3,7 +3,7 @@
 Each of the demo's events lists the Counts that it should cause. `Expected` adds them up by unit and
 year, and the `compare_` functions compare the sums with the goal boards.
 
-A goal that is a share is computed from three counters, as on_time / (due - waiting). For example,
+A goal that is a share is computed from three counters, as met / (due - waiting). For example,
 10 new members are due a welcome call. 6 were called on time, and 2 are waiting, which means that
 they have not been called but their deadline has not passed. The share is 6 / 8.
 """
@@ -34,7 +34,7 @@ STOCKS = (
     "mentorships",
     "commitments_fulfilled",
     "leader_education.due",
-    "leader_education.on_time",
+    "leader_education.met",
 )
 """Counters that carry over to the next year. All other counters restart at 0."""
 
@@ -47,7 +47,7 @@ SHARES = {
 }
 """The goals that are shares, each with the prefix of its counters, as in `welcome_call.due`.
 
-The member panel has no deadline. For it, `due` counts those who answered, and `on_time` those who
+The member panel has no deadline. For it, `due` counts those who answered, and `met` those who
 said that they take part.
 """
 GOALS = (
@@ -115,7 +115,7 @@ class Expected:
             return
         if part == "due":
             self._add(f"{course}.waiting", count.on.year, count.path, count.change)
-        elif part == "on_time":
+        elif part == "met":
             self._add(f"{course}.waiting", count.on.year, count.path, -count.change)
 
     def _add_commitment(self, key: str, path: Path, years: set[int]) -> None:
@@ -139,11 +139,10 @@ class Expected:
         """Return the value of a goal or a figure, or None for a share whose denominator is zero."""
         if name not in SHARES:
             return self._total(name, unit, year)
-        on_time, due, waiting = (
-            self._total(f"{SHARES[name]}.{part}", unit, year)
-            for part in ("on_time", "due", "waiting")
+        met, due, waiting = (
+            self._total(f"{SHARES[name]}.{part}", unit, year) for part in ("met", "due", "waiting")
         )
-        return ratio(on_time, due - waiting)
+        return ratio(met, due - waiting)
 
     def _total(self, name: str, unit: str, year: int) -> int:
         totals = self._totals[name, unit]

@@ -1,6 +1,6 @@
 """The demo's offers of training to new and elected members, and their course completions.
 
-The goals for training are shares: of the members who are `due` an offer, how many got it `on_time`.
+The goals for training are shares: the obligations `met` with an offer, out of those `due`.
 A Count predicts a change in such a counter, so that `check.py` can compare it with what the
 services count. The code here therefore repeats the rules in `docs/goals.md`.
 """
@@ -49,8 +49,8 @@ def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryE
             yield _count_without_request(member.joined_on, due)
             if offered_on is not None:
                 is_on_time = offered_on <= due_on
-                on_time = Count(f"{kind}.on_time", due_on, member.path, int(is_on_time))
-                yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
+                met = Count(f"{kind}.met", due_on, member.path, int(is_on_time))
+                yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [met])
             elif member.left_on is not None:
                 # A member who leaves without an offer is no longer due one.
                 yield _count_without_request(member.left_on, due._replace(change=-1))
@@ -90,9 +90,9 @@ def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent
         if offered_on is not None:
             due_from = min(due_from, offered_on)
             offer = _offer(plan, held_role.member, LEADERS, offered_on)
-            on_time = Count(f"{LEADERS}.on_time", offered_on, held_role.path)
-            yield StoryEvent(offered_on, [offer], [on_time])
-            yield _count_without_request(expired_on, on_time._replace(on=expired_on, change=-1))
+            met = Count(f"{LEADERS}.met", offered_on, held_role.path)
+            yield StoryEvent(offered_on, [offer], [met])
+            yield _count_without_request(expired_on, met._replace(on=expired_on, change=-1))
         if due_from < expired_on:
             due = Count(f"{LEADERS}.due", due_from, held_role.path)
             yield _count_without_request(due_from, due)

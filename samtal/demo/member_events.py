@@ -80,7 +80,7 @@ def welcome_calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
         # changes none, because `check.py` stops counting a member as waiting at the deadline.
         counts = []
         if delay_days <= WELCOME_DAYS:
-            counts.append(Count("welcome_call.on_time", member.joined_on, member.path))
+            counts.append(Count("welcome_call.met", member.joined_on, member.path))
             counts.append(Count(WAITING_FOR_CALL, member.joined_on, member.path, -1))
         yield StoryEvent(day, [_call(plan, member, day, "reached")], counts)
 

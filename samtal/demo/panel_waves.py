@@ -69,10 +69,10 @@ class Wave:
         counts = []
         is_last_wave = self._number == len(WAVES) - 1
         if is_last_wave and len(forms) >= MIN_PUBLISHED_ANSWERS:
-            # `check.py` reads every share as on_time / due. Here that is participated / answered.
+            # `check.py` reads every share as met / due. Here that is participated / answered.
             participant_count = sum(1 for form in forms if form["participated"])
             counts.append(Count("panel.due", day, (ROOT,), len(forms)))
-            counts.append(Count("panel.on_time", day, (ROOT,), participant_count))
+            counts.append(Count("panel.met", day, (ROOT,), participant_count))
         return StoryEvent(day, steps, counts)
 
     def _invent_forms(self) -> list[dict[str, object]]:

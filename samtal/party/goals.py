@@ -26,12 +26,12 @@ def command(unit: str, year: int | None, link: str | None) -> None:
         query = urlencode({"unit": unit, "year": year} if year else {"unit": unit})
         click.echo(f"{link.rstrip('/')}/goals?{query}#token={sign_token(settings, 'metrics:read')}")
         return
-    board = Client(settings, ["metrics:read"]).get("metrics", "/goals", unit=unit, year=year)
+    scoreboard = Client(settings, ["metrics:read"]).get("metrics", "/goals", unit=unit, year=year)
     table = Table("goal", "result", "status", box=None)
-    for goal in board["goals"]:
+    for goal in scoreboard["goals"]:
         if goal["value"] is not None:
             table.add_row(goal["key"], format_result(goal), goal["status"])
-    click.echo(f"{board['name']} {board['year']}, as of {board['as_of']}")
+    click.echo(f"{scoreboard['name']} {scoreboard['year']}, as of {scoreboard['as_of']}")
     stdout_console().print(table)
 
 

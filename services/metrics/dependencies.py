@@ -13,7 +13,7 @@ from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
 from services.metrics.counting.sources import counted_part
 from services.metrics.goals.lag import LagMonitor
-from services.metrics.rebuilds.job import REBUILT_TABLES, Plan
+from services.metrics.rebuilds.job import Plan
 from services.metrics.rebuilds.use_cases import Rebuilds
 
 REFRESH_SECONDS = 5.0
@@ -72,4 +72,4 @@ class RebuildProvider(Provider):
         # Membership's events come first. They build the unit tree, so later counts do not have to
         # be moved between ancestors.
         sources = sorted(counted_part(live).sources, key=lambda source: source != "membership")
-        return Plan(live, {source: feeds[source] for source in sources}, REBUILT_TABLES)
+        return Plan(live, {source: feeds[source] for source in sources})

@@ -49,7 +49,7 @@ IGNORED = {
     "activity.seat_changes": "it counts the published steps",
     "course_session.seat_changes": "it counts the published steps",
     "obligation.version": "it counts the published steps",
-    "board_version": "it is random, and only invalidates caches",
+    "scoreboard_version": "it is random, and only invalidates caches",
     "delivery.id": "it is random",
     "invitation.id": "it is random",
     "signup.number": "sign-ups are numbered in the order of their arrival",

@@ -33,7 +33,7 @@ def test_late_officers_are_those_whom_the_goal_lacks_at_every_level(embedded: Sy
 
     for unit in (branch, district, "SE"):
         split = fetch_goal(embedded, "leader_education_offered", unit, today().year)["split"]
-        lacking = split["due"] - split.get("on_time", 0)
+        lacking = split["due"] - split.get("met", 0)
         query = f"unit={unit}&kind=leader_education"
         summary = ok(embedded.call("GET", "training", f"/obligations/summary?{query}"))
         listed = ok(embedded.call("GET", "training", f"/obligations?{query}&stage=late&limit=500"))

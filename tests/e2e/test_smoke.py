@@ -20,7 +20,7 @@ def counters(system: System) -> Counter[str]:
         counts.update(
             recruited=goals["members_recruited"]["value"],
             conversations=goals["conversations"]["value"],
-            offered=goals["member_education_offered"]["split"].get("on_time", 0),
+            offered=goals["member_education_offered"]["split"].get("met", 0),
         )
     return counts
 

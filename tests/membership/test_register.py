@@ -182,7 +182,7 @@ class Count:
             joined_on, home = one.places[0]
             self._add(found, home, joined_on, "welcome_call.due")
             if any(0 <= (day - joined_on).days <= 7 for day in person.calls.values()):
-                self._add(found, home, joined_on, "welcome_call.on_time")
+                self._add(found, home, joined_on, "welcome_call.met")
 
     def _add(self, found: Counter[tuple[str, int, str]], home: str, day: date, what: str) -> None:
         for code in self.path(home, day):

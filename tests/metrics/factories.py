@@ -21,10 +21,10 @@ from infra.events.event import Event
 from infra.events.feed_table import Entry
 from services.metrics.counting.counters import Increment, add_increments
 from services.metrics.counting.unit_history import load_history
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.goals.scoreboard import GoalReader
 from tests.conftest import System
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
@@ -103,13 +103,13 @@ def deliver(metrics: Metrics, *events: SampleEvent) -> None:
         metrics.handle([publish(metrics, event)])
 
 
-def board(
+def scoreboard(
     metrics: Metrics, unit: str, year: int = 2026, today: date = TODAY
 ) -> dict[str, GoalResponse]:
     """Return the unit's goals by key."""
     with metrics.database.read_only() as session:
         reader = GoalReader(session, units.load_tree(session), Period(year, today))
-        return {goal.key: goal for goal in reader.board(unit).goals}
+        return {goal.key: goal for goal in reader.scoreboard(unit).goals}
 
 
 def new_goal(counts: str, key: str | None = None, **changes: Any) -> Goal:
@@ -256,10 +256,10 @@ def merged(member: UUID, into: UUID) -> SampleEvent:
 def leader_split(metrics: Metrics, unit: str) -> dict[str, int]:
     """Return the unit's breakdown of the leader education goal.
 
-    The key "due" counts the elected officers. The key "on_time" counts those who were offered the
+    The key "due" counts the elected officers. The key "met" counts those who were offered the
     training.
     """
-    return board(metrics, unit)["leader_education_offered"].split
+    return scoreboard(metrics, unit)["leader_education_offered"].split
 
 
 def fulfilled(unit: str, key: str, day: date) -> SampleEvent:

@@ -13,7 +13,7 @@ from infra.events.event import Event
 from infra.events.feed_table import Entry, Page
 from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Handler
-from services.metrics.rebuilds.job import REBUILT_TABLES, Plan
+from services.metrics.rebuilds.job import Plan, rebuilt_models
 from services.metrics.service import MetricsService
 from tests.infra.fake_subscriber import handle_messages
 from tests.support.handlers import subscription_of
@@ -86,7 +86,7 @@ class Metrics:
 
     def plan(self) -> Plan:
         """Return the plan for rebuilding all counter tables."""
-        return Plan(self.subscription, self.feeds, REBUILT_TABLES)
+        return Plan(self.subscription, self.feeds)
 
     def failing_once(self, event_type: str, error: Exception) -> Handler:
         """Replace the event type's handler with one that raises the given error.
@@ -110,7 +110,7 @@ def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, .
     """
     rows_by_table = {}
     with database.read_only() as session:
-        for model in models or (*REBUILT_TABLES, ProcessedEvents):
+        for model in models or (*rebuilt_models(), ProcessedEvents):
             table = model.__table__
             keys = list(table.primary_key.columns)  # type: ignore[attr-defined]
             query = select(table).order_by(*keys)

@@ -26,7 +26,7 @@ from services.training.enrolments.models import STATES
 from services.training.enrolments.session_changes import cancel_session, update_participants
 from services.training.enrolments.unit_merges import hand_over_courses
 from services.training.enrolments.use_cases import withdraw_enrolment
-from tests.metrics.factories import board, create_metrics, publish
+from tests.metrics.factories import create_metrics, publish, scoreboard
 from tests.support.example_counts import max_examples
 from tests.training import factories as make
 
@@ -280,7 +280,7 @@ def check_goals(history: History) -> None:
         counted = [event for event in events if event[0].startswith(("obligation", "course"))]
         metrics.handle([publish(metrics, event) for event in counted])
         goals = {
-            unit_code: board(metrics, unit_code, today=AUTUMN.date())
+            unit_code: scoreboard(metrics, unit_code, today=AUTUMN.date())
             for unit_code in (OLD_UNIT, NEW_UNIT)
         }
         metrics.database.close()

@@ -108,7 +108,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     share = 0.5 if is_late else 1
     still_waiting = {} if is_late else {"waiting": 1}
     assert board["members_welcomed"].value == share
-    assert board["members_welcomed"].split == {"due": 2, "on_time": 1} | still_waiting
+    assert board["members_welcomed"].split == {"due": 2, "met": 1} | still_waiting
     assert board["mentorships"] == 1
     page.goto("/goals")
     goal = page.locator("[data-goal=members_welcomed]")

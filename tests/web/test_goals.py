@@ -99,6 +99,21 @@ def test_branch_sees_all_its_goals_without_scrolling(
         page.unroute_all(behavior="ignoreErrors")
 
 
+def test_goal_of_a_new_counter_is_shown_under_its_chapter(page: Page, embedded: System) -> None:
+    def change_counter(route: Route) -> None:
+        scoreboard = route.fetch().json()
+        for goal in scoreboard["goals"]:
+            if goal["key"] == "courses_completed":
+                goal |= {"counts": "keen_learners", "value": 1}
+        route.fulfill(json=scoreboard)
+
+    page.route("**/metrics/goals?*", change_counter)
+    page.goto(with_token(embedded))
+    card = page.locator("section.card", has=page.locator("[data-goal=courses_completed]"))
+    expect(card.get_by_role("heading")).to_have_text("Utbildning")
+    page.unroute_all(behavior="ignoreErrors")
+
+
 def test_long_title_is_not_broken_inside_a_word(page: Page, embedded: System) -> None:
     page.set_viewport_size({"width": 390, "height": 800})
     page.goto(with_token(embedded, "?goal=member_education_offered"))

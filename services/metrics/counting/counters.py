@@ -25,8 +25,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime, increment_all
 from infra.programme.counters import COUNTERS, Kind
-from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.counting.measures import Measure, claim_measure
+from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 from services.metrics.counting.unit_history import UnitHistory
 
 ROLES = "roles."
@@ -45,7 +45,7 @@ STOCKS = frozenset(
         *_DECLARED_STOCKS,
         # Leader education is a share of those who hold an office now, so its numbers are stocks.
         "leader_education.due",
-        "leader_education.on_time",
+        "leader_education.met",
         "leader_education.took_part",
         "lapsed",
     }
@@ -128,19 +128,19 @@ def add_increments(session: Session, history: UnitHistory, increments: Iterable[
     for unit, measure, day, amount in increments:
         own[unit, measure, day] += amount
     _write(session, _spread_to_ancestors(history, own), own)
-    _note_changed_boards(session, history, own)
+    _note_changed_scoreboards(session, history, own)
 
 
-def _note_changed_boards(session: Session, history: UnitHistory, own: CounterSums) -> None:
-    """Invalidate the cached goal boards that these sums can change."""
+def _note_changed_scoreboards(session: Session, history: UnitHistory, own: CounterSums) -> None:
+    """Invalidate the cached scoreboards that these sums can change."""
     for unit, day in {(unit, day) for unit, _, day in own}:
-        # If the unit has moved since `day`, its new district's board changes even for a flow,
+        # If the unit has moved since `day`, its new district's scoreboard changes even for a flow,
         # because a target can be "more than last year, for the units that the district has now".
         note_changed(session, *history.path(unit, day))
         for change in history.path_changes(unit, after=day):
             note_changed(session, *change.gained)
-    # The first unit to attend the conference changes every board, because until then no unit is
-    # shown as behind on it.
+    # The first unit to attend the conference changes every scoreboard, because until then no
+    # unit is shown as behind on it.
     if any(measure == CONFERENCE for _, measure, _ in own):
         note_changed(session, ALL_UNITS)
 

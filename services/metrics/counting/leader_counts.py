@@ -34,8 +34,8 @@ from services.metrics.counting.schemas import ObligationData
 
 DUE = obligations.DUE.of(LEADER_EDUCATION)
 
-OFFERED = obligations.ON_TIME.of(LEADER_EDUCATION)
-"""Includes late offers. It is stored as `.on_time`, which is every training goal's numerator."""
+OFFERED = obligations.MET.of(LEADER_EDUCATION)
+"""The officers who have been offered leader education, even if the offer came late."""
 
 TOOK_PART = obligations.TOOK_PART.of(LEADER_EDUCATION)
 

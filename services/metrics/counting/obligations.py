@@ -17,7 +17,8 @@ LEADER_EDUCATION = "leader_education"
 CANCELLED_EVENT = "training.obligation_cancelled.v1"
 
 DUE = MeasureFamily(".due")
-ON_TIME = MeasureFamily(".on_time")
+MET = MeasureFamily(".met")
+"""A share's numerator. Only a call or offer in time counts, except for leader education."""
 TOOK_PART = MeasureFamily(".took_part")
 
 
@@ -51,6 +52,6 @@ class CountedObligation(LatestState):
         if self.counted and self.due_on is not None:
             yield Increment(self.unit, DUE.of(self.kind), self.due_on, sign)
             if self.on_time:
-                yield Increment(self.unit, ON_TIME.of(self.kind), self.due_on, sign)
+                yield Increment(self.unit, MET.of(self.kind), self.due_on, sign)
             if self.took_part:
                 yield Increment(self.unit, TOOK_PART.of(self.kind), self.due_on, sign)

@@ -13,9 +13,9 @@ from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, upd
 from infra.domain.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
 from infra.events.event import Event
 from infra.programme.tree import ROOT
-from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import PanelData
+from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
 # These are suffixes: `ANSWERS.of("voice_matters")` is `voice_matters.answers`.

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from infra.events.event import Event
 from infra.programme.current import PROGRAMME
-from services.metrics.counting.board_versions import ALL_UNITS, note_changed
 from services.metrics.counting.schemas import SegmentData, YearData
+from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 
 SEGMENTS = {name: name for name in ("young_recruited", "age_unknown_recruited")}
 """Maps the name of a statistic to the group of members that it counts, such as young recruits."""

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.domain.organisation.units import UnitMergeData
 from infra.events.event import Event
-from services.metrics.counting.board_versions import ALL_UNITS, note_changed
+from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 
 
 class MergedUnit(Base):

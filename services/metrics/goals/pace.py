@@ -58,7 +58,7 @@ STATUSES = (
     "met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started",
     "too_early", "not_measured", "no_clear_change", "too_close", "closed",
 )  # fmt: skip
-"""This module decides the statuses up to `no_baseline`, and `too_early`. `board` adds the rest."""
+"""This module decides the statuses up to `no_baseline`, and `too_early`. `judging` adds others."""
 
 EARLY_DAYS = 28
 """How long a new year gets to begin, before any unit is called behind on a count."""

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
-from infra.programme.counters import Kind
+from infra.programme.counters import Chapter, Kind
 from infra.programme.texts import Texts
 from infra.programme.tree import ROOT
 from infra.validation.fields import ChoiceField, IsoDate, QueryInt, UnitCode
@@ -39,13 +39,13 @@ class GoalsQuery:
 
 
 @dataclass(frozen=True, kw_only=True)
-class BoardQuery(GoalsQuery):
+class ScoreboardQuery(GoalsQuery):
     as_of: Annotated[date | None, IsoDate(date(FIRST_YEAR, 1, 1))] = None
     """Count only what happened up to this day. The day's year is the year that is reported."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class BreakdownQuery(BoardQuery):
+class BreakdownQuery(ScoreboardQuery):
     level: Annotated[str | None, ChoiceField("district", "branch", "association", "club")] = None
     """List all units of this kind below the unit, in place of its children."""
 
@@ -57,6 +57,8 @@ class GoalResponse:
     """The name of what the goal counts, such as `conversations` or `conversations.workplace`."""
     main: bool
     """Whether it is one of the programme's main goals."""
+    chapter: Chapter
+    """The heading under which the goal board and the annual report show the goal."""
     kind: Annotated[str, ChoiceField(*(kind.value for kind in Kind))]
     """`flow`: a yearly sum to reach. `ceiling`: a yearly sum not to exceed.
 
@@ -114,8 +116,8 @@ class UnitResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Board(UnitResponse):
-    """All goals of one unit in one year."""
+class Scoreboard(UnitResponse):
+    """All goals and figures of one unit in one year, which the goal board shows."""
 
     above: list[UnitResponse]
     """The unit's ancestors, from the party downwards."""
@@ -133,7 +135,7 @@ class Board(UnitResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class BoardResponse(Board):
+class ScoreboardResponse(Scoreboard):
     """A unit's goals and figures for one year, with how up to date the numbers are."""
 
     current: bool

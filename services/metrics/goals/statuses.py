@@ -20,9 +20,9 @@ from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, StrictInt, Text, UnitCode, Version
 from infra.validation.schema import not_none
 from services.metrics.events import MetricsEvent
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import STATUSES, Period
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.goals.scoreboard import GoalReader
 
 
 class GoalStatus(Base):

@@ -34,10 +34,10 @@ def count_waiting(
     """Count by unit the period's members for whom the obligation is pending but not overdue."""
     waiting = Counter[str]()
     due = f"{kind}.due"
-    on_time = f"{kind}.on_time"
+    met = f"{kind}.met"
     before = max(first - timedelta(days=1), last_settled_day(kind))
     if before < last:
-        for unit, measure, count in changes_after(session, units, (due, on_time), before, last):
+        for unit, measure, count in changes_after(session, units, (due, met), before, last):
             waiting[unit] += count if measure == due else -count
     # Drop negative counts, which occur if a call's event is consumed before `member_joined`.
     return +waiting

@@ -1,5 +1,8 @@
 """Rebuilds the counters by replaying all events into a temporary "shadow" database.
 
+A feed is a service's stored events, in the order of their positions. It begins a new epoch after a
+failover or a restore, since the same positions may then hold other events.
+
 1. Each service's feed of events is replayed, while the live service keeps handling new events.
 2. Live handling is paused, and the replay catches up with it.
 3. In the same transaction, the rebuilt tables replace the live ones (the "swap"). The shadow
@@ -10,7 +13,7 @@ handled 503, and the feed ends at 510. Step 2 reads one more page, and so counts
 marks them as handled, so the live service skips 504 to 510 when they are delivered.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from uuid import UUID
 
@@ -25,40 +28,15 @@ from infra.events.dead_letters import DeadLetter
 from infra.events.feed import Feed
 from infra.events.inbox import ProcessedEvents, SourceEpoch
 from infra.events.subscription import Subscription
-from services.metrics.counting.activities import CountedActivity
-from services.metrics.counting.commitments import CountedCommitment
-from services.metrics.counting.counters import DayCounter, YearCounter
-from services.metrics.counting.leader_counts import CountedOffer
-from services.metrics.counting.leader_education import MergedMember
-from services.metrics.counting.obligations import CountedObligation
-from services.metrics.counting.officers import CountedRole
-from services.metrics.counting.panel_answers import PanelCount
-from services.metrics.counting.prospects_asked import CountedAsk
-from services.metrics.counting.reported_totals import ReportedSegment, ReportedYear
-from services.metrics.counting.unit_history import UnitVersion
-from services.metrics.counting.unit_merges import MergedUnit
+from services.metrics import counting
+from services.metrics.counting.counters import Verification
+from services.metrics.counting.scoreboard_versions import ScoreboardVersion
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.replay import RebuildFailed, Replay
 from services.metrics.rebuilds.shadow_database import ShadowDatabase, shadow_database
 
-REBUILT_TABLES: tuple[type[Base], ...] = (
-    Unit,
-    UnitVersion,
-    CountedActivity,
-    CountedAsk,
-    CountedRole,
-    CountedCommitment,
-    MergedMember,
-    MergedUnit,
-    CountedObligation,
-    CountedOffer,
-    DayCounter,
-    PanelCount,
-    ReportedSegment,
-    ReportedYear,
-    YearCounter,
-)
-"""Every table that counting writes, except the board versions, which only serve caches."""
+KEPT_MODELS = (ScoreboardVersion, Verification)
+"""The models in `counting/` whose rows do not follow from events, so a rebuild keeps them."""
 
 ROWS_PER_READ = 1000
 
@@ -67,13 +45,25 @@ ROWS_PER_READ = 1000
 class Plan:
     """What is needed to rebuild the counters by replaying events.
 
-    `live` is the running event subscription, `feeds` are read in order, and `models` are the tables
-    to replace.
+    `live` is the running event subscription, and `feeds` are read in order.
     """
 
     live: Subscription
     feeds: Mapping[str, Feed]
-    models: Sequence[type[Base]]
+
+
+def rebuilt_models() -> list[type[Base]]:
+    """Return the models whose tables a rebuild replaces: the units, and those in `counting/`.
+
+    A new counter's table is therefore rebuilt without being listed anywhere.
+    """
+    counting_models = [
+        mapper.class_
+        for mapper in Base.registry.mappers
+        if mapper.class_.__module__.startswith(f"{counting.__name__}.")
+        and mapper.class_ not in KEPT_MODELS
+    ]
+    return [Unit, *sorted(counting_models, key=lambda model: model.__tablename__)]
 
 
 class RebuildJob:
@@ -123,7 +113,7 @@ class RebuildJob:
             self._replay.catch_up_with_live(shadow_subscription, live_positions)
             self._check_dead_letters(session, shadow)
 
-            shadow.replace_live_tables(session, self._plan.models)
+            shadow.replace_live_tables(session, rebuilt_models())
             self._merge_markers(session, shadow)
             # The new version makes every process reload its cached tree of units.
             units.bump_tree_version(session)

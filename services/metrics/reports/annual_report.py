@@ -1,4 +1,10 @@
-"""Builds the annual report from goals and trends.
+"""Builds the annual report, which is the printable account of a unit's goals for a year.
+
+The report starts from the unit's scoreboard, which is the data behind the goal board: its goals,
+and its figures, which are numbers without a target. The key figures are the few goals that the
+report also breaks down by year, by month and by unit. A panel goal is measured by surveying
+members, and a wave is one round of that survey. A goal's split is its value by category, such as
+conversations by arena, and each category is called a part.
 
 A number that nobody reported is null, and not 0. For example, a branch without conversation reports
 may well have talked to voters, so its goal is `not_reported` instead of `missed`. Numbers from the
@@ -20,10 +26,10 @@ from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.metrics.counting.unit_history import load_history
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal, goals_of
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.reports import schemas, subtree
 from services.metrics.reports.years import has_data_in_year
 from services.metrics.trends.panel_waves import panel_waves
@@ -52,12 +58,12 @@ def build_annual_report(
         raise invalid("first_year", "The year is after `year`. Use that year or an earlier one.")
     history = load_history(session)
     reader = GoalReader(session, subtree.tree_on(tree, history, period.as_of), period)
-    board = reader.board(unit)
+    scoreboard = reader.scoreboard(unit)
     has_data = has_data_in_year(reader, unit)
     key_figures = _key_figures(tree.check_known(unit).kind, period.year)
     return schemas.AnnualReport(
         unit=unit,
-        name=board.name,
+        name=scoreboard.name,
         year=period.year,
         first_year=since,
         as_of=period.as_of,
@@ -67,9 +73,11 @@ def build_annual_report(
         lagging=lagging,
         coverage=subtree.coverage(reader, unit),
         moves=subtree.moves(tree, history, unit, period),
-        goals=[_report_goal(reader, unit, goal, has_data=has_data) for goal in board.goals],
+        goals=[_report_goal(reader, unit, goal, has_data=has_data) for goal in scoreboard.goals],
         earlier_goals=_earlier_goals(reader, tree, unit, since),
-        figures={key: _figure_if_reported(key, value) for key, value in board.counters.items()},
+        figures={
+            key: _figure_if_reported(key, value) for key, value in scoreboard.counters.items()
+        },
         key_figures=[goal.key for goal in key_figures],
         years=_figures_by_year(reader, unit, key_figures),
         months=_figures_by_month(reader, unit, key_figures) if has_data else [],
@@ -96,7 +104,7 @@ def _figure_if_reported(key: str, value: float | None) -> float | None:
 def _report_goal(
     reader: GoalReader, unit: str, response: GoalResponse, *, has_data: bool
 ) -> schemas.AnnualReportGoal:
-    """Turn a goal on the board into a goal in the report, with its texts and its latest survey."""
+    """Turn a scoreboard's goal into a goal in the report, with its texts and its latest survey."""
     goal = GOALS[response.key]
     split = response.split if has_data else {}
     result = from_attributes(
@@ -105,7 +113,6 @@ def _report_goal(
         year=reader.period.year,
         name=goal.name,
         meaning=goal.meaning or {},
-        chapter=goal.chapter,
         split=split,
         part_names={key: name for key, name in _part_names(goal).items() if key in split},
         wave=None,
@@ -159,7 +166,7 @@ def _earlier_goals(
         if has_data_in_year(year_reader, unit):
             goals += [
                 _report_goal(year_reader, unit, goal, has_data=True)
-                for goal in year_reader.board(unit).goals
+                for goal in year_reader.scoreboard(unit).goals
             ]
     return goals
 

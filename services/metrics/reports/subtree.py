@@ -9,9 +9,9 @@ from infra.programme.tree import Node, Tree
 from services.metrics.counting.commitments import fulfilled_on_day
 from services.metrics.counting.queries import year_sums
 from services.metrics.counting.unit_history import UnitHistory
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import Goal
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.reports import schemas
 
 REPORTED_MEASURES = {

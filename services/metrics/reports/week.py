@@ -11,9 +11,9 @@ from infra.contracts.weeks import (
     WeekRequest,
     yearly_steps_end_on,
 )
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.programme import goals_of
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets import queries
 from services.metrics.reports.years import has_last_report
 

@@ -10,9 +10,9 @@ from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.queries import first_year_with, matches, values_in_year
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.schemas import FIRST_YEAR
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.models import Target
 from services.metrics.reports import subtree
 

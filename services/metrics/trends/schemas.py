@@ -52,7 +52,7 @@ class PointResponse:
     """For a goal that is summed over the year, the total from 1 January to this period's end."""
     due: int | None
     """If the goal is a share, its denominator, such as the number of welcome calls due."""
-    on_time_count: int | None
+    met_count: int | None
     """If the goal is a share, its numerator, such as the number of welcome calls made on time."""
     expected: schemas.Number
     """How much of the year's target should be reached by the end of this day, week or month."""

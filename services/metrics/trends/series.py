@@ -16,7 +16,7 @@ from services.metrics.trends.schemas import PointResponse, SeriesResponse
 from services.metrics.trends.step_values import ONE_DAY, Step, StepReader
 
 MAX_POINTS = 3_660  # ten years of daily points
-COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time_count", "expected")
+COLUMNS = ("label", "from", "to", "value", "total", "due", "met_count", "expected")
 """The header of the exported table. It must follow the order of `PointResponse`'s fields."""
 
 
@@ -33,7 +33,7 @@ def goal_series(
 
         flow     The step's sum, and the year-to-date `total`. A ceiling has the same values.
         stock    The value at the end of the step.
-        share    The share, with its denominator (`due`) and numerator (`on_time_count`).
+        share    The share, with its denominator (`due`) and numerator (`met_count`).
     """
     tree.check_known(unit)
     if goal.kind is Kind.PANEL:

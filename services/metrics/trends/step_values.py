@@ -33,13 +33,13 @@ class StepValues(NamedTuple):
     """A goal's values in one step. Which of them are set depends on the goal's kind.
 
     A flow has the step's sum as `value`, and the sum since 1 January as `total`. A stock has only
-    `value`. A share has `value`, which is `on_time_count` divided by `due`.
+    `value`. A share has `value`, which is `met_count` divided by `due`.
     """
 
     value: float | None = None
     total: int | None = None
     due: int | None = None
-    on_time_count: int | None = None
+    met_count: int | None = None
 
 
 @dataclass(frozen=True)
@@ -76,13 +76,13 @@ class StepReader:
         if goal.stocks:
             # Leader education is a share of those in office on a day, so both numbers are stocks.
             dues = self._stock(f"{obligation}.due")
-            on_times = self._stock(f"{obligation}.on_time")
+            met_counts = self._stock(f"{obligation}.met")
         else:
             dues = self._due_without_waiting(obligation)
-            on_times = self._sums(f"{obligation}.on_time")
+            met_counts = self._sums(f"{obligation}.met")
         return [
-            StepValues(ratio(on_time or 0, due or 0), due=due, on_time_count=on_time)
-            for due, on_time in zip(dues, on_times, strict=True)
+            StepValues(ratio(met or 0, due or 0), due=due, met_count=met)
+            for due, met in zip(dues, met_counts, strict=True)
         ]
 
     def _due_without_waiting(self, obligation: str) -> list[int | None]:
@@ -94,7 +94,7 @@ class StepReader:
         later and have already been called.
         """
         due = self._accumulate(f"{obligation}.due")
-        on_time = self._accumulate(f"{obligation}.on_time")
+        met = self._accumulate(f"{obligation}.met")
         counts: list[int | None] = []
         for step in self.steps:
             day_before = step.first - ONE_DAY
@@ -102,7 +102,7 @@ class StepReader:
             # and `step.last` if all of them are.
             last_settled = min(max(last_settled_day(obligation), day_before), step.last)
             due_on_settled_days = due[last_settled] - due[day_before]
-            met_on_later_days = on_time[step.last] - on_time[last_settled]
+            met_on_later_days = met[step.last] - met[last_settled]
             counts.append(due_on_settled_days + met_on_later_days)
         return counts
 

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 
 from infra.domain.organisation import units
 from services.metrics.counting import queries
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
-from services.metrics.goals.schemas import Board, GoalResponse
+from services.metrics.goals.schemas import GoalResponse, Scoreboard
+from services.metrics.goals.scoreboard import GoalReader
 from tests.metrics.factories import (
     TODAY,
     UNITS,
@@ -37,14 +37,16 @@ def activity(
     return {**data, "members": 4, "guests": 2, "version": version, **changes}
 
 
-def full_board(metrics: Metrics, unit: str, year: int = 2026) -> Board:
+def full_scoreboard(metrics: Metrics, unit: str, year: int = 2026) -> Scoreboard:
     with metrics.database.read_only() as session:
-        return GoalReader(session, units.load_tree(session), Period(year, TODAY)).board(unit)
+        return GoalReader(session, units.load_tree(session), Period(year, TODAY)).scoreboard(unit)
 
 
 def goal(metrics: Metrics, unit: str, key: str = "local_activities") -> GoalResponse:
     return next(
-        listed_goal for listed_goal in full_board(metrics, unit).goals if listed_goal.key == key
+        listed_goal
+        for listed_goal in full_scoreboard(metrics, unit).goals
+        if listed_goal.key == key
     )
 
 
@@ -119,8 +121,10 @@ def test_latest_activity_version_is_counted_regardless_of_event_order(
         metrics.handle(metrics.feeds["campaign"].entries)
         for unit in UNITS:
             for year in (2025, 2026):
-                result = full_board(metrics, unit, year)
-                values = {board_goal.key: board_goal.value for board_goal in result.goals}
+                result = full_scoreboard(metrics, unit, year)
+                values = {
+                    scoreboard_goal.key: scoreboard_goal.value for scoreboard_goal in result.goals
+                }
                 counts = (values["local_activities"], result.counters["participants"])
                 assert counts == recount(events, unit, year)
         metrics.database.close()
@@ -142,7 +146,7 @@ def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> No
     assert result.split == {"theme_meeting": 2}
     # Each of this year's two theme meetings had 4 members and 2 guests.
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
-    assert full_board(metrics, "north").counters.items() >= shown.items()
+    assert full_scoreboard(metrics, "north").counters.items() >= shown.items()
 
 
 def test_changed_decides_flag_applies_to_history_without_rebuild(
@@ -154,7 +158,7 @@ def test_changed_decides_flag_applies_to_history_without_rebuild(
 
     monkeypatch.setattr(queries, "OF_DECISION_MEETINGS", frozenset())
     assert goal(metrics, "north").value == 1
-    assert full_board(metrics, "north").counters["participants"] == 4
+    assert full_scoreboard(metrics, "north").counters["participants"] == 4
 
     metrics.feeds["campaign"].publish("activity_cancelled", activity(key, 2))
     metrics.deliver()

@@ -83,7 +83,7 @@ class Story:
 
     def record_member_and_conversation(self, code: str, day: date) -> None:
         """Record one new member, their welcome call and one conversation in the unit."""
-        measures = ("members", "welcome_call.due", "welcome_call.on_time", "conversations.door")
+        measures = ("members", "welcome_call.due", "welcome_call.met", "conversations.door")
         self.increments += [(code, measure, day) for measure in measures]
         joined = {"unit": code, "joined_on": day.isoformat(), "source": "digital"}
         self.metrics.feeds["membership"].publish("member_joined", joined)

@@ -1,4 +1,4 @@
-from tests.metrics.factories import added_goals, board, new_goal
+from tests.metrics.factories import added_goals, new_goal, scoreboard
 from tests.metrics.feeds import Metrics
 
 
@@ -9,4 +9,4 @@ def test_only_answers_in_time_count_for_a_goal(metrics: Metrics) -> None:
     metrics.deliver()
 
     with added_goals(new_goal("answered_in_time", "answers")):
-        assert board(metrics, "north")["answers"].value == 2
+        assert scoreboard(metrics, "north")["answers"].value == 2

@@ -24,7 +24,6 @@ from tests.metrics.factories import (
     UNITS,
     YEARLY,
     SampleEvent,
-    board,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
@@ -37,6 +36,7 @@ from tests.metrics.factories import (
     organisations,
     registered,
     reopened,
+    scoreboard,
     start_units,
 )
 from tests.metrics.feeds import Metrics, rows
@@ -53,7 +53,7 @@ KEYS = (YEARLY, ONCE, OF_TWO, "planning.conference", "digital.train", "tomorrow.
 
 def values(metrics: Metrics, unit: str, *years: int) -> list[float | None]:
     """Return the number of fulfilled commitments in the unit's subtree at each year's end."""
-    return [board(metrics, unit, year, date(year, 12, 31))[GOAL].value for year in years]
+    return [scoreboard(metrics, unit, year, date(year, 12, 31))[GOAL].value for year in years]
 
 
 def test_only_yearly_commitments_expire_at_end_of_year(metrics: Metrics) -> None:
@@ -86,13 +86,13 @@ def test_reopening_cancels_only_the_fulfilment_of_its_own_day(metrics: Metrics) 
     deliver(metrics, fulfilled("1001", YEARLY, day), fulfilled("1001", YEARLY, later))
     deliver(metrics, reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025, 2026) == [1, 0]
-    assert board(metrics, "SE", 2025, later - timedelta(days=1))[GOAL].value == 0
+    assert scoreboard(metrics, "SE", 2025, later - timedelta(days=1))[GOAL].value == 0
 
 
 def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> None:
     start_units(metrics)
     held = Counter(level for commitment in CATALOGUE.values() for level in commitment.levels)
-    result = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
+    result = {unit: scoreboard(metrics, unit)[GOAL].target for unit in UNITS}
     assert result == {
         "SE": held["party"] + 2 * held["district"] + 2 * held["branch"],
         "north": held["district"] + 2 * held["branch"],
@@ -108,9 +108,9 @@ def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> Non
     start_units(metrics)
     keys = [key for key, commitment in CATALOGUE.items() if "branch" in commitment.levels]
     deliver(metrics, *(fulfilled("1002", key, DAYS[9]) for key in keys[1:]))
-    assert board(metrics, "1002")[GOAL].status == "behind"
+    assert scoreboard(metrics, "1002")[GOAL].status == "behind"
     deliver(metrics, fulfilled("1002", keys[0], DAYS[9]))
-    result = board(metrics, "1002")[GOAL]
+    result = scoreboard(metrics, "1002")[GOAL]
     assert result.status == "met"
     assert result.value == len(keys)
 
@@ -118,8 +118,8 @@ def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> Non
 def test_fulfilled_commitments_are_split_by_level(metrics: Metrics) -> None:
     deliver(metrics, *(fulfilled(unit, OF_TWO, DAYS[9]) for unit in ("SE", "north")))
     deliver(metrics, *(fulfilled(unit, ONCE, DAYS[9]) for unit in ("1001", "1001-a")))
-    assert board(metrics, "SE")[GOAL].split == {"party": 1, "district": 1, "branch": 1}
-    assert board(metrics, "1001")[GOAL].split == {"branch": 1}
+    assert scoreboard(metrics, "SE")[GOAL].split == {"party": 1, "district": 1, "branch": 1}
+    assert scoreboard(metrics, "1001")[GOAL].split == {"branch": 1}
 
 
 def test_inapplicable_and_unknown_commitments_are_ignored(metrics: Metrics) -> None:

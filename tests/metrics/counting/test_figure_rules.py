@@ -15,9 +15,9 @@ from hypothesis import strategies as st
 from infra.domain.organisation import units
 from infra.localisation import clock
 from services.metrics.counting.figure_rules import proposal_received
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.figures import days_to_first_task
 from services.metrics.goals.pace import Period
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System
 from tests.metrics.factories import (
@@ -55,7 +55,7 @@ def numbers(metrics: Metrics, unit: str, year: int = 2026, day: date = TODAY) ->
     """Return the goal board's counters, with their breakdowns under the key `splits`."""
     with metrics.database.read_only() as session:
         period = Period(year, day, cut_off_at_day=day < TODAY)
-        result = GoalReader(session, units.load_tree(session), period).board(unit)
+        result = GoalReader(session, units.load_tree(session), period).scoreboard(unit)
     return {**result.counters, "splits": result.counter_splits}
 
 

@@ -28,7 +28,6 @@ from tests.metrics.factories import (
     TODAY,
     UNITS,
     SampleEvent,
-    board,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
@@ -43,6 +42,7 @@ from tests.metrics.factories import (
     organisations,
     resigned,
     role_started,
+    scoreboard,
 )
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
@@ -69,33 +69,33 @@ def leader_obligation(
 
 
 def test_education_percentage_has_no_value_without_elected_officers(metrics: Metrics) -> None:
-    assert board(metrics, "SE")[GOAL].value is None
-    assert board(metrics, "SE")[GOAL].status == "no_target"
+    assert scoreboard(metrics, "SE")[GOAL].value is None
+    assert scoreboard(metrics, "SE")[GOAL].status == "no_target"
 
 
 def test_education_percentage_includes_only_current_elected_officers(metrics: Metrics) -> None:
     # Both are elected more than six months before TODAY, so they count even without an offer.
     deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), leader_obligation(ANNA, 1, None))
     deliver(metrics, elected(ROLE_IDS[1], BO, "1002", DAYS[0]), leader_obligation(BO, 1, None))
-    assert board(metrics, "SE")[GOAL].value == 0
-    assert board(metrics, "SE")[GOAL].status == "behind"
+    assert scoreboard(metrics, "SE")[GOAL].value == 0
+    assert scoreboard(metrics, "SE")[GOAL].status == "behind"
     deliver(metrics, leader_obligation(ANNA, 2, DAYS[5], "met"))
-    assert [board(metrics, unit)[GOAL].value for unit in ("SE", "1001", "1002")] == [0.5, 1, 0]
+    assert [scoreboard(metrics, unit)[GOAL].value for unit in ("SE", "1001", "1002")] == [0.5, 1, 0]
 
     deliver(
         metrics,
         resigned(ROLE_IDS[1], BO, "1002", DAYS[7]),
         leader_obligation(BO, 2, None, "cancelled"),
     )
-    result = board(metrics, "SE")[GOAL]
+    result = scoreboard(metrics, "SE")[GOAL]
     assert result.value == 1
     assert result.status == "met"
     deliver(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[8]))
-    assert board(metrics, "SE")[GOAL].value is None
+    assert scoreboard(metrics, "SE")[GOAL].value is None
 
 
 def officers_counted_on(metrics: Metrics, day: date) -> int:
-    return board(metrics, "SE", day.year, day)[GOAL].split.get("due", 0)
+    return scoreboard(metrics, "SE", day.year, day)[GOAL].split.get("due", 0)
 
 
 def test_new_officer_counts_from_the_day_after_six_months(metrics: Metrics) -> None:
@@ -160,16 +160,16 @@ def test_withdrawn_training_offer_is_not_counted(metrics: Metrics) -> None:
     )
     assert leader_split(metrics, "SE") == {"due": 1}
     deliver(metrics, leader_obligation(ANNA, 4, DAYS[3], "met"))
-    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
+    assert leader_split(metrics, "SE") == {"due": 1, "met": 1}
 
 
 def test_taking_part_is_counted_until_it_is_voided(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 3, DAYS[2], "met")
     deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]))
     deliver(metrics, (name, {**data, "completed_on": str(DAYS[3])}))
-    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1, "took_part": 1}
+    assert leader_split(metrics, "SE") == {"due": 1, "met": 1, "took_part": 1}
     deliver(metrics, leader_obligation(ANNA, 4, DAYS[2], "met"))
-    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
+    assert leader_split(metrics, "SE") == {"due": 1, "met": 1}
 
 
 def test_obligations_other_than_leader_education_are_ignored(metrics: Metrics) -> None:
@@ -192,7 +192,7 @@ def test_merged_officers_count_as_one_member(metrics: Metrics) -> None:
         leader_obligation(ANNA, 2, DAYS[2], "met"),
     )
     deliver(metrics, elected(ROLE_IDS[1], BO, "1002", DAYS[1]))
-    assert leader_split(metrics, "SE") == {"due": 2, "on_time": 1}
+    assert leader_split(metrics, "SE") == {"due": 2, "met": 1}
 
     deliver(metrics, merged(ANNA, BO), leader_obligation(ANNA, 3, DAYS[2], "cancelled"))
     assert [leader_split(metrics, unit) for unit in ("SE", "1001", "1002")] == [
@@ -201,7 +201,7 @@ def test_merged_officers_count_as_one_member(metrics: Metrics) -> None:
         {},
     ]
     deliver(metrics, leader_obligation(BO, 2, DAYS[6], "met"))
-    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
+    assert leader_split(metrics, "SE") == {"due": 1, "met": 1}
 
 
 def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
@@ -212,7 +212,7 @@ def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
         tree = units.load_tree(session)
         span = date(2025, 11, 1), date(2026, 7, 31), "month"
         result = goal_series(session, tree, GOALS[GOAL], "SE", span, TODAY).points
-    assert [(point.due, point.on_time_count, point.value) for point in result] == [
+    assert [(point.due, point.met_count, point.value) for point in result] == [
         (0, 0, None),  # November: both are still within their six months.
         (1, 0, 0),  # December: Anna's deadline has passed.
         (1, 1, 1),  # January: Anna gets an offer.
@@ -277,7 +277,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
         served = units_served(person, day)
         if served and (is_offered or clock.add_months(since, 6) < day):
             own[served[0], "leader_education.due"] += 1
-            own[served[0], "leader_education.on_time"] += is_offered
+            own[served[0], "leader_education.met"] += is_offered
     return expected_totals(events, own, day)
 
 
@@ -316,10 +316,10 @@ def test_officer_counts_as_elected_only_during_a_term(
     def history() -> list[tuple[int, int]]:
         """Return (elected members, filled roles) on either side of the expiry and the renewal."""
         edges = (DAYS[3] - timedelta(days=1), DAYS[3], DAYS[8] - timedelta(days=1), DAYS[8])
-        boards = [board(metrics, "SE", day.year, day) for day in edges]
+        scoreboards = [scoreboard(metrics, "SE", day.year, day) for day in edges]
         return [
             (goals[GOAL].split.get("due", 0), int(goals["union_leaders"].value or 0))
-            for goals in boards
+            for goals in scoreboards
         ]
 
     deliver(metrics, leader_obligation(ANNA, 1, DAYS[0], "met"))
@@ -349,7 +349,7 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     assert rebuilds.status().error is None
     assert nonzero_counters(metrics, ("",), DAYS[8]) == while_in_office
     assert nonzero_counters(metrics, ("",), DAYS[9]) == after_resigning
-    assert leader_split(metrics, "SE") == leader_split(metrics, "north") == {"due": 1, "on_time": 1}
+    assert leader_split(metrics, "SE") == leader_split(metrics, "north") == {"due": 1, "met": 1}
 
 
 def test_members_merged_into_each_other_count_as_one(metrics: Metrics) -> None:
@@ -372,7 +372,7 @@ def test_officer_is_counted_once_despite_concurrent_roles(
         offer = handler_call(metrics, leader_obligation(ANNA, 2, DAYS[1], "met"))
         end = handler_call(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[2]))
         run_overlapping(metrics.database, offer, end).result()
-        assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
+        assert leader_split(metrics, "SE") == {"due": 1, "met": 1}
 
 
 def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
@@ -402,7 +402,7 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
 def test_imported_veteran_is_not_counted(metrics: Metrics) -> None:
     name, data = elected(ROLE_IDS[0], ANNA, "1001", DAYS[0])
     deliver(metrics, (name, {**data, "veteran": True}))
-    assert board(metrics, "SE")[GOAL].value is None
+    assert scoreboard(metrics, "SE")[GOAL].value is None
 
     deliver(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[1]))
     assert leader_split(metrics, "SE") == {}

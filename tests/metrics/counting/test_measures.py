@@ -13,7 +13,7 @@ from infra.programme.current import PROGRAMME
 from services.metrics.counting import entrypoints, figure_rules, goal_rules, measures
 from services.metrics.counting.measures import DECLARED, MeasureFamily, claim_measure
 from services.metrics.goals.figures import SUMMED_MEASURES
-from tests.metrics.factories import TODAY, added_goals, board, increment, new_goal
+from tests.metrics.factories import TODAY, added_goals, increment, new_goal, scoreboard
 from tests.metrics.feeds import Metrics
 from tests.support.process import PROJECT
 
@@ -86,7 +86,7 @@ def test_stocks_include_earlier_years_and_flows_do_not(metrics: Metrics) -> None
             increment(session, "1001", measure, date(TODAY.year - 1, 1, 1), 2)
             increment(session, "1001", measure, TODAY, 1)
     with added_goals(*goals.values()):
-        shown = board(metrics, "SE", TODAY.year)
+        shown = scoreboard(metrics, "SE", TODAY.year)
     assert {name: shown[goal.key].value for name, goal in goals.items()} == {
         name: 3 if COUNTERS[name].kind is Kind.STOCK else 1 for name in goals
     }

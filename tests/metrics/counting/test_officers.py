@@ -19,7 +19,6 @@ from tests.metrics.factories import (
     UNITS,
     SampleEvent,
     added_goals,
-    board,
     create_empty_metrics,
     deliver,
     deliver_in_batches,
@@ -32,6 +31,7 @@ from tests.metrics.factories import (
     registered,
     role_ended,
     role_started,
+    scoreboard,
     start_units,
 )
 from tests.metrics.feeds import Metrics, rows
@@ -59,13 +59,13 @@ def test_unit_with_several_officers_is_counted_once(metrics: Metrics) -> None:
         role_started(first, "1001", role, DAYS[0]),
         role_started(second, "1001", role, DAYS[2]),
     )
-    assert board(metrics, "SE")["welcome_officers"].value == 1
+    assert scoreboard(metrics, "SE")["welcome_officers"].value == 1
 
     deliver(metrics, role_ended(first, "1001", role, DAYS[3]))
-    assert board(metrics, "SE")["welcome_officers"].value == 1
+    assert scoreboard(metrics, "SE")["welcome_officers"].value == 1
 
     deliver(metrics, role_ended(second, "1001", role, DAYS[4]))
-    result = {unit: board(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
+    result = {unit: scoreboard(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
     assert result == {"1001": 0, "SE": 0}
 
 
@@ -82,7 +82,7 @@ def test_empty_and_inverted_intervals_are_ignored() -> None:
 def test_target_equals_number_of_units_requiring_officer(metrics: Metrics) -> None:
     start_units(metrics)
     keys = [key for key, _ in ROLES.values()]
-    result = {unit: [board(metrics, unit)[key].target for key in keys] for unit in UNITS}
+    result = {unit: [scoreboard(metrics, unit)[key].target for key in keys] for unit in UNITS}
     # Two districts and two branches need a welcome officer. Only the branches need the other roles.
     assert result == {
         "SE": [4, 2, 2],
@@ -99,49 +99,49 @@ def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> Non
     start_units(metrics)
     for number, (unit, role) in enumerate([(unit, role) for unit in UNITS for role in ROLES], 10):
         deliver(metrics, role_started(UUID(int=number), unit, role, DAYS[0]))
-    shown = board(metrics, "SE")
+    shown = scoreboard(metrics, "SE")
     result = {key: (shown[key].value, shown[key].status) for key, _ in ROLES.values()}
     assert result == {
         "welcome_officers": (4, "met"),
         "programme_officers": (2, "met"),
         "union_leaders": (2, "met"),
     }
-    assert board(metrics, "1001-c")["welcome_officers"].value == 0
+    assert scoreboard(metrics, "1001-c")["welcome_officers"].value == 0
 
 
 def test_role_events_are_handled_correctly_in_reverse_order(metrics: Metrics) -> None:
     key = IDS[0]
     place = ("1001", "union_leader")
     deliver(metrics, role_ended(key, *place, DAYS[10]))
-    assert board(metrics, "SE")["union_leaders"].value == 0
+    assert scoreboard(metrics, "SE")["union_leaders"].value == 0
     deliver(metrics, role_started(key, *place, DAYS[1]))
 
-    assert board(metrics, "SE")["union_leaders"].value == 0
-    past = board(metrics, "SE", 2025, date(2026, 1, 1))["union_leaders"]
+    assert scoreboard(metrics, "SE")["union_leaders"].value == 0
+    past = scoreboard(metrics, "SE", 2025, date(2026, 1, 1))["union_leaders"]
     assert past.value == 1
 
 
 def test_future_role_is_counted_from_its_start_date(metrics: Metrics) -> None:
     deliver(metrics, role_started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
-    assert board(metrics, "SE")["union_leaders"].value == 0
+    assert scoreboard(metrics, "SE")["union_leaders"].value == 0
     tomorrow = TODAY + timedelta(days=1)
-    assert board(metrics, "SE", today=tomorrow)["union_leaders"].value == 1
+    assert scoreboard(metrics, "SE", today=tomorrow)["union_leaders"].value == 1
 
 
 def test_other_roles_do_not_count_as_officers(metrics: Metrics) -> None:
     deliver(metrics, role_started(IDS[0], "1001", "mentor", DAYS[0]))
     deliver(metrics, role_started(IDS[1], "1001", "a_role_of_tomorrow", DAYS[0]))
-    assert {board(metrics, "SE")[key].value for key, _ in ROLES.values()} == {0}
+    assert {scoreboard(metrics, "SE")[key].value for key, _ in ROLES.values()} == {0}
 
 
 def test_officer_is_not_counted_until_unit_is_registered(tmp_path: Path) -> None:
     metrics = create_empty_metrics(tmp_path)
     deliver(metrics, registered("SE"), role_started(IDS[0], "1001", "programme_officer", DAYS[0]))
-    assert board(metrics, "SE")["programme_officers"].value == 0
+    assert scoreboard(metrics, "SE")["programme_officers"].value == 0
 
     deliver(metrics, registered("1001"), registered("north"))
 
-    result = [board(metrics, unit)["programme_officers"].value for unit in ("SE", "north")]
+    result = [scoreboard(metrics, unit)["programme_officers"].value for unit in ("SE", "north")]
     assert result == [1, 1]
     metrics.database.close()
 
@@ -205,7 +205,7 @@ def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
     assert rebuilds.status().state == "done"
     assert rebuilds.status().error is None
     assert rows(metrics.database) == before
-    assert board(metrics, "SE")["welcome_officers"].value == 1
+    assert scoreboard(metrics, "SE")["welcome_officers"].value == 1
 
 
 def test_invalid_role_events_do_not_block_valid_ones(metrics: Metrics) -> None:
@@ -214,7 +214,7 @@ def test_invalid_role_events_do_not_block_valid_ones(metrics: Metrics) -> None:
     for bad_data in bad:
         deliver(metrics, (name, bad_data))
     deliver(metrics, (name, data))
-    assert board(metrics, "SE")["union_leaders"].value == 1
+    assert scoreboard(metrics, "SE")["union_leaders"].value == 1
 
 
 def test_unit_is_counted_once_when_officers_are_assigned_concurrently(
@@ -225,7 +225,7 @@ def test_unit_is_counted_once_when_officers_are_assigned_concurrently(
         for key in IDS[:2]
     )
     run_overlapping(postgresql.database, first, second).result()
-    assert board(postgresql, "SE")["union_leaders"].value == 1
+    assert scoreboard(postgresql, "SE")["union_leaders"].value == 1
 
 
 def test_officer_is_counted_once_when_unit_is_registered_concurrently(
@@ -235,8 +235,8 @@ def test_officer_is_counted_once_when_unit_is_registered_concurrently(
     first = handler_call(postgresql, role_started(IDS[0], "1009", "union_leader", DAYS[0]))
     second = handler_call(postgresql, ("unit_registered", unit))
     run_overlapping(postgresql.database, first, second).result()
-    assert board(postgresql, "1009")["union_leaders"].value == 1
-    assert board(postgresql, "SE")["union_leaders"].value == 1
+    assert scoreboard(postgresql, "1009")["union_leaders"].value == 1
+    assert scoreboard(postgresql, "SE")["union_leaders"].value == 1
 
 
 def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> None:

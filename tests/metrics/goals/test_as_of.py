@@ -19,9 +19,9 @@ from infra.events.event import Event
 from infra.localisation import clock
 from services.metrics.counting.counters import Increment, add_increments
 from services.metrics.counting.unit_history import load_history
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.use_cases import set_target
 from tests.metrics.client import Client
 from tests.metrics.counting.histories import (
@@ -75,7 +75,7 @@ def test_goal_board_is_correct_for_any_past_date(
             period = Period(day.year, day, cut_off_at_day=True)
             reader = GoalReader(session, units.load_tree(session), period)
             for unit in UNITS:
-                result = {goal.key: goal.value for goal in reader.board(unit).goals}
+                result = {goal.key: goal.value for goal in reader.scoreboard(unit).goals}
                 conversations, members = recount(increments, places, unit, day)
                 assert result["conversations"] == conversations
                 assert result["members_total"] == members
@@ -102,12 +102,12 @@ def test_status_and_expected_value_depend_on_as_of_date(filled_session: Session)
     add_increments(filled_session, load_history(filled_session), [member])
 
     def check_goal(day: date, *, value: int, expected: int, status: str) -> None:
-        board = GoalReader(filled_session, tree, Period(2025, day, cut_off_at_day=True)).board(
-            "1001"
-        )
-        goal = next(result for result in board.goals if result.key == "conversations")
+        scoreboard = GoalReader(
+            filled_session, tree, Period(2025, day, cut_off_at_day=True)
+        ).scoreboard("1001")
+        goal = next(result for result in scoreboard.goals if result.key == "conversations")
         assert goal.split.get("door", 0) == goal.value
-        assert board.as_of == day
+        assert scoreboard.as_of == day
         assert goal.value == value
         assert goal.expected == expected
         assert goal.status == status

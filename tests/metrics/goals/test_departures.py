@@ -24,8 +24,8 @@ def get(system: System, path: str, scopes: str, token_unit: str) -> Any:
 
 
 def goals(system: System, unit: str, scopes: str, token_unit: str) -> set[str]:
-    board = get(system, f"/goals?unit={unit}", scopes, token_unit).json()
-    return {goal["key"] for goal in board["goals"]}
+    scoreboard = get(system, f"/goals?unit={unit}", scopes, token_unit).json()
+    return {goal["key"] for goal in scoreboard["goals"]}
 
 
 @pytest.mark.parametrize(

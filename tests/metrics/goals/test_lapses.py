@@ -6,13 +6,13 @@ from datetime import date
 import pytest
 
 from infra.domain.organisation.units import load_tree
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.lapses import status_without_lapsed
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.annual_report import build_annual_report
-from tests.metrics.factories import TODAY, board, deliver, increment
+from tests.metrics.factories import TODAY, deliver, increment, scoreboard
 from tests.metrics.feeds import Metrics
 
 pytestmark = pytest.mark.slow
@@ -44,8 +44,8 @@ def test_status_treats_lapsed_members_as_having_left(
 ) -> None:
     count(metrics, LAST_YEAR, lapsed, lapsed)
 
-    members = board(metrics, "north")[MEMBERS.key]
-    left = board(metrics, "north", LAST_YEAR)[LEFT.key]
+    members = scoreboard(metrics, "north")[MEMBERS.key]
+    left = scoreboard(metrics, "north", LAST_YEAR)[LEFT.key]
     assert [members.status, left.status] == statuses
     assert members.value == 100
     assert members.lapsed == lapsed
@@ -60,7 +60,7 @@ def test_lapsed_members_who_moved_in_lower_members_but_are_no_departures(metrics
     changes = {"unit": "1001", "month": f"{TODAY.year}-01-01", "unrenewed": 0, "lapsed": 0}
     deliver(metrics, ("lapses_counted", {**changes, "lapsed_moved": 4}))
 
-    goals = board(metrics, "north")
+    goals = scoreboard(metrics, "north")
     assert goals[MEMBERS.key].lapsed == 4
     assert goals[LEFT.key].lapsed == 0
 
@@ -68,7 +68,7 @@ def test_lapsed_members_who_moved_in_lower_members_but_are_no_departures(metrics
 def test_departures_are_provisional_until_the_year_is_settled(metrics: Metrics) -> None:
     def provisional() -> list[bool]:
         years = (LAST_YEAR - 1, LAST_YEAR, TODAY.year)
-        return [board(metrics, "north", year)[LEFT.key].provisional for year in years]
+        return [scoreboard(metrics, "north", year)[LEFT.key].provisional for year in years]
 
     assert provisional() == [False, False, False]
     count(metrics, LAST_YEAR, 5, 0)
@@ -85,7 +85,7 @@ def test_past_day_is_judged_without_those_who_had_paid_for_it(metrics: Metrics) 
     with metrics.database.read_only() as session:
         lapsed = [
             GoalReader(session, load_tree(session), Period(LAST_YEAR, day, cut_off_at_day=True))
-            .board("north")
+            .scoreboard("north")
             .lapsed
             for day in (date(LAST_YEAR, 11, 30), date(LAST_YEAR, 12, 31))
         ]

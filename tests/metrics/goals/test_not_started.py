@@ -5,12 +5,12 @@ from datetime import date
 import pytest
 
 from infra.domain.organisation.units import load_tree
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.queries import is_set_up
 from services.metrics.goals.targets.use_cases import set_target
-from tests.metrics.factories import TODAY, board, increment
+from tests.metrics.factories import TODAY, increment, scoreboard
 from tests.metrics.feeds import Metrics
 
 GOAL = GOALS["members_recruited"]
@@ -35,7 +35,7 @@ def test_unit_starts_with_a_member_or_a_result(
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
         listed = {child.unit: child.status for child in reader.breakdown(GOAL, "north").children}
 
-    goal = board(metrics, "1001")[GOAL.key]
+    goal = scoreboard(metrics, "1001")[GOAL.key]
     assert listed == {"1001": status, "1002": "no_target"}
     assert goal.status == status
     assert (goal.rate_needed is None) == (status == "not_started")
@@ -57,7 +57,7 @@ def test_default_target_counts_only_units_with_members(metrics: Metrics) -> None
     with metrics.database.transaction() as session:
         increment(session, "1001", "members", EARLIER, 2)
 
-    goals = [board(metrics, unit)["welcome_officers"] for unit in ("SE", "1001", "1002")]
+    goals = [scoreboard(metrics, unit)["welcome_officers"] for unit in ("SE", "1001", "1002")]
     assert [goal.target for goal in goals] == [2, 1, None]
     assert goals[-1].status == "not_started"
 
@@ -67,4 +67,4 @@ def test_first_chair_alone_starts_no_unit(metrics: Metrics, unit: str) -> None:
     with metrics.database.transaction() as session:
         increment(session, "1001", "members", EARLIER, 1)
 
-    assert board(metrics, unit)["welcome_officers"].status == "not_started"
+    assert scoreboard(metrics, unit)["welcome_officers"].status == "not_started"

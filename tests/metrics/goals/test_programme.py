@@ -14,9 +14,9 @@ from infra.programme.counters import Kind, available_counts
 from infra.programme.current import PROGRAMME
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals import statuses
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.queries import list_changes, list_targets
 from services.metrics.goals.targets.schemas import ChangesQuery
 from services.metrics.goals.targets.use_cases import set_target
@@ -25,11 +25,11 @@ from services.metrics.trends.series import goal_series
 from tests.metrics.factories import (
     TODAY,
     added_goals,
-    board,
     deliver,
     increment,
     new_goal,
     role_started,
+    scoreboard,
     start_units,
 )
 from tests.metrics.feeds import Metrics
@@ -68,16 +68,16 @@ def test_uncalled_newcomer_counts_only_after_their_week(
     start_units(metrics)
     joined = date(2025, 12, 29)
     goal = GOALS["members_welcomed"]
-    count(metrics, {"welcome_call.due": 4, "welcome_call.on_time": 1}, joined)
+    count(metrics, {"welcome_call.due": 4, "welcome_call.met": 1}, joined)
 
     with metrics.database.read_only() as session:
         tree = load_tree(session)
         (month,) = goal_series(session, tree, goal, "SE", (joined, joined, "month"), today).points
         (result,) = GoalReader(session, tree, Period(2025, today)).goals(["SE"], goal)["SE"]
-    assert board(metrics, "1001", 2025, today)[goal.key].value == share
+    assert scoreboard(metrics, "1001", 2025, today)[goal.key].value == share
     assert month.value == share
     assert result.value == share
-    assert board(metrics, "1001", 2026, today)[goal.key].split == {}
+    assert scoreboard(metrics, "1001", 2026, today)[goal.key].split == {}
 
 
 def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -> None:
@@ -85,7 +85,7 @@ def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -
     count(metrics, {"courses.academy": 2})
     count(metrics, {"courses.academy": 1, "courses.member_education": 2}, TODAY)
 
-    result = board(metrics, "north")["courses_completed"]
+    result = scoreboard(metrics, "north")["courses_completed"]
     with metrics.database.read_only() as session:
         goal = GOALS[result.key]
         span = (LAST_YEAR, TODAY, "month")
@@ -110,7 +110,7 @@ def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -
 def test_only_a_single_officer_or_attendance_is_yes_or_no(
     metrics: Metrics, unit: str, keys: set[str]
 ) -> None:
-    assert {key for key, goal in board(metrics, unit).items() if goal.yes_or_no} == keys
+    assert {key for key, goal in scoreboard(metrics, unit).items() if goal.yes_or_no} == keys
 
 
 def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:
@@ -128,7 +128,7 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
     }
     clubs = new_goal("roles.union_committee", "clubs", levels=["club"])
     with added_goals(clubs, new_goal("conversations", "twin"), *map(new_goal, expected)):
-        goals = board(metrics, "north", 2025)
+        goals = scoreboard(metrics, "north", 2025)
     assert {key: goals[key].value for key in expected} == expected
     assert goals["clubs"].value == 1
     assert goals["clubs"].target == 1
@@ -136,7 +136,7 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
 
 
 @pytest.mark.slow
-def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
+def test_every_counter_has_scoreboard_series_and_report(metrics: Metrics) -> None:
     count(metrics, {"members": 3}, TODAY)
     goals = [
         new_goal(
@@ -158,7 +158,7 @@ def test_goal_is_on_board_only_in_its_years(metrics: Metrics) -> None:
     goal = new_goal("conversations.phone", "calls", target=9, first_year=2026, last_year=2027)
     count(metrics, {"conversations.phone": 5})
     with added_goals(goal):
-        years = [year for year in range(2025, 2029) if "calls" in board(metrics, "SE", year)]
+        years = [year for year in range(2025, 2029) if "calls" in scoreboard(metrics, "SE", year)]
     assert years == [2026, 2027]
     with metrics.database.read_only() as session:
         span = (LAST_YEAR, LAST_YEAR, "day")
@@ -189,7 +189,7 @@ def test_default_target_is_absent_in_year_without_target(
             wave = {"goal": "voice_matters", "wave_id": uuid4(), "closed_on": day}
             session.add(PanelCount(unit="SE", answers=40, good=10, shown=True, **wave))
     with added_goals(new_goal(counts, "new", years_without_target=[2025], **decisions)):
-        without, usual = (board(metrics, unit, year)["new"] for year in (2025, 2026))
+        without, usual = (scoreboard(metrics, unit, year)["new"] for year in (2025, 2026))
     assert without.target is None
     assert without.status == "no_target"
     assert usual.target == target

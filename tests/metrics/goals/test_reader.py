@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.metrics.factories import board, deliver
+from tests.metrics.factories import deliver, scoreboard
 from tests.metrics.feeds import Metrics
 
 pytestmark = pytest.mark.slow
@@ -15,7 +15,7 @@ def test_reasons_for_leaving_are_shown_only_above_branch_level(metrics: Metrics)
         *(("member_left", {**left, "reason": reason}) for reason in ("unpaid", "exclusion")),
     )
 
-    goals = {unit: board(metrics, unit)["members_left"] for unit in ("SE", "north", "1001")}
+    goals = {unit: scoreboard(metrics, unit)["members_left"] for unit in ("SE", "north", "1001")}
 
     assert {goal.value for goal in goals.values()} == {1}
     reasons = {"exclusion": 1, "unpaid": 1}

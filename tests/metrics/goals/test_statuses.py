@@ -26,7 +26,7 @@ from services.metrics.goals.statuses import (
     watched_units,
 )
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.rebuilds.job import REBUILT_TABLES
+from services.metrics.rebuilds.job import rebuilt_models
 from services.metrics.service import MetricsService
 from tests.metrics.factories import (
     deliver,
@@ -173,7 +173,7 @@ def test_status_job_skips_associations_and_closed_units() -> None:
 
 
 def test_goal_status_table_is_not_rebuilt() -> None:
-    assert GoalStatus not in REBUILT_TABLES
+    assert GoalStatus not in rebuilt_models()
 
 
 def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> None:

@@ -8,7 +8,7 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.metrics.goals.programme import GOALS
 from services.metrics.trends.series import goal_series
-from tests.metrics.factories import board, increment
+from tests.metrics.factories import increment, scoreboard
 from tests.metrics.feeds import Metrics
 
 DEADLINE = date(2027, 5, 19)
@@ -37,9 +37,9 @@ def test_course_offer_counts_as_missing_only_after_its_deadline(
     may = (date(2027, 5, 1), date(2027, 5, 31), "month")
     with metrics.database.transaction() as session:
         increment(session, "1001", f"{kind}.due", DEADLINE, 18)
-        increment(session, "1001", f"{kind}.on_time", DEADLINE, 12)
+        increment(session, "1001", f"{kind}.met", DEADLINE, 12)
         (point,) = goal_series(session, load_tree(session), GOALS[key], "1001", may, today).points
-    goal = board(metrics, "1001", 2027, today)[key]
+    goal = scoreboard(metrics, "1001", 2027, today)[key]
     assert goal.value == value
     assert goal.status == status
     assert goal.split.get("waiting", 0) == waiting

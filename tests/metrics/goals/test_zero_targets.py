@@ -4,9 +4,9 @@ import pytest
 
 from infra.database import Database
 from infra.programme.tree import Node, Tree
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.use_cases import set_target
 
 

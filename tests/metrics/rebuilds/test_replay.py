@@ -17,6 +17,7 @@ from infra.database import Database
 from infra.events import inbox, losses
 from infra.events.feed import END_OF_FEED
 from infra.localisation import clock
+from services.metrics.goals.statuses import GoalStatus
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import Rebuild
 from services.metrics.rebuilds.shadow_database import ShadowDatabase
@@ -204,6 +205,22 @@ def test_rebuild_repairs_corrupted_rows(briefly_counted: Metrics) -> None:
     assert rows(briefly_counted.database) != before
     assert_done(rebuild(briefly_counted))
     assert rows(briefly_counted.database) == before
+
+
+@FEEDS_ALONE
+def test_table_of_a_new_counter_is_rebuilt_without_being_listed(
+    empty_metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with empty_metrics.database.transaction() as session:
+        session.add(GoalStatus(unit="SE", year=2026, goal="members", status="met", version=1))
+    publish_units(empty_metrics)
+    assert_done(rebuild(empty_metrics))
+    assert rows(empty_metrics.database, GoalStatus) != {"goal_status": []}
+
+    # A really new table would need a migration, so an existing model poses as a new counter's.
+    monkeypatch.setattr(GoalStatus, "__module__", "services.metrics.counting.new_counter")
+    assert_done(rebuild(empty_metrics))
+    assert rows(empty_metrics.database, GoalStatus) == {"goal_status": []}
 
 
 @FEEDS_ALONE

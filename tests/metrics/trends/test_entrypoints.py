@@ -36,7 +36,7 @@ def test_series_is_available_as_csv(client: Client) -> None:
     assert response.status_code == 200
     assert response.headers["Content-Type"] == "text/csv; charset=utf-8"
     lines = response.text.splitlines()
-    assert lines[0] == "label,from,to,value,total,due,on_time_count,expected"
+    assert lines[0] == "label,from,to,value,total,due,met_count,expected"
     assert [line.split(",")[0] for line in lines[1:]] == ["2026-W53", "2027-W01"]
 
 

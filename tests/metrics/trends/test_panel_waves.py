@@ -24,7 +24,7 @@ from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.schemas import WaveResponse
 from tests.conftest import System
-from tests.metrics.factories import TODAY, board, create_metrics, fetch_goal, handler_call
+from tests.metrics.factories import TODAY, create_metrics, fetch_goal, handler_call, scoreboard
 from tests.metrics.feeds import Metrics, rows
 from tests.support.concurrency import run_overlapping
 from tests.support.example_counts import max_examples
@@ -69,14 +69,14 @@ def by_wave(metrics: Metrics, unit: str, key: str = "voice_matters") -> list[Wav
 
 def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> None:
     answer(metrics, FIRST, north=[4] * 10 + [3] * 10, south=[5] * 5 + [2] * 15)
-    shown = board(metrics, "SE", today=date(2025, 9, 1), year=2025)["voice_matters"]
+    shown = scoreboard(metrics, "SE", today=date(2025, 9, 1), year=2025)["voice_matters"]
     assert shown.value == 0.375
     assert shown.target is None
     assert shown.status == "no_baseline"
 
     answer(metrics, SECOND, north=[4] * 15 + [3] * 5, south=[5] * 5 + [2] * 15)
 
-    result = {unit: board(metrics, unit)["voice_matters"] for unit in ("SE", "north", "south")}
+    result = {unit: scoreboard(metrics, unit)["voice_matters"] for unit in ("SE", "north", "south")}
     assert {unit: (goal.value, goal.target) for unit, goal in result.items()} == {
         "SE": (0.5, 0.375),
         "north": (0.75, 0.5),
@@ -84,7 +84,7 @@ def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> Non
     }
     assert {goal.status for goal in result.values()} == {"no_clear_change"}
     assert result["SE"].split == {"answers": 40, "good": 20}
-    past = board(metrics, "SE", 2025, date(2025, 9, 1))["voice_matters"]
+    past = scoreboard(metrics, "SE", 2025, date(2025, 9, 1))["voice_matters"]
     assert past.value == 0.375
 
 
@@ -97,7 +97,7 @@ def test_change_from_first_wave_must_be_more_than_chance(
 ) -> None:
     answer(metrics, FIRST, SE=[4] * 10 + [3] * 14)
     answer(metrics, SECOND, SE=[4] * good + [3] * (24 - good))
-    assert board(metrics, "SE")["voice_matters"].status == status
+    assert scoreboard(metrics, "SE")["voice_matters"].status == status
 
 
 def test_13_of_24_is_not_clearly_more_than_42_per_cent(metrics: Metrics) -> None:
@@ -107,7 +107,7 @@ def test_13_of_24_is_not_clearly_more_than_42_per_cent(metrics: Metrics) -> None
         set_baseline(session, GOALS["voice_matters"], "SE", baseline, author="a")
         for key, target in (("influence_local", 0.42), ("influence_regional", 0.3)):
             set_target(session, GOALS[key], 2026, "SE", target, local=False, author="a")
-    goals = board(metrics, "SE")
+    goals = scoreboard(metrics, "SE")
     assert [goals[key].status for key in OTHERS[:3]] == ["no_clear_change", "too_close", "met"]
 
 
@@ -115,7 +115,7 @@ def test_wave_from_an_earlier_year_is_not_this_years_result(metrics: Metrics) ->
     answer(metrics, FIRST, SE=[3] * 24)
     answer(metrics, SECOND, SE=[4] * 24)
     then, now = (
-        board(metrics, "SE", year, date(2028, 7, 3))["voice_matters"] for year in (2026, 2028)
+        scoreboard(metrics, "SE", year, date(2028, 7, 3))["voice_matters"] for year in (2026, 2028)
     )
     assert then.value == 1
     assert now.value is None
@@ -126,7 +126,7 @@ def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
     metrics: Metrics,
 ) -> None:
     answer(metrics, SECOND, north=[1] * 20 + [2] * 10 + [5] * 10)
-    shown = board(metrics, "SE")
+    shown = scoreboard(metrics, "SE")
     part = shown["local_participation"]
     rewarding = shown["rewarding_conversation"]
     assert part.value == 0.5
@@ -138,20 +138,20 @@ def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
 
 def test_each_graded_question_feeds_its_goal(metrics: Metrics) -> None:
     answer(metrics, SECOND, north=[4] * 15 + [3] * 5)
-    goals = board(metrics, "SE")
+    goals = scoreboard(metrics, "SE")
     assert {key: goals[key].value for key in OTHERS} == dict.fromkeys(OTHERS, 0.75)
 
 
 def test_panel_goal_has_no_baseline_before_first_wave(metrics: Metrics) -> None:
-    shown = board(metrics, "north")["voice_matters"]
+    shown = scoreboard(metrics, "north")["voice_matters"]
     assert shown.value is None
     assert shown.target is None
     assert shown.status == "no_baseline"
 
 
 def test_branches_have_no_panel_goals(metrics: Metrics) -> None:
-    assert "voice_matters" in board(metrics, "north")
-    assert "voice_matters" not in board(metrics, "1001")
+    assert "voice_matters" in scoreboard(metrics, "north")
+    assert "voice_matters" not in scoreboard(metrics, "1001")
     for unit, key in (("1001", "voice_matters"), ("SE", "conversations"), ("0", "voice_matters")):
         with pytest.raises(Invalid) as refused:
             by_wave(metrics, unit, key)
@@ -170,7 +170,7 @@ def test_smallest_district_is_suppressed_to_prevent_inference_by_subtraction(
         (True, None, None),
         (False, 30, 1.0),
     ]
-    assert board(metrics, "north", 2025)["voice_matters"].value is None
+    assert scoreboard(metrics, "north", 2025)["voice_matters"].value is None
     assert by_wave(metrics, "SE")[0].answers == 46
 
 
@@ -179,7 +179,7 @@ def test_wave_with_under_ten_answers_is_suppressed(metrics: Metrics) -> None:
     assert by_wave(metrics, "SE")[0].hidden
     answer(metrics, FIRST, SE=[4])
     assert by_wave(metrics, "SE")[0].answers == 10
-    assert board(metrics, "SE", 2025)["voice_matters"].value == 1.0
+    assert scoreboard(metrics, "SE", 2025)["voice_matters"].value == 1.0
 
 
 def test_wave_is_listed_for_a_question_without_answers(metrics: Metrics) -> None:

@@ -72,10 +72,10 @@ def test_percentage_series_includes_numerator_and_denominator(session: Session) 
     count(
         session,
         ("member_education.due", "2026-01-05", 3),
-        ("member_education.on_time", "2026-01-05", 2),
+        ("member_education.met", "2026-01-05", 2),
     )
     series = points(session, "member_education_offered", "2026-01-01", "2026-02-28", "month")
-    assert [(p.label, p.due, p.on_time_count, p.value) for p in series] == [
+    assert [(p.label, p.due, p.met_count, p.value) for p in series] == [
         ("2026-01", 3, 2, 0.666667),
         ("2026-02", 0, 0, None),
     ]
@@ -132,7 +132,7 @@ def test_series_csv_has_one_line_per_point(session: Session) -> None:
     span = (date(2026, 1, 1), date(2026, 1, 2), "day")
     series = goal_series(session, TREE, GOALS["conversations"], "1280", span, TODAY)
     assert lines(series_table(series)).decode().split("\r\n") == [
-        "label,from,to,value,total,due,on_time_count,expected",
+        "label,from,to,value,total,due,met_count,expected",
         "2026-01-01,2026-01-01,2026-01-01,0,0,,,",
         "2026-01-02,2026-01-02,2026-01-02,7,7,,,",
         "",

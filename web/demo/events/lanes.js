@@ -11,8 +11,8 @@ import { grant } from "./token.js";
 
 const OBSERVED_STEPS = { sending: 0, failed: 0, stored: 1, published: 2, counted: 3 };
 
-/** @type {(board: Metrics["BoardResponse"] | undefined, lane: Lane) => number | null} */
-const counterOf = (board, lane) => board?.goals.find((goal) => goal.key === lane.goal)?.value ?? null;
+/** @type {(scoreboard: Metrics["ScoreboardResponse"] | undefined, lane: Lane) => number | null} */
+const counterOf = (scoreboard, lane) => scoreboard?.goals.find((goal) => goal.key === lane.goal)?.value ?? null;
 
 /** @param {string} name */
 const service = (name) => html`<a class="service ${name}" href="/${name}/docs" title=${t("events.reference")}
@@ -20,10 +20,10 @@ const service = (name) => html`<a class="service ${name}" href="/${name}/docs" t
 
 /** @type {(lane: Lane, level: number) => unknown} */
 function counter(lane, level) {
-  const board = state.boards[level];
-  const before = state.baselineBoards[level];
-  const value = counterOf(board, lane);
-  const change = before?.year === board?.year ? Number(value) - Number(counterOf(before, lane)) : 0;
+  const scoreboard = state.scoreboards[level];
+  const before = state.baselineScoreboards[level];
+  const value = counterOf(scoreboard, lane);
+  const change = before?.year === scoreboard?.year ? Number(value) - Number(counterOf(before, lane)) : 0;
   return html`<li>
     <p><b>${value === null ? "–" : formatNumber(value)}</b>
       ${change ? keyed(value, tag(`${change > 0 ? "+" : ""}${formatNumber(change)}`, "success")) : nothing}</p>
@@ -45,7 +45,7 @@ function laneView(lane) {
     </div>
     <i class="wire arrow last" ?data-lit=${steps >= 3}></i>
     <div class="counters">
-      <h2>${t(`events.counter.${lane.service}`)} <span class="soft">${state.boards[0]?.year}</span></h2>
+      <h2>${t(`events.counter.${lane.service}`)} <span class="soft">${state.scoreboards[0]?.year}</span></h2>
       <ul>${[0, 1, 2].map((level) => counter(lane, level))}</ul>
     </div>
   </div>`;

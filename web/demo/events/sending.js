@@ -48,7 +48,7 @@ export function sendAgain(trace) {
 
 /** @type {(trace: Trace, work: () => Promise<void>) => void} */
 function enqueue(trace, work) {
-  if (!state.queued) Object.assign(state, { failures: [], baselineBoards: state.boards });
+  if (!state.queued) Object.assign(state, { failures: [], baselineScoreboards: state.scoreboards });
   state.queued += 1;
   const run = async () => {
     await work().catch((error) => {

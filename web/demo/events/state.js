@@ -49,12 +49,12 @@ export const state = {
   pausedList: null,
   /** @type {Trace | null} */
   selected: null,
-  /** The goal boards of the branch, the district and the party. @type {Metrics["BoardResponse"][]} */
-  boards: [],
-  /** The goal boards before the latest click, or before the latest event from elsewhere. @type {Metrics["BoardResponse"][]} */
-  baselineBoards: [],
-  /** The goal boards when an event was last confirmed as counted. @type {Metrics["BoardResponse"][]} */
-  boardsAtLastCount: [],
+  /** The goal boards of the branch, the district and the party. @type {Metrics["ScoreboardResponse"][]} */
+  scoreboards: [],
+  /** The goal boards before the latest click, or before the latest event from elsewhere. @type {Metrics["ScoreboardResponse"][]} */
+  baselineScoreboards: [],
+  /** The goal boards when an event was last confirmed as counted. @type {Metrics["ScoreboardResponse"][]} */
+  scoreboardsAtLastCount: [],
   /** @type {Map<unknown, string>} */
   unitNames: new Map(),
   /** The services that did not answer when they were last asked. @type {Set<string>} */

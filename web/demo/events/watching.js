@@ -5,7 +5,7 @@
  * shows it, and "counted" when metrics has handled it. The page shows the steps of one trace, `state.selected`.
  * A trace is the page's "own" if a click here caused the event. It then exists, with the request's id, from the click on.
  *
- * The counters show `state.boards`, the latest goal boards, and how much they have risen since `state.baselineBoards`.
+ * The counters show `state.scoreboards`, the latest goal boards, and how much they have risen since `state.baselineScoreboards`.
  */
 
 /** @import { Lane, Published } from "./state.js" */
@@ -17,7 +17,7 @@ import { LANES, state } from "./state.js";
 import { grant, refreshToken, withToken } from "./token.js";
 
 const POLL_MS = 1000;
-const BOARD_POLL_MS = 4000;
+const SCOREBOARD_POLL_MS = 4000;
 const FIRST_POLL_MS = 25;
 /** While the demo is being filled, the pauses are this many times longer, because every request slows the filling. */
 const FILLING_FACTOR = 3;
@@ -68,7 +68,7 @@ async function noteOutage(service, reading) {
 
 export function watch() {
   poll("access", () => noteOutage("access", readAccess()));
-  poll("boards", () => noteOutage("metrics", readBoards()), BOARD_POLL_MS);
+  poll("scoreboards", () => noteOutage("metrics", readScoreboards()), SCOREBOARD_POLL_MS);
   poll("lag", async () => uncounted().length && noteOutage("metrics", confirmCounted()));
   for (const lane of LANES) poll(lane.service, () => noteOutage(lane.service, readFeed(lane)));
 }
@@ -136,8 +136,8 @@ function addEvent(lane, event, isNew) {
   const isListPaused = state.pausedList !== null;
   if (isNew && !ownTrace && !isListPaused && !isAwaitingOwn()) {
     state.selected = trace;
-    // `state.boards` may include this event already, and would then show no rise. So compare with older boards.
-    state.baselineBoards = state.boardsAtLastCount;
+    // `state.scoreboards` may include this event already, and would then show no rise. So compare with older scoreboards.
+    state.baselineScoreboards = state.scoreboardsAtLastCount;
   }
   wake("lag");
 }
@@ -156,20 +156,20 @@ function isAwaitingOwn() {
   return isOwn && !["counted", "failed"].includes(trace.step);
 }
 
-let boardsAskedAt = 0;
+let scoreboardsAskedAt = 0;
 
-async function readBoards() {
+async function readScoreboards() {
   const askedAt = performance.now();
-  // Reading one board at a time keeps a slow metrics from using up the browser's six connections.
-  const boards = await withToken(async (token) => {
+  // Reading one scoreboard at a time keeps a slow metrics from using up the browser's six connections.
+  const scoreboards = await withToken(async (token) => {
     const read = [];
     for (const unit of grant.units) read.push(await get("/metrics/goals", { query: { unit }, token }));
     return read;
   });
   // A slow answer must not replace a newer one.
-  if (askedAt < boardsAskedAt) return;
-  boardsAskedAt = askedAt;
-  state.boards = boards;
+  if (askedAt < scoreboardsAskedAt) return;
+  scoreboardsAskedAt = askedAt;
+  state.scoreboards = scoreboards;
 }
 
 function uncounted() {
@@ -186,8 +186,8 @@ async function confirmCounted() {
   // The list calls an event uncounted only after metrics has said so, and not as soon as it is published.
   for (const trace of traces) trace.isKnownUnhandled = !counted.includes(trace);
   if (!counted.length) return;
-  await readBoards();
-  state.boardsAtLastCount = state.boards;
+  await readScoreboards();
+  state.scoreboardsAtLastCount = state.scoreboards;
   for (const trace of counted) Object.assign(trace, { step: "counted", countedAt: performance.now() });
 }
 

@@ -11,7 +11,7 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { nameOfUnit } from "../../subjects/consultations/views.js";
 import { describeChange, formatValue, goalAddress } from "../../subjects/goals/goal_card.js";
-import { poll } from "../../subjects/goals/live_board.js";
+import { poll } from "../../subjects/goals/live_scoreboard.js";
 import { formatDay, formatNumber, formatShare } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { statusOf } from "./panel.js";

@@ -54,7 +54,7 @@ function unitTable(goal) {
 }
 
 /** @param {Subject} subject */
-export function unitsBelow({ board, goal, request, load }) {
+export function unitsBelow({ scoreboard, goal, request, load }) {
   const breakdown = load(() => get("/metrics/goals/{key}/breakdown", request));
   const table = unitTable(goal);
   /** @param {Metrics["BreakdownResponse"]} value */
@@ -62,12 +62,12 @@ export function unitsBelow({ board, goal, request, load }) {
     const counted = children.filter((child) => appliesTo(goal, child) && child.value !== null);
     const listed = [...withMembers(counted)].sort((a, b) => compareTexts(a.name, b.name));
     const count = listed.reduce((sum, { value }) => sum + (value ?? 0), own_part.value ?? 0);
-    const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
+    const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(scoreboard.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
     // The targets below can add up to more than the unit's: five branches must grow by one each, and their district by one.
     const target = Math.max(own_part.target ?? 0, 0);
     const isYesOrNo = target === 1 && ["roles", "conference"].includes(counterOf(goal) ?? "");
-    const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
+    const rest = html`<p>${t("goals.remainder", { unit: scoreboard.name })}:
       ${figure({ ...goal, value: own_part.value, target, yes_or_no: isYesOrNo })}</p>`;
     // What remains of a panel's answers comes from districts that are too small to show, and not from the unit itself.
     const hasRest = goal.kind !== "panel" && (own_part.value || target);

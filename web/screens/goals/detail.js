@@ -1,7 +1,7 @@
 /** One goal: its figures, the units below, its course over time, and what it is made up of. */
 
 /** @import { Content, Context } from "../../types.js" */
-/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Scoreboard, Goal } from "../../subjects/goals/goal_card.js" */
 import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { bar, card, facts } from "../../parts/layout.js";
@@ -22,7 +22,7 @@ import {
   statusTag,
   waitingLabel,
 } from "../../subjects/goals/goal_card.js";
-import { poll } from "../../subjects/goals/live_board.js";
+import { poll } from "../../subjects/goals/live_scoreboard.js";
 import { formatNumber } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { unitsBelow } from "./breakdown.js";
@@ -38,7 +38,7 @@ const DETAILS_INTERVAL_MS = 10_000;
 /**
  * What each section of a goal's page gets. `load` is as usual, but repeats when the goal has changed.
  * @typedef {object} Subject
- * @property {Board} board
+ * @property {Scoreboard} scoreboard
  * @property {Goal} goal
  * @property {{path: {key: string}, query: {unit: string, year: number}}} request
  * @property {typeof load} load
@@ -52,10 +52,10 @@ function figures(goal) {
   if (goal.yes_or_no) return nothing;
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
   // For welcome calls and course offers: of those `due` this year, the `waiting` can still be made in time.
-  const { due = 0, on_time = 0, took_part = 0, waiting = 0 } = goal.split;
+  const { due = 0, met = 0, took_part = 0, waiting = 0 } = goal.split;
   const decided = due - waiting;
   const offered = countsOfficers(goal) ? "goals.offered" : "goals.offered_on_time";
-  const onTime = t(isOffer(goal) ? offered : "goals.called_on_time");
+  const metLabel = t(isOffer(goal) ? offered : "goals.called_on_time");
   const own = format(goal.local_target);
   const origin = originNote(goal);
   return facts([
@@ -64,7 +64,7 @@ function figures(goal) {
     // A lower rate would be rounded to 0, as if nothing were left to do.
     [t("goals.rate_needed"), (goal.rate_needed ?? 0) >= 0.05 ? format(goal.rate_needed) : null],
     [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
-    [onTime, decided ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(decided) }) : null],
+    [metLabel, decided ? t("goals.part_of", { part: formatNumber(met), whole: formatNumber(decided) }) : null],
     [waitingLabel(goal), waiting ? formatNumber(waiting) : null],
     [
       t("courses.took_part"),
@@ -111,12 +111,13 @@ function openCommitments({ goal, request, load }) {
 /**
  * Starts to load a goal's details, and returns the function that draws them with the goal's latest value.
  * @param {Context} context
- * @param {Board} board
+ * @param {Scoreboard} scoreboard
  * @param {Goal} goal
  * @returns {(latest: Goal) => Content}
  */
-export function goalDetail(context, board, goal) {
-  // The caller polls the board. When the goal on it differs from the one for which the sections were loaded, they load again.
+export function goalDetail(context, scoreboard, goal) {
+  // The caller polls the scoreboard. When the goal on it differs from the one for which the sections were
+  // loaded, they load again.
   let shown = goal;
   let loadedFor = goal;
   let screenReaderNews = "";
@@ -124,9 +125,9 @@ export function goalDetail(context, board, goal) {
   const reloads = [];
   /** @type {Subject} */
   const subject = {
-    board,
+    scoreboard,
     goal,
-    request: { path: { key: goal.key }, query: { unit: board.unit, year: board.year } },
+    request: { path: { key: goal.key }, query: { unit: scoreboard.unit, year: scoreboard.year } },
     load: (read) => {
       const resource = load(read);
       reloads.push(resource.reload);

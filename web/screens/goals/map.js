@@ -21,7 +21,7 @@ import { t } from "./texts/index.js";
  * @param {Subject} subject
  * @returns {Promise<Result[]>}
  */
-async function readResults({ board, goal, request: { path, query } }) {
+async function readResults({ scoreboard, goal, request: { path, query } }) {
   const level = goal.kind === "panel" ? "district" : "branch";
   const read = async (/** @type {string} */ unit) =>
     (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit, level } })).children;
@@ -29,18 +29,18 @@ async function readResults({ board, goal, request: { path, query } }) {
     return await read(PARTY);
   } catch (error) {
     if (!hasCode(error, "forbidden")) throw error;
-    return read(board.unit);
+    return read(scoreboard.unit);
   }
 }
 
 /** The districts' results, for municipalities without members. @param {Subject} subject */
-async function readDistricts({ board, goal, request: { path, query } }) {
+async function readDistricts({ scoreboard, goal, request: { path, query } }) {
   try {
     return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
   } catch (error) {
     if (!hasCode(error, "forbidden")) throw error;
-    const isDistrict = board.above.length === 1;
-    return isDistrict ? [{ ...goal, unit: board.unit, name: board.name }] : [];
+    const isDistrict = scoreboard.above.length === 1;
+    return isDistrict ? [{ ...goal, unit: scoreboard.unit, name: scoreboard.name }] : [];
   }
 }
 
@@ -87,7 +87,7 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
 /** @param {Subject} subject */
 export function goalMap(subject) {
   if (!programme.has_map) return () => nothing;
-  const map = load(() => readMap([...subject.board.above, subject.board].map(({ unit }) => unit)));
+  const map = load(() => readMap([...subject.scoreboard.above, subject.scoreboard].map(({ unit }) => unit)));
   const results = subject.load(() => Promise.all([readResults(subject), readDistricts(subject)]));
   return () =>
     card(

@@ -106,9 +106,9 @@ const stepButton = ({ label, path, query, count }) =>
  * Returns the function that draws the button. Another year's goal has none, since today's work does not move it.
  * @type {(context: Context, subject: Subject) => () => Content}
  */
-export function nextStep(context, { board, goal, load }) {
+export function nextStep(context, { scoreboard, goal, load }) {
   const step = stepOf(goal, context.unit);
-  if (!step || board.year !== thisYear() || !mayTake(context, step)) return () => nothing;
+  if (!step || scoreboard.year !== thisYear() || !mayTake(context, step)) return () => nothing;
   if (!isOffer(goal)) return () => stepButton(step);
   const invitation = load(() => readInvitationStep(step, goal, context.unit));
   return () => part(invitation, stepButton);

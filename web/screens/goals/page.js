@@ -1,7 +1,7 @@
 /** The goal board of any unit and year. With `?goal=`, the page of one goal. */
 
 /** @import { Content, Context, Screen } from "../../types.js" */
-/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Scoreboard, Goal } from "../../subjects/goals/goal_card.js" */
 import { download } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { addressOf, addressWith } from "../../parts/address.js";
@@ -12,7 +12,6 @@ import { part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import {
-  counterOf,
   definitionOf,
   figure,
   goalAddress,
@@ -28,7 +27,7 @@ import {
   ownTarget,
   statusTag,
 } from "../../subjects/goals/goal_card.js";
-import { freshnessNotice, loadBoard, pauseButton } from "../../subjects/goals/live_board.js";
+import { freshnessNotice, loadScoreboard, pauseButton } from "../../subjects/goals/live_scoreboard.js";
 import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { targetsAddress } from "../../subjects/goals/target_links.js";
 import { loadYearMenu } from "../../subjects/years.js";
@@ -39,15 +38,6 @@ import { goalDetail } from "./detail.js";
 import { rightsOf } from "./targets/rights.js";
 import { t } from "./texts/index.js";
 
-/** @param {Goal} goal */
-function groupOf(goal) {
-  const counter = counterOf(goal) ?? "";
-  if (counter === "panel") return "panel";
-  if (counter === "courses" || isOffer(goal)) return "learning";
-  if (["members", "recruited", "left", "prospects", "mentorships", "obligations"].includes(counter)) return "members";
-  return "organisation";
-}
-
 /** Names the kinds of units that a goal counts, such as "Districts and branches", or returns "". @param {Goal} goal */
 function countedUnits({ key, counts }) {
   const levels = counts === "conference" ? ["district", "branch"] : (programme.goals[key]?.levels ?? []);
@@ -55,54 +45,56 @@ function countedUnits({ key, counts }) {
   return capitalise(new Intl.ListFormat(locale).format(names));
 }
 
-/** What a reader must know to understand a line's figure, or "". @type {(board: Board, goal: Goal) => string} */
-function lineNote(board, goal) {
+/** What a reader must know to understand a line's figure, or "". @type {(scoreboard: Scoreboard, goal: Goal) => string} */
+function lineNote(scoreboard, goal) {
   if (goal.status === "no_clear_change" || goal.status === "too_close") return t("goals.within_margin");
   // An offer that was due last year is still listed as late under Education, but counts only in that year.
   if (isOffer(goal) && goal.counts !== "obligations.leader_education")
-    return t("goals.due_in", { year: String(board.year) });
+    return t("goals.due_in", { year: String(scoreboard.year) });
   return goal.yes_or_no ? "" : countedUnits(goal);
 }
 
-/** @type {(board: Board, goal: Goal) => Content} */
-function goalLine(board, goal) {
-  const note = lineNote(board, goal);
+/** @type {(scoreboard: Scoreboard, goal: Goal) => Content} */
+function goalLine(scoreboard, goal) {
+  const note = lineNote(scoreboard, goal);
   const marks = html`${isBehind(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}`;
   return html`<li class="goal" data-goal=${goal.key}>
-    <span>${goalLink(board, goal)} ${note ? nothing : marks}</span>
+    <span>${goalLink(scoreboard, goal)} ${note ? nothing : marks}</span>
     ${figure(goal)}${goal.kind === "panel" ? nothing : goalBar(goal)}${icon("chevron-right")}
     ${note ? html`<span class="second-line"><small>${note}</small> ${marks}</span>` : nothing}</li>`;
 }
 
-/** One line for each goal that is not a main goal. @param {Board} board */
-function otherGoals(board) {
-  /** @param {ReturnType<typeof groupOf>} name */
-  const group = (name) => {
-    const goals = board.goals.filter((goal) => !goal.main && hasSomethingToShow(goal) && groupOf(goal) === name);
-    const lines = html`<ul class="goal-rows">${goals.map((goal) => goalLine(board, goal))}</ul>`;
-    return goals.length ? card({ title: t(`goals.group.${name}`) }, lines) : null;
-  };
-  const cards = [group("members"), group("learning"), group("organisation"), group("panel")].filter(Boolean);
+/**
+ * One line for each goal that is not a main goal, in one card for each chapter. The cards follow the programme's order.
+ * @param {Scoreboard} scoreboard
+ */
+function otherGoals(scoreboard) {
+  const goals = scoreboard.goals.filter((goal) => !goal.main && hasSomethingToShow(goal));
+  const chapters = new Set(goals.map((goal) => goal.chapter));
+  const cards = [...chapters].map((chapter) => {
+    const lines = goals.filter((goal) => goal.chapter === chapter).map((goal) => goalLine(scoreboard, goal));
+    return card({ title: t(`goals.chapter.${chapter}`) }, html`<ul class="goal-rows">${lines}</ul>`);
+  });
   const half = Math.ceil(cards.length / 2);
   return html`<div class="goal-groups">
-    <div class="stack">${cards.slice(0, half)}</div><div class="stack">${cards.slice(half)}${otherFigures(board)}</div>
+    <div class="stack">${cards.slice(0, half)}</div><div class="stack">${cards.slice(half)}${otherFigures(scoreboard)}</div>
   </div>`;
 }
 
-/** The figures without a target. Each opens to say what it counts. @param {Board} board */
-function otherFigures(board) {
-  const figures = Object.entries(board.counters).flatMap(([key, value]) =>
-    value && !board.goals.some((goal) => goal.key === key)
+/** The figures without a target. Each opens to say what it counts. @param {Scoreboard} scoreboard */
+function otherFigures(scoreboard) {
+  const figures = Object.entries(scoreboard.counters).flatMap(([key, value]) =>
+    value && !scoreboard.goals.some((goal) => goal.key === key)
       ? html`<details data-figure=${key}><summary>${icon("chevron-right")}${labelOf(key)} <b>${formatNumber(value)}</b></summary>
           <p class="soft">${definitionOf(key)}</p></details>`
       : [],
   );
   if (!figures.length) return nothing;
-  return html`<details class="card more-figures"><summary>${t("goals.other_figures", { year: String(board.year) })}</summary>
+  return html`<details class="card more-figures"><summary>${t("goals.other_figures", { year: String(scoreboard.year) })}</summary>
     <div class="other-figures">${figures}</div></details>`;
 }
 
-/** The ways to other units. @param {Board} board */
+/** The ways to other units. @param {Scoreboard} scoreboard */
 function trail({ above, name }) {
   const links = above.map(
     (unit) => html`<a href=${addressWith({ unit: unit.unit })}>${unit.name}</a>${icon("chevron-right")}`,
@@ -130,7 +122,7 @@ function downloadButton(query) {
  * @param {Context} context
  * @param {{unit: string, year: number}} view
  */
-function boardButtons(context, view) {
+function scoreboardButtons(context, view) {
   // The targets of earlier years are settled.
   const targets = (/** @type {string} */ label) =>
     view.year < thisYear() ? null : button(label, targetsAddress(view));
@@ -147,22 +139,22 @@ export default function goals(context) {
   const view = { unit: unit.code, year: Number.parseInt(query.get("year") || String(thisYear()), 10) };
   if (!(view.year >= 2000 && view.year <= 2100)) return () => deadEnd(t("goals.no_year"));
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
-  const board = loadBoard(view);
-  const main = mainGoals(board);
+  const scoreboard = loadScoreboard(view);
+  const main = mainGoals(scoreboard);
   const yearMenu = loadYearMenu();
   /** @type {ReturnType<typeof goalDetail> | undefined} */
   let detail;
   return () => {
-    // A goal that the unit lacks, or that the reader may not see, leaves the whole board.
-    const goal = board.value?.goals.find(({ key }) => key === query.get("goal"));
-    /** @type {(shown: Board) => Content} */
+    // A goal that the unit lacks, or that the reader may not see, leaves the whole scoreboard.
+    const goal = scoreboard.value?.goals.find(({ key }) => key === query.get("goal"));
+    /** @type {(shown: Scoreboard) => Content} */
     const content = (shown) => {
       if (!goal)
         return html`${unit.code === session.unit.code ? nothing : trail(shown)}${main.view(shown)}${otherGoals(shown)}`;
       detail ??= goalDetail(context, shown, goal);
       return html`${trail(shown)}${freshnessNotice(shown)}${detail(goal)}`;
     };
-    const { actions, rare } = boardButtons(context, view);
+    const { actions, rare } = scoreboardButtons(context, view);
     const years = yearMenu(view.year, (year) => location.assign(addressWith({ year })));
     const heading = {
       title: goal ? nameOf(goal.key) : t("goals.title"),
@@ -170,6 +162,6 @@ export default function goals(context) {
       actions: html`${years}${goal ? nothing : actions}`,
       more: [rare, button(t("goals.other_unit"), chooseUnit, { icon: "search" }), downloadButton(view), pauseButton()],
     };
-    return page(heading, part(board, content));
+    return page(heading, part(scoreboard, content));
   };
 }

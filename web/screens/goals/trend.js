@@ -15,21 +15,21 @@ import { t } from "./texts/index.js";
 const dayAt = (x) => new Date(x).toISOString().slice(0, 10);
 
 /**
- * Returns a year's values. Each is placed in the board's year, so that two years can be compared.
+ * Returns a year's values. Each is placed in the scoreboard's year, so that two years can be compared.
  * @param {Subject} subject
  * @param {number} year
  * @returns {Promise<Point[]>}
  */
-async function readPoints({ board, goal, request: { path } }, year) {
+async function readPoints({ scoreboard, goal, request: { path } }, year) {
   // In a week, too few offers are due to give a share.
   const step = goal.kind === "share" ? "month" : "week";
   const series = await get("/metrics/goals/{key}/series", {
     path,
-    query: { unit: board.unit, from: `${year}-01-01`, to: `${year}-12-31`, step },
+    query: { unit: scoreboard.unit, from: `${year}-01-01`, to: `${year}-12-31`, step },
   });
   return series.points.flatMap(({ to, value, total }) => {
-    const day = new Date(Math.min(Date.parse(to), Date.parse(board.as_of)));
-    return value === null ? [] : { x: day.setUTCFullYear(board.year), y: total ?? value };
+    const day = new Date(Math.min(Date.parse(to), Date.parse(scoreboard.as_of)));
+    return value === null ? [] : { x: day.setUTCFullYear(scoreboard.year), y: total ?? value };
   });
 }
 
@@ -40,7 +40,7 @@ async function readPoints({ board, goal, request: { path } }, year) {
  * @param {number | null} target
  * @returns {Plot}
  */
-function plotOf({ board: { year }, goal }, now, before, target) {
+function plotOf({ scoreboard: { year }, goal }, now, before, target) {
   const min = Date.UTC(year, 0, 1);
   const max = Date.UTC(year, 11, 31);
   // A sum starts the year at zero, so its target is a rising line. Any other target is a level line.
@@ -72,9 +72,9 @@ function plotOf({ board: { year }, goal }, now, before, target) {
 
 /** @param {Subject} subject */
 export function trend(subject) {
-  const { board, goal } = subject;
-  const now = subject.load(() => readPoints(subject, board.year));
-  const before = load(() => readPoints(subject, board.year - 1));
+  const { scoreboard, goal } = subject;
+  const now = subject.load(() => readPoints(subject, scoreboard.year));
+  const before = load(() => readPoints(subject, scoreboard.year - 1));
   const chart = lineChart(nameOf(goal.key));
   /** @type {Table<Point>} */
   const table = new Table({

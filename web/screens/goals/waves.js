@@ -46,8 +46,8 @@ function plotOf(goal, shown) {
 }
 
 /** A section of a goal's page. The page's own `load` loads again whenever the goal changes. @param {Subject} section */
-export function waves({ board, goal, request: { path }, load }) {
-  const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: board.unit } }));
+export function waves({ scoreboard, goal, request: { path }, load }) {
+  const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: scoreboard.unit } }));
   const chart = lineChart(nameOf(goal.key));
   const format = (/** @type {number | null} */ share) => formatValue(goal, share);
   /** @type {Table<Wave>} */

@@ -9,7 +9,7 @@ import { html, nothing } from "../../parts/html.js";
 import { helpButton, page, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { appliesTo, goalAddress, isBehind, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
-import { loadBoard } from "../../subjects/goals/live_board.js";
+import { loadScoreboard } from "../../subjects/goals/live_scoreboard.js";
 import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { loadWeek } from "../../subjects/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
@@ -70,13 +70,13 @@ function loadBanner(context, isWithinReach) {
 
 /**
  * Says how many of the other goals are behind, because good main goals alone would suggest that all are on pace.
- * @param {Metrics["BoardResponse"]} board
+ * @param {Metrics["ScoreboardResponse"]} scoreboard
  */
-function othersBehind(board) {
-  const count = board.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal)).length;
+function othersBehind(scoreboard) {
+  const count = scoreboard.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal)).length;
   if (!count) return nothing;
   const label = tag(t("overview.others_behind", { count }), "warning", "clock");
-  return html`<a class="others-behind" href=${goalAddress(board)}>${label}</a>`;
+  return html`<a class="others-behind" href=${goalAddress(scoreboard)}>${label}</a>`;
 }
 
 /** @type {Screen} */
@@ -91,12 +91,12 @@ export default function overview(context) {
   const isWithinReach = unit.code === session.unit.code || isLowerUnit(unit.code);
   const mayRead = (/** @type {string} */ scope) => isWithinReach && session.scopes.includes(scope);
   const isAboveBranches = unit.kind === "party" || unit.kind === "district";
-  const board = loadBoard({ unit: unit.code });
+  const scoreboard = loadScoreboard({ unit: unit.code });
   const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
   const banner = loadBanner(context, isWithinReach);
-  const figures = mainGoals(board);
+  const figures = mainGoals(scoreboard);
   // The support card has the slowest request, so it starts before the first day's many small requests.
-  const support = isAboveBranches ? supportCard(context, board, mayRead("membership:read")) : null;
+  const support = isAboveBranches ? supportCard(context, scoreboard, mayRead("membership:read")) : null;
   const firstSteps = week ? loadFirstSteps(context) : null;
   const toDo = week ? toDoCard(context, week, firstSteps) : null;
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAboveBranches) : null;
@@ -111,8 +111,8 @@ export default function overview(context) {
     }
     // An empty installation's zeros must not flash by before its checklist, so the goals say "Loading" until then.
     const isChecklistLoading = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;
-    const hidesZeros = isChecklistLoading && !board.value?.goals.some((goal) => goal.main && goal.value);
-    const goals = hidesZeros ? { ...board, value: undefined } : board;
+    const hidesZeros = isChecklistLoading && !scoreboard.value?.goals.some((goal) => goal.main && goal.value);
+    const goals = hidesZeros ? { ...scoreboard, value: undefined } : scoreboard;
     const cards = {
       figures: html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
       toDo: toDo?.(),

@@ -1,7 +1,7 @@
 /** How the units one level down are doing on a goal: as a map, and as a ranked chart. */
 
 /** @import { Content } from "../../types.js" */
-/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Scoreboard, Goal } from "../../subjects/goals/goal_card.js" */
 import { addressOf } from "../../parts/address.js";
 import { html, nothing, repeat, svg } from "../../parts/html.js";
 import { bar } from "../../parts/layout.js";
@@ -27,7 +27,7 @@ ALL_STATES.splice(STATES.indexOf("behind") + 1, 0, "far_behind");
 /**
  * Returns the units with their states, the best first. `share` is the length of a unit's bar: its value as a share of
  * its target, or of the highest value if no unit has a target.
- * @param {Pick<Board, "year" | "as_of">} period
+ * @param {Pick<Scoreboard, "year" | "as_of">} period
  * @param {Goal} goal
  * @param {Metrics["ChildResponse"][]} results
  */

@@ -1,7 +1,7 @@
 /** The card of a district or the party: the five units that most need support, and a map of the progress on a goal. */
 
 /** @import { Resource } from "../../parts/loading.js" */
-/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Scoreboard, Goal } from "../../subjects/goals/goal_card.js" */
 /** @import { Context } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
@@ -9,7 +9,7 @@ import { html, nothing } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { goalAddress, nameOf, withMembers } from "../../subjects/goals/goal_card.js";
-import { loadFollowing } from "../../subjects/goals/live_board.js";
+import { loadFollowing } from "../../subjects/goals/live_scoreboard.js";
 import { describeYear, isEarlyInYear } from "../../subjects/goals/months.js";
 import { reasonsOf } from "../../subjects/needs.js";
 import { programme } from "../../texts/programme.js";
@@ -18,7 +18,7 @@ import { t } from "./texts/index.js";
 
 const MAX_UNITS = 5;
 
-/** Returns the goal that the units are compared on: the first main goal with a target. @param {Board} board */
+/** Returns the goal that the units are compared on: the first main goal with a target. @param {Scoreboard} scoreboard */
 function leadingGoal({ goals }) {
   const counted = goals.filter(({ main, kind }) => main && kind !== "panel");
   return counted.find(({ target }) => target) ?? counted[0];
@@ -43,7 +43,7 @@ async function readGeography(unit) {
 /**
  * Returns the results of the units below. Early in the year these are last year's, provided that some unit had both a
  * target and a result then.
- * @type {(board: Board, goal: Goal, level: "district" | "branch") => Promise<Metrics["BreakdownResponse"]>}
+ * @type {(scoreboard: Scoreboard, goal: Goal, level: "district" | "branch") => Promise<Metrics["BreakdownResponse"]>}
  */
 async function readResults({ unit, year, as_of }, { key }, level) {
   const read = (/** @type {number} */ year) =>
@@ -56,27 +56,27 @@ async function readResults({ unit, year, as_of }, { key }, level) {
 /**
  * Returns a function that gives the results of the units below. While the focus is in the card, the results stay as they
  * are, because a new order would put another unit's link under the focus.
- * @type {(level: "district" | "branch") => (board: Board, goal: Goal) => Resource<Metrics["BreakdownResponse"]>}
+ * @type {(level: "district" | "branch") => (scoreboard: Scoreboard, goal: Goal) => Resource<Metrics["BreakdownResponse"]>}
  */
 function followResults(level) {
-  /** @type {{board: Board, goal: Goal}} */
+  /** @type {{scoreboard: Scoreboard, goal: Goal}} */
   let latest;
-  const follow = loadFollowing(() => readResults(latest.board, latest.goal, level));
-  return (board, goal) => {
+  const follow = loadFollowing(() => readResults(latest.scoreboard, latest.goal, level));
+  return (scoreboard, goal) => {
     const hasFocus = document.activeElement?.closest(".support");
-    if (!latest || !hasFocus) latest = { board, goal };
+    if (!latest || !hasFocus) latest = { scoreboard, goal };
     // The results are read again when one of these values changes.
-    return follow([latest.board.as_of, latest.goal.key, latest.goal.value, latest.goal.expected]);
+    return follow([latest.scoreboard.as_of, latest.goal.key, latest.goal.value, latest.goal.expected]);
   };
 }
 
 /**
  * Returns the function that draws the card. It draws nothing until the unit has started.
  * @param {Context} context
- * @param {Resource<Board>} board
+ * @param {Resource<Scoreboard>} scoreboard
  * @param {boolean} mayReadNeeds False if the reader may see only the unit's goals.
  */
-export function supportCard({ session, unit }, board, mayReadNeeds) {
+export function supportCard({ session, unit }, scoreboard, mayReadNeeds) {
   const level = unit.kind === "party" ? "district" : "branch";
   const needs = mayReadNeeds ? load(() => get("/membership/support-needs", { query: { unit: unit.code } })) : null;
   const geography = load(() => readGeography(unit));
@@ -85,7 +85,7 @@ export function supportCard({ session, unit }, board, mayReadNeeds) {
   const address = (/** @type {string} */ code) =>
     givesSupport ? addressOf(`/units/${code}`) : addressOf("/", { unit: code });
 
-  /** @type {(shown: Board, goal: Goal, results: Metrics["BreakdownResponse"], places: Awaited<ReturnType<typeof readGeography>>) => unknown} */
+  /** @type {(shown: Scoreboard, goal: Goal, results: Metrics["BreakdownResponse"], places: Awaited<ReturnType<typeof readGeography>>) => unknown} */
   function view(shown, goal, { year, children }, { map }) {
     const isLastYear = year < shown.year;
     const units = rank({ ...shown, year }, goal, withMembers(children));
@@ -110,7 +110,7 @@ export function supportCard({ session, unit }, board, mayReadNeeds) {
     </div>`;
   }
   return () => {
-    const shown = board.value;
+    const shown = scoreboard.value;
     const goal = shown && leadingGoal(shown);
     if (!shown || !goal || goal.status === "not_started") return null;
     const results = resultsOf(shown, goal);

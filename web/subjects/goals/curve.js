@@ -1,6 +1,6 @@
 /** Draws a main goal's curve for one year as SVG, with a straight line for the values that its target expects. */
 
-/** @import { Board, Goal } from "./goal_card.js" */
+/** @import { Scoreboard, Goal } from "./goal_card.js" */
 import { html, nothing, svg } from "../../parts/html.js";
 import { formatValue, goalBar, isBehind, isSum, nameOf } from "./goal_card.js";
 import { shortMonth } from "./months.js";
@@ -56,7 +56,7 @@ function toneOf(goal) {
   return ["met", "on_pace"].includes(goal.status) ? "good" : "unknown";
 }
 
-/** Draws the year's curve, or a plain bar if there are no points for one. @type {(board: Board, goal: Goal, points: Point[]) => unknown} */
+/** Draws the year's curve, or a plain bar if there are no points for one. @type {(scoreboard: Scoreboard, goal: Goal, points: Point[]) => unknown} */
 export function curve({ year }, goal, points) {
   if (!goal.value) return nothing;
   const samples = samplesOf(year, goal, points);

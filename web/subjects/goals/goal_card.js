@@ -18,7 +18,7 @@ import { isTextKey, t } from "./texts/index.js";
 
 await loadStyles(new URL("goals.css", import.meta.url));
 
-/** @typedef {Metrics["BoardResponse"]} Board */
+/** @typedef {Metrics["ScoreboardResponse"]} Scoreboard */
 /** @typedef {Metrics["GoalResponse"]} Goal */
 /**
  * One unit's result for a goal. `lapsed` counts the lapsed memberships that nobody has ended yet. A number of departures
@@ -230,7 +230,7 @@ export const goalBar = (result) =>
     : nothing;
 
 /**
- * The address of a unit's board, or of one of its goals.
+ * The address of a unit's scoreboard, or of one of its goals.
  * @param {{unit: string, year: number}} view
  * @param {string} [goal]
  */
@@ -247,8 +247,8 @@ export function valueLink(goal, address, text) {
   return countLink(goal.value, address, text);
 }
 
-/** @type {(board: Board, goal: Goal) => import("../../types.js").Content} */
-export const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));
+/** @type {(scoreboard: Scoreboard, goal: Goal) => import("../../types.js").Content} */
+export const goalLink = (scoreboard, goal) => valueLink(goal, goalAddress(scoreboard, goal.key), nameOf(goal.key));
 
 /** Words a wave's change in percentage points, and whether it exceeds the margin of error. @param {Metrics["WaveResponse"]} wave */
 export function describeChange({ change, more_than_noise }) {

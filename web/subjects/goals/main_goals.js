@@ -1,14 +1,14 @@
 /** The main goals as large figures with their curves, and what they have gained in the past week. */
 
 /** @import { Resource } from "../../parts/loading.js" */
-/** @import { Board, Goal } from "./goal_card.js" */
+/** @import { Scoreboard, Goal } from "./goal_card.js" */
 import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
 import { formatNumber } from "../../texts/formats.js";
 import { curve } from "./curve.js";
 import { carriedNote, figure, goalLink, isSum, lapseNote, nameOf, ownTarget, statusTag } from "./goal_card.js";
-import { freshnessNotice, loadFollowing } from "./live_board.js";
+import { freshnessNotice, loadFollowing } from "./live_scoreboard.js";
 import { isEarlyInYear, monthBars } from "./months.js";
 import { t } from "./texts/index.js";
 
@@ -20,17 +20,17 @@ const WORDED = /** @type {const} */ (["recruited", "conversations", "activities"
 
 /**
  * Returns a goal's values so far this year. Early in the year, those of a yearly sum include all of last year.
- * @param {Board} board
+ * @param {Scoreboard} scoreboard
  * @param {Goal} goal
  * @returns {Promise<Point[]>}
  */
-async function readPoints(board, { key, kind }) {
-  if (kind === "panel" || board.as_of < `${board.year}-01-01`) return [];
-  const includesLastYear = isSum({ kind }) && isEarlyInYear(board.as_of);
-  const from = `${includesLastYear ? board.year - 1 : board.year}-01-01`;
+async function readPoints(scoreboard, { key, kind }) {
+  if (kind === "panel" || scoreboard.as_of < `${scoreboard.year}-01-01`) return [];
+  const includesLastYear = isSum({ kind }) && isEarlyInYear(scoreboard.as_of);
+  const from = `${includesLastYear ? scoreboard.year - 1 : scoreboard.year}-01-01`;
   // In a day, too few offers are due to give a share.
   const step = kind === "share" ? "month" : "day";
-  const query = /** @type {const} */ ({ unit: board.unit, from, to: board.as_of, step });
+  const query = /** @type {const} */ ({ unit: scoreboard.unit, from, to: scoreboard.as_of, step });
   return (await get("/metrics/goals/{key}/series", { path: { key }, query })).points;
 }
 
@@ -44,17 +44,17 @@ function describeGrowth({ key, kind, counts: goalCounter }, points) {
   return t(`overview.week.${worded}`, { count }).replace(" ", "\u00a0");
 }
 
-/** @type {(board: Board, goal: Goal, points: Resource<Point[]>) => unknown} */
-function goalCard(board, goal, points) {
+/** @type {(scoreboard: Scoreboard, goal: Goal, points: Resource<Point[]>) => unknown} */
+function goalCard(scoreboard, goal, points) {
   // Early in the year, bars for last year's months replace the curve. Otherwise this is null.
-  const bars = monthBars(board, goal, points.value ?? []);
+  const bars = monthBars(scoreboard, goal, points.value ?? []);
   const loadingOrError = () => part(points, () => nothing);
-  const chart = bars ?? (points.value ? curve(board, goal, points.value) : loadingOrError());
+  const chart = bars ?? (points.value ? curve(scoreboard, goal, points.value) : loadingOrError());
   const status = bars && goal.status === "too_early" ? nothing : statusTag(goal, { hasIcon: true });
   return html`<section class="card goal goal-card" data-goal=${goal.key}>
-    <div class="heading"><h2>${goalLink(board, goal)}</h2>${status}</div>
+    <div class="heading"><h2>${goalLink(scoreboard, goal)}</h2>${status}</div>
     <div class="values">
-      <div class="result">${figure(goal, bars ? board.year : null)}${carriedNote(goal.carried_from)}${ownTarget(goal)}</div>
+      <div class="result">${figure(goal, bars ? scoreboard.year : null)}${carriedNote(goal.carried_from)}${ownTarget(goal)}</div>
       ${chart}${lapseNote(goal)}
     </div>
   </section>`;
@@ -62,28 +62,28 @@ function goalCard(board, goal, points) {
 
 /**
  * Returns the functions that draw the cards and word the past week.
- * @param {Resource<Board>} board
+ * @param {Resource<Scoreboard>} scoreboard
  */
-export function mainGoals(board) {
+export function mainGoals(scoreboard) {
   /** By goal, a function that returns its points, and reloads them if its argument has changed. @type {Map<string, (state: unknown) => Resource<Point[]>>} */
   const loaders = new Map();
-  /** Returns a goal's points. They load at the first call, and again when its value or the day has changed. @type {(shown: Board, goal: Goal) => Resource<Point[]>} */
+  /** Returns a goal's points. They load at the first call, and again when its value or the day has changed. @type {(shown: Scoreboard, goal: Goal) => Resource<Point[]>} */
   function pointsOf(shown, goal) {
-    // The loader outlives `shown`, the board of this drawing, so it reads the points for the latest board.
-    const loader = loaders.get(goal.key) ?? loadFollowing(() => readPoints(board.value ?? shown, goal));
+    // The loader outlives `shown`, the scoreboard of this drawing, so it reads the points for the latest scoreboard.
+    const loader = loaders.get(goal.key) ?? loadFollowing(() => readPoints(scoreboard.value ?? shown, goal));
     loaders.set(goal.key, loader);
     return loader([goal.value, shown.as_of]);
   }
-  /** @param {Board} shown */
+  /** @param {Scoreboard} shown */
   const goalsOf = (shown) => shown.goals.filter((goal) => goal.main);
   return {
-    /** @param {Board} shown */
+    /** @param {Scoreboard} shown */
     view: (shown) => html`
       <div class="columns main-goals">${goalsOf(shown).map((goal) => goalCard(shown, goal, pointsOf(shown, goal)))}</div>
       ${freshnessNotice(shown)}`,
     /** Returns null while a figure is unknown, and if nothing has happened. */
     pastWeek() {
-      const shown = board.value;
+      const shown = scoreboard.value;
       if (!shown) return null;
       const all = goalsOf(shown).map((goal) => ({ goal, points: pointsOf(shown, goal).value }));
       if (all.some(({ points }) => !points)) return null;

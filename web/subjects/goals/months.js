@@ -1,6 +1,6 @@
 /** Early in the year, the new year's few weeks say little, so the main goals also show the year before. */
 
-/** @import { Board, Goal } from "./goal_card.js" */
+/** @import { Scoreboard, Goal } from "./goal_card.js" */
 import { html } from "../../parts/html.js";
 import { formatDate } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -24,7 +24,7 @@ export const shortMonth = (day) => formatDate(day, { month: "short" }).replace("
 /**
  * Draws one bar for each month of last year and of this year so far. Returns null if the points have no result for
  * last year, as in an installation's first year.
- * @param {Board} board
+ * @param {Scoreboard} scoreboard
  * @param {Goal} goal
  * @param {Metrics["PointResponse"][]} points
  */

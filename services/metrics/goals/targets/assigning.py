@@ -8,8 +8,8 @@ from datetime import date
 
 from infra.core.errors import Conflict
 from infra.validation.schema import UNSET
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.programme import GOALS, Goal
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets import schemas, use_cases
 from services.metrics.goals.targets.carry_over import ASSIGNED, LOCAL
 

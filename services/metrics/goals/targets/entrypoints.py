@@ -15,7 +15,6 @@ from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import UNSET
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import Period, requested_period
 from services.metrics.goals.programme import get_goal
@@ -24,6 +23,7 @@ from services.metrics.goals.schemas import (
     LAST_YEAR,
     GoalsQuery,
 )
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets import assigning, breakdown, queries
 from services.metrics.goals.targets.schemas import (
     BreakDownRequest,

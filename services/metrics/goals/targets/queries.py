@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 from infra.database.paging import page
 from infra.programme.tree import ROOT
 from infra.validation.schema import from_attributes
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, goals_of
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets import schemas
 from services.metrics.goals.targets.effective import effective_targets
 from services.metrics.goals.targets.models import Target, TargetChange

@@ -11,7 +11,7 @@ from infra.database import AdvisoryLock, advisory_lock
 from infra.localisation import clock
 from infra.programme.counters import SHARES
 from infra.programme.goal_checks import MAX_TARGET
-from services.metrics.counting.board_versions import ALL_UNITS, note_changed
+from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.carry_over import latest_targets
@@ -86,7 +86,7 @@ def set_targets(
             changed_at=now,
         )
         session.add(change)
-    _invalidate_boards_if_changed(session)
+    _invalidate_scoreboards_if_changed(session)
 
 
 def _store_target(
@@ -98,8 +98,8 @@ def _store_target(
     session.add(target)
 
 
-def _invalidate_boards_if_changed(session: Session) -> None:
-    """Invalidate every cached board, since a merged unit's target is part of its successor's."""
+def _invalidate_scoreboards_if_changed(session: Session) -> None:
+    """Invalidate all scoreboards, since a merged unit's target is part of its successor's."""
     # The loop in `set_targets` runs no query, so nothing has flushed its changes yet.
     has_changes = session.new or session.dirty or session.deleted
     if has_changes:

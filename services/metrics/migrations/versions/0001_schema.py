@@ -189,7 +189,7 @@ def upgrade() -> None:
         sa.Column("differences", sa.Integer, nullable=False),
     )
     op.create_table(
-        "board_version",
+        "scoreboard_version",
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("version", sa.BigInteger, nullable=False),
     )

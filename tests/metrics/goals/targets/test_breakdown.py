@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.programme.tree import Node, Tree
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.assigning import change_targets, give_target, withdraw_target
 from services.metrics.goals.targets.breakdown import break_target_down, set_parts
 from services.metrics.goals.targets.queries import describe_register, list_changes, list_targets

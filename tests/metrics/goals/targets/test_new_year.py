@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.assigning import withdraw_target
 from services.metrics.goals.targets.breakdown import set_parts
 from services.metrics.goals.targets.models import TargetChange
@@ -25,11 +25,11 @@ from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.years import default_year, has_last_report
 from tests.metrics.factories import (
     added_goals,
-    board,
     deliver,
     increment,
     new_goal,
     registered,
+    scoreboard,
     unit_data,
 )
 from tests.metrics.feeds import Metrics
@@ -60,7 +60,7 @@ class ShownTarget(NamedTuple):
 
 
 def target(metrics: Metrics, key: str, year: int, unit: str) -> ShownTarget:
-    goal = board(metrics, unit, year, date(year, 8, 1))[key]
+    goal = scoreboard(metrics, unit, year, date(year, 8, 1))[key]
     return ShownTarget(goal.target, goal.carried_from)
 
 
@@ -91,7 +91,7 @@ def test_target_carries_over_until_a_new_one_is_set(
 
 def test_local_target_carries_over_by_itself(metrics: Metrics) -> None:
     give(metrics, RECRUITED, 2026, "1001", 30, local=True)
-    goal = board(metrics, "1001", 2027, NEW_YEAR)[RECRUITED]
+    goal = scoreboard(metrics, "1001", 2027, NEW_YEAR)[RECRUITED]
     assert goal.target is None
     assert goal.local_target == 30
     assert goal.local_carried_from == 2026
@@ -164,7 +164,7 @@ def test_closed_unit_is_judged_only_for_the_time_before_it_closed(
     give(metrics, "local_activities", year, "1002", 100)
     count(metrics, "activities.social", date(year, 2, 1), u1002=30)
     deliver(metrics, registered("1002", 2, open=False, valid_from=str(SUMMER)))
-    assert board(metrics, "1002", year, seen_on)["local_activities"].status == status
+    assert scoreboard(metrics, "1002", year, seen_on)["local_activities"].status == status
 
 
 def test_merge_does_not_lower_an_earlier_years_number_of_officers_needed(metrics: Metrics) -> None:
@@ -178,7 +178,7 @@ def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
     count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
     merge(metrics, "1002", "1001", 5)
     with added_goals(MORE_MEMBERS):
-        goal = board(metrics, "1001", 2027, SUMMER)[MORE_MEMBERS.key]
+        goal = scoreboard(metrics, "1001", 2027, SUMMER)[MORE_MEMBERS.key]
         assert goal.value == 10
         assert goal.target == 11
         assert goal.status == "behind"
@@ -206,7 +206,7 @@ def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> No
     merge(metrics, "b", "d", 10)
     merge(metrics, "c", "d", 5)
     with added_goals(MORE_MEMBERS):
-        new, closed = (board(metrics, unit, 2027, SUMMER)[MORE_MEMBERS.key] for unit in "dc")
+        new, closed = (scoreboard(metrics, unit, 2027, SUMMER)[MORE_MEMBERS.key] for unit in "dc")
     assert new.value == 15
     assert new.target == 16
     assert closed.target is None

@@ -113,7 +113,7 @@ function chapter(report, name) {
   const keys = FIGURES[name].split(/\s+/).filter((key) => hasRow(key) && !isGoal(key));
   if (!goals.length && !keys.length) return nothing;
   return section(
-    t(`annual_report.chapter.${name}`),
+    t(`goals.chapter.${name}`),
     html`${goalTable(goals)}${goals.map(partsSentence)}${figureTable(report, keys)}`,
   );
 }
@@ -126,7 +126,7 @@ function panel(report) {
   if (!wave && isBrief(report)) return nothing;
   const about = wave ? t("annual_report.about_panel", { day: formatDay(wave.closed_on) }) : t("annual_report.no_wave");
   const content = html`<p class="soft">${goals.length ? about : t("annual_report.no_panel")}</p>${goalTable(wave ? goals : [])}`;
-  return section(t("goals.group.panel"), content);
+  return section(t("goals.chapter.panel"), content);
 }
 
 /** Says how many of a level's units have fulfilled a commitment. The cell is empty if the level lacks it. @param {Metrics["CommitmentLevel"] | undefined} level */

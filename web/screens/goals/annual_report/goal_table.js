@@ -2,7 +2,7 @@
  * The report's table of goals, with each goal's result, target and status.
  *
  * A goal's `split` depends on its kind. A sum has its parts, such as `{ door: 120, phone: 30 }`. A share of welcome
- * calls or course offers has how many members were `due` one, got it `on_time`, or are `waiting` with time still left.
+ * calls or course offers has how many members were `due` one, got it (`met`), or are `waiting` with time still left.
  */
 
 /** @import { Goal } from "./tables.js" */
@@ -55,15 +55,15 @@ function shareDetails(goal) {
 }
 
 /**
- * The numbers behind a share of welcome calls or course offers. With 12 `due`, 2 `waiting` and 7 `on_time`, it says
+ * The numbers behind a share of welcome calls or course offers. With 12 `due`, 2 `waiting` and 7 `met`, it says
  * "7 of 10", because the two are neither on time nor late yet. Those who took part in a course are counted out of all 12.
  * @param {Goal} goal
  */
 function deadlineDetails({ counts, value, split }) {
-  const { due, on_time = 0, took_part, waiting = 0 } = split;
+  const { due, met = 0, took_part, waiting = 0 } = split;
   if (!due || due === waiting) return nothing;
   const hasShare = value !== null;
-  const inTime = hasShare ? partOf(on_time, due - waiting) : t("annual_report.due", { count: due });
+  const inTime = hasShare ? partOf(met, due - waiting) : t("annual_report.due", { count: due });
   if (!took_part || !isOffer({ counts })) return html`<small>${inTime}</small>`;
   return html`<small>${inTime}</small>
     <small>${t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) })}</small>`;

@@ -12,7 +12,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { load, loadOnce, part, reloadAll } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
-import { poll } from "../../../subjects/goals/live_board.js";
+import { poll } from "../../../subjects/goals/live_scoreboard.js";
 import { previewReminder } from "../../../subjects/mail/fee_reminder.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";

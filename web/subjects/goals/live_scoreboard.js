@@ -1,7 +1,7 @@
-/** A unit's goals, kept up to date while the page is visible. */
+/** A unit's scoreboard, which is the data behind the goal board, kept up to date while the page is visible. */
 
 /** @import { Resource } from "../../parts/loading.js" */
-/** @import { Board } from "./goal_card.js" */
+/** @import { Scoreboard } from "./goal_card.js" */
 import { get } from "../../api/client.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
@@ -9,7 +9,7 @@ import { button } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { t } from "./texts/index.js";
 
-const BOARD_INTERVAL_MS = 2000;
+const SCOREBOARD_INTERVAL_MS = 2000;
 
 const PAUSED = "goals_paused";
 
@@ -28,16 +28,16 @@ export function poll(task, intervalMs) {
   }, intervalMs);
 }
 
-/** Without a year, the board moves on to the new one at midnight. @param {{unit: string, year?: number}} query */
-export function loadBoard(query) {
-  const board = load(() => get("/metrics/goals", { query }));
+/** Without a year, the scoreboard moves on to the new one at midnight. @param {{unit: string, year?: number}} query */
+export function loadScoreboard(query) {
+  const scoreboard = load(() => get("/metrics/goals", { query }));
   // `load` itself tries again after a failure.
-  poll(() => isPaused() || board.error || !board.value || board.reload(), BOARD_INTERVAL_MS);
-  return board;
+  poll(() => isPaused() || scoreboard.error || !scoreboard.value || scoreboard.reload(), SCOREBOARD_INTERVAL_MS);
+  return scoreboard;
 }
 
 /**
- * Loads something that follows the goal board, without polling it too. The returned function takes the board's values
+ * Loads something that follows the goal board, without polling it too. The returned function takes the scoreboard's values
  * that it depends on. The first call starts to load, and a call with other values loads again.
  * @template T
  * @param {() => Promise<T>} read
@@ -62,7 +62,7 @@ function togglePause() {
 
 export const pauseButton = () => button(t(isPaused() ? "goals.resume" : "goals.pause"), togglePause);
 
-/** Warns if the updates are paused, or if events wait to be counted. @param {Board} board */
+/** Warns if the updates are paused, or if events wait to be counted. @param {Scoreboard} scoreboard */
 export function freshnessNotice({ current, behind_seconds: seconds }) {
   if (isPaused()) return html`<div class="heading"><p class="soft">${t("goals.paused")}</p>${pauseButton()}</div>`;
   if (current || !seconds) return nothing;

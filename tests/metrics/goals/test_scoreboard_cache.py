@@ -11,12 +11,12 @@ from sqlalchemy import text
 from infra.database import BACKGROUND, Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from services.metrics.goals import board_cache
-from services.metrics.goals.board import GoalReader
-from services.metrics.goals.board_cache import BoardCache
+from services.metrics.goals import scoreboard_cache
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
-from services.metrics.goals.schemas import Board
+from services.metrics.goals.schemas import Scoreboard
+from services.metrics.goals.scoreboard import GoalReader
+from services.metrics.goals.scoreboard_cache import ScoreboardCache
 from services.metrics.goals.targets.schemas import BaselineRequest
 from services.metrics.goals.targets.use_cases import set_baseline, set_targets
 from services.metrics.rebuilds.use_cases import Rebuilds
@@ -43,14 +43,14 @@ YEAR = {"unit": "1001", "year": 2026, "volunteers": 3, "workplaces": 1, "version
 
 
 class Watcher:
-    """A replica that only reads boards."""
+    """A replica that only reads scoreboards."""
 
     def __init__(self, writer: Database) -> None:
         self.database = Database(writer.engine.url.render_as_string(False), "metrics")
-        self.cache = BoardCache(self.database)
+        self.cache = ScoreboardCache(self.database)
         self.shown = self.poll()
 
-    def poll(self) -> list[Board]:
+    def poll(self) -> list[Scoreboard]:
         self.cache.invalidate()
         return [self.cache.get(unit, PERIOD) for unit in UNITS]
 
@@ -59,7 +59,7 @@ class Watcher:
         self.shown = self.poll()
         with self.database.read_only() as session:
             reader = GoalReader(session, load_tree(session), PERIOD)
-            assert self.shown == [reader.board(unit) for unit in UNITS]
+            assert self.shown == [reader.scoreboard(unit) for unit in UNITS]
         assert self.shown != before
 
 
@@ -77,7 +77,7 @@ def count(metrics: Metrics, day: date = TODAY, *, background: bool = True) -> No
         increment(session, "1001", "activities.social", day, 1)
 
 
-def test_unchanged_board_costs_one_query_while_others_change(
+def test_unchanged_scoreboard_costs_one_query_while_others_change(
     metrics: Metrics, watcher: Watcher
 ) -> None:
     count(metrics)
@@ -97,7 +97,7 @@ def test_unchanged_board_costs_one_query_while_others_change(
         [("year_counted", YEAR)],
     ],
 )
-def test_board_follows_events_without_counters(
+def test_scoreboard_follows_events_without_counters(
     metrics: Metrics, watcher: Watcher, events: list[SampleEvent]
 ) -> None:
     deliver(metrics, *events)
@@ -114,7 +114,7 @@ def test_late_report_changes_target_of_unit_that_took_over(
     watcher.expect_change()
 
 
-def test_absent_units_board_follows_the_conference(metrics: Metrics, watcher: Watcher) -> None:
+def test_absent_units_scoreboard_follows_the_conference(metrics: Metrics, watcher: Watcher) -> None:
     with metrics.database.transaction() as session:
         increment(session, "1001", "members", TODAY, 5)
     watcher.expect_change()
@@ -123,7 +123,7 @@ def test_absent_units_board_follows_the_conference(metrics: Metrics, watcher: Wa
     watcher.expect_change()
 
 
-def test_board_follows_targets_and_baselines(metrics: Metrics, watcher: Watcher) -> None:
+def test_scoreboard_follows_targets_and_baselines(metrics: Metrics, watcher: Watcher) -> None:
     goal = GOALS["members_recruited"]
     for target in (5, 6, None):
         with metrics.database.transaction() as session:
@@ -135,7 +135,7 @@ def test_board_follows_targets_and_baselines(metrics: Metrics, watcher: Watcher)
 
 
 @pytest.mark.slow
-def test_board_follows_a_rebuild(metrics: Metrics, watcher: Watcher) -> None:
+def test_scoreboard_follows_a_rebuild(metrics: Metrics, watcher: Watcher) -> None:
     Rebuilds(metrics.database, metrics.plan, run_inline).begin(uuid4())
     watcher.expect_change()
 
@@ -144,7 +144,7 @@ def test_write_without_a_version_shows_after_the_age_limit_or_midnight(
     metrics: Metrics, watcher: Watcher
 ) -> None:
     for later in (
-        patch.object(board_cache, "MAX_AGE_SECONDS", 0),
+        patch.object(scoreboard_cache, "MAX_AGE_SECONDS", 0),
         patch.object(clock, "today", return_value=clock.today() + timedelta(days=1)),
     ):
         with metrics.database.transaction() as session:
@@ -165,35 +165,35 @@ def test_transaction_that_began_first_may_commit_last(postgresql: Metrics) -> No
 
 @pytest.mark.parametrize("is_overtaken", [False, True])
 def test_commit_during_a_read_is_noticed(metrics: Metrics, is_overtaken: bool) -> None:
-    cache = BoardCache(metrics.database)
-    old = BoardCache(metrics.database).get("SE", PERIOD)
+    cache = ScoreboardCache(metrics.database)
+    old = ScoreboardCache(metrics.database).get("SE", PERIOD)
 
-    def read_slowly(*_: object) -> Board:
+    def read_slowly(*_: object) -> Scoreboard:
         slow.stop()
         count(metrics, background=is_overtaken)
         if is_overtaken:
             cache.get("SE", PERIOD)
         return old
 
-    slow = patch.object(GoalReader, "board", read_slowly)
+    slow = patch.object(GoalReader, "scoreboard", read_slowly)
     slow.start()
     assert cache.get("SE", PERIOD) == old
     assert cache.get("SE", PERIOD) != old
 
 
-@patch.object(board_cache, "MAX_UNCHECKED_SECONDS", 0)
+@patch.object(scoreboard_cache, "MAX_UNCHECKED_SECONDS", 0)
 def test_request_waits_for_an_overdue_check(metrics: Metrics, watcher: Watcher) -> None:
     count(metrics)
     assert watcher.cache.get("SE", PERIOD) not in watcher.shown
 
 
-@patch.multiple(board_cache, FRESH_SECONDS=0, MAX_UNCHECKED_SECONDS=60)
-def test_busy_board_is_refreshed_in_the_background(metrics: Metrics) -> None:
-    cache = BoardCache(metrics.database)
+@patch.multiple(scoreboard_cache, FRESH_SECONDS=0, MAX_UNCHECKED_SECONDS=60)
+def test_busy_scoreboard_is_refreshed_in_the_background(metrics: Metrics) -> None:
+    cache = ScoreboardCache(metrics.database)
     old = cache.get("SE", PERIOD)
     count(metrics)
     assert cache.get("SE", PERIOD) is old
-    eventually(lambda: cache.get("SE", PERIOD) != old, "the new board is served")
+    eventually(lambda: cache.get("SE", PERIOD) != old, "the new scoreboard is served")
 
     def fails() -> bool:
         try:
@@ -206,8 +206,8 @@ def test_busy_board_is_refreshed_in_the_background(metrics: Metrics) -> None:
         eventually(fails, "a request gets the error")
 
 
-@patch.object(board_cache, "MAX_BOARDS", 1)
-def test_oldest_board_is_dropped_when_the_cache_is_full(metrics: Metrics) -> None:
-    cache = BoardCache(metrics.database)
+@patch.object(scoreboard_cache, "MAX_SCOREBOARDS", 1)
+def test_oldest_scoreboard_is_dropped_when_the_cache_is_full(metrics: Metrics) -> None:
+    cache = ScoreboardCache(metrics.database)
     first, _, again = (cache.get(unit, PERIOD) for unit in ("SE", "north", "SE"))
     assert again is not first

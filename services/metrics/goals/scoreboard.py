@@ -1,4 +1,7 @@
-"""Reads a unit's goal board for any year or day: its goals, and its figures without a target.
+"""Reads a unit's scoreboard for any year or day.
+
+A scoreboard is the data behind the screen that users know as the goal board: a unit's goals, and
+its figures, which are the numbers that have no target.
 
 `GoalReader` first reads the units' measures, which are the stored numbers such as `members` and
 `conversations.door`, and then their targets. `_describe` combines these into one goal's response,
@@ -51,14 +54,14 @@ class GoalReader:
             ]
         return responses
 
-    def board(self, unit: str) -> schemas.Board:
+    def scoreboard(self, unit: str) -> schemas.Scoreboard:
         node = self.tree.check_known(unit)
         measures = self.measures([unit])[unit]
         targets = self.targets([unit])
         reported = reported_figures(self.session, node, self.period)
         above = [self.tree.get(code) for code in reversed(self.tree.path(unit)[1:])]
         goals = goals_of(node.kind, self.period.year)
-        return schemas.Board(
+        return schemas.Scoreboard(
             unit=unit,
             name=node.name,
             above=[
@@ -164,6 +167,7 @@ class GoalReader:
             key=goal.key,
             counts=goal.counts,
             main=goal.main,
+            chapter=goal.chapter,
             kind=goal.kind.value,
             value=value,
             yes_or_no=is_yes_or_no(self.tree, goal, unit),

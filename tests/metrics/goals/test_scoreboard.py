@@ -191,4 +191,4 @@ def test_goal_board_is_current_once_all_events_are_handled(
             result = system.call("GET", "metrics", path).json()
             return bool(result["current"] and result["behind_seconds"] == 0)
 
-        eventually(is_current, "the board is current")
+        eventually(is_current, "the scoreboard is current")

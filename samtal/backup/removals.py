@@ -1,5 +1,12 @@
 """Saves the erasures, opt-outs and revocations of the data that a restore is about to replace.
 
+A removal is anything that a restore must not take back: an erasure of a person, an opt-out, by
+which a person refuses mail or other contact, or a revocation of a passkey, a canvass link or a
+connection. A canvass link lets volunteers report from the doors, and a connection is another
+system's access to the API. A blind index is a keyed hash of a detail such as an e-mail address, by
+which an erased person is recognised. A pseudonymised member has had their details replaced with a
+code name, for their protection.
+
 Suppose that Monday's backup is restored on Thursday, and that Anna was erased on Tuesday. The
 backup would bring her back. `save` therefore reads the removals from Thursday's data, "the replaced
 data", and the module `repeat_removals` repeats them in the restored data. In between, they are in

@@ -1,4 +1,15 @@
-"""Findings: an import's warnings, questions and reasons for rejecting a row."""
+"""Findings: an import's warnings, questions and reasons for rejecting a row.
+
+The uploader is the officer who imports a file of members. Before the import is applied to the
+register, they see a preview, which says what it would do and lists its findings:
+
+- A warning points out a cell, such as a missing joining day. The row is still imported.
+- A question lets the uploader choose how a doubtful cell is read, such as a misspelt unit name.
+- A rejection says why a whole row is left out.
+
+A finding's `key` is the same in all rows that raise the same matter, so that one answer serves them
+all. `answers` maps each question's key to the uploader's choice.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,18 @@
-"""Creates members for the imported rows that match no existing member."""
+"""Creates members for the imported rows that match no existing member.
+
+An import passes its rows through several stages, and this module is one of them. A newcomer is the
+person of a row that the earlier stages matched with nobody. `check_newcomers` decides which of them
+may join, by the register's ordinary rules, and `create_members` then stores those.
+
+- The run is what all stages share, such as the session and the uploader's answers to questions. In
+  a preview, the run only finds out what the import would do, and its changes are not kept.
+- A row's indexes are keyed hashes of the details that identify a person, such as the e-mail
+  address. `matches` holds the records in the register that have the same indexes.
+- A row is accepted until a stage rejects it, and is linked once it has been given its member.
+
+If the rules refuse only a cell, such as an impossible joining day, that cell is dropped and the
+row is tried again.
+"""
 
 from uuid import UUID
 

@@ -1,5 +1,11 @@
 """Gathers the register's part of a unit's weekly to-do list, such as calls due and vacant roles.
 
+A role is vacant if the unit must fill it and nobody holds it. A term is the time for which an
+officer is elected, and a unit's board has expired once one of its terms has. A membership has
+lapsed if its fee has been unpaid for too long, and an officer should then end it. The willing are
+the members who have offered to take a task. Work is passed up if a branch has no officer for it, so
+that it falls to a unit above.
+
 The mail service builds that list, and asks for the facts in one of three ways:
 
 - For a branch's own list, the request has only the `unit`.

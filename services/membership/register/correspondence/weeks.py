@@ -6,7 +6,7 @@ lapsed if its fee has been unpaid for too long, and an officer should then end i
 the members who have offered to take a task. Work is passed up if a branch has no officer for it, so
 that it falls to a unit above.
 
-The mail service builds that list, and asks for the facts in one of three ways:
+The mail service builds the to-do list, and asks for the facts in one of three ways:
 
 - For a branch's own list, the request has only the `unit`.
 - For a district's or the party's own list, it has `skip_branch_work`. Work is then left out if an

@@ -50,7 +50,8 @@ def test_join_request_has_only_fields_that_are_stored() -> None:
 
 
 def test_responses_show_only_declared_fields() -> None:
-    assert field_names(MemberResponse) <= set(COLUMNS)
+    # `revision` is a hash of the row, and has no column of its own.
+    assert field_names(MemberResponse) - set(COLUMNS) == {"revision"}
     assert field_names(ContactResponse) <= set(PERSONAL_FIELDS)
 
 

@@ -48,6 +48,7 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
 
     assert statuses() == ["merged", "member"]
     page.get_by_role("button", name="Ångra").click()
+    expect(page.get_by_text("Kontrollera bådas avgifter och kursplatser")).to_be_visible()
     expect(page.get_by_role("rowheader")).to_have_count(1)
     assert statuses() == ["member", "member"]
 

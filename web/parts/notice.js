@@ -21,7 +21,8 @@ import { reloadAll, reloadChanged } from "./loading.js";
  * What a change did, and how to take it back. `address` is the page of what it made, and `next` a button for the next step.
  * A paged list returns to its first page after a change, unless `rowId` names the changed row. Then it keeps the pages
  * before that row as they are, so don't give it if they can change too, for example when a renamed row sorts earlier.
- * @typedef {{done: string, address?: string, next?: Content, rowId?: string, undo?: () => Promise<unknown>}} Outcome
+ * `undone` replaces the usual confirmation of an undo, if the user must know more.
+ * @typedef {{done: string, address?: string, next?: Content, rowId?: string, undo?: () => Promise<unknown>, undone?: string}} Outcome
  */
 
 /** The key under which `leaveFor` stores a notice for the next page. */
@@ -31,7 +32,10 @@ const SLOW_RELOAD_MS = 300;
 
 const FAILURE_COLOUR = "danger";
 
-/** The notice that is shown. @type {{text: Content, next?: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
+/**
+ * The notice that is shown.
+ * @type {{text: Content, next?: Content, undo?: Outcome["undo"], undone?: string, rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null}
+ */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 /** Whether `act` is running a change. */
@@ -52,7 +56,13 @@ export async function report(outcome) {
   clearTimeout(slow);
   const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
   current = outcome
-    ? { text: html`${outcome.done}${link}`, next: outcome.next, undo: outcome.undo, rowId: outcome.rowId }
+    ? {
+        text: html`${outcome.done}${link}`,
+        next: outcome.next,
+        undo: outcome.undo,
+        undone: outcome.undone,
+        rowId: outcome.rowId,
+      }
     : null;
   redraw();
   keepFocus();
@@ -130,13 +140,13 @@ export function leaveFor(address, done) {
 
 /** @param {() => Promise<unknown>} undo */
 async function takeBack(undo) {
-  const rowId = current?.rowId;
+  const { rowId, undone = t("action.undone") } = current ?? {};
   await act(async () => {
     await undo();
-    return { done: t("action.undone"), rowId };
+    return { done: undone, rowId };
   });
   // If the undo failed, the notice now says so. Keep the button, so that it can be tried again.
-  if (current?.colour === FAILURE_COLOUR) current.undo = undo;
+  if (current?.colour === FAILURE_COLOUR) current = { ...current, undo, undone };
   redraw();
   keepFocus();
 }

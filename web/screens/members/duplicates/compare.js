@@ -60,7 +60,7 @@ async function merge(kept, dropped) {
     // Voiding also marks the pair as two people. List it again, since the user may only have kept the wrong record.
     await listAgain({ first: kept.id, second: dropped.id });
   };
-  return { done: t("duplicates.merged"), undo };
+  return { done: t("duplicates.merged"), undo, undone: t("duplicates.separated") };
 }
 
 /**

@@ -28,6 +28,7 @@ export default {
   "duplicates.member_number": "Member number",
   "duplicates.merge": "Merge",
   "duplicates.merged": "The records are merged.",
+  "duplicates.separated": "The records are separate again. Check both people's fees and course seats.",
   "duplicates.name": "Name",
   "duplicates.none":
     "No possible duplicates. Members appear here if they share an identifying number, an e-mail address, a telephone, or both name and date of birth.",

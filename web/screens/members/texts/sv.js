@@ -28,6 +28,7 @@ export default {
   "duplicates.member_number": "Medlemsnummer",
   "duplicates.merge": "Slå ihop",
   "duplicates.merged": "Posterna är sammanslagna.",
+  "duplicates.separated": "Posterna är uppdelade igen. Kontrollera bådas avgifter och kursplatser.",
   "duplicates.name": "Namn",
   "duplicates.none":
     "Inga möjliga dubbletter. Här visas medlemmar med samma nummer, e-post eller telefon, eller samma namn och födelsedatum.",

@@ -36,7 +36,8 @@ jobs:
           # The tests with servers are many and wait a lot, so two jobs share them.
           - { name: servers, target: test-servers, options: "-m 'not extended'" }
           - { name: servers-extended, target: test-servers, options: "-m extended" }
-          - { name: browser, target: test-browser }
+          # The job `webkit` runs the file that this one ignores.
+          - { name: browser, target: test-browser, options: --ignore=tests/web/test_webkit.py }
           - { name: containers, target: test-containers }
     steps:
       - uses: actions/checkout@v5
@@ -58,6 +59,20 @@ jobs:
         with:
           name: junit-${{ matrix.part.name }}-${{ matrix.python }}
           path: build/junit
+
+  # Ubuntu has no WPE WebKit, and Debian 12 has the version that is the engine of iOS 16.
+  webkit:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 30
+    steps:
+      - run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates git make python3
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: make test-browser TESTS=tests/web/test_webkit.py
 
   # The README's two commands, on a bare Debian and for a user without sudo.
   two-commands:

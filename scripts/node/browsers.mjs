@@ -1,6 +1,7 @@
 /**
- * Reports JavaScript and CSS in web/ that a supported browser lacks, since no test runs in Safari. scripts/check-web
- * runs it. MDN's data tells since when each browser has a feature, and TypeScript tells whether a name is built in.
+ * Reports JavaScript and CSS in web/ that a supported browser lacks, since no test runs in the oldest versions.
+ * scripts/check-web runs it. MDN's data tells since when each browser has a feature, even if only in part, and
+ * TypeScript tells whether a name is built in.
  *
  * A file may use a newer feature if it tests for it, as in `navigator.share?.(…)`, `if (navigator.share)` or `@supports`.
  */

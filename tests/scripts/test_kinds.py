@@ -15,6 +15,7 @@ from tests.support.process import PROJECT
 FILES = {
     "pytest.ini": "[pytest]\ntestpaths = tests\naddopts = -p tests.support.kinds -p xdist.plugin",
     "tests/web/test_page.py": "def test_page(): pass",
+    "tests/web/test_webkit.py": "def test_iphone(): pass",
     "tests/mail/test_rules.py": """
 import pytest
 @pytest.fixture
@@ -76,12 +77,12 @@ def passed(output: str) -> set[str]:
     [
         ("", {"rule"}),
         ("tests/mail", {"rule"}),
-        ("tests/web", {"page"}),
+        ("tests/web", {"page", "iphone"}),
         ("tests/mail/test_rules.py", {"rule", "route"}),
         ("--kind browser tests/mail/test_rules.py::test_route", {"route"}),
         ("tests tests/web/test_page.py", {"rule", "page"}),
         ("--kind slow", {"route"}),
-        ("-m browser", {"page"}),
+        ("-m browser", {"page", "iphone"}),
         ("-k test_route", {"route"}),
     ],
 )
@@ -120,6 +121,8 @@ def test_hosted_workflow_runs_every_test_in_exactly_one_job(tmp_path: Path) -> N
             tmp_path, part["target"], f"PYTEST_ARGS={part.get('options', '')}"
         )
     ]
+    webkit_command = workflow["jobs"]["webkit"]["steps"][-1]["run"]
+    selected += selected_by_make(tmp_path, *webkit_command.removeprefix("make ").split())
     assert sorted(selected) == sorted(re.findall(r"def test_(\w+)", "\n".join(FILES.values())))
 
 

@@ -35,6 +35,7 @@ PROGRAMS = {
     "real": {"postgresql", "rabbitmq"},
     "playwright": {"chromium"},
     "firefox": {"firefox"},
+    "webkit": {"webkit"},
 }
 """The programs that a fixture needs. A test names any others: `@pytest.mark.servers("nginx")`."""
 
@@ -116,7 +117,8 @@ def is_extended(item: pytest.Item) -> bool:
     if item.nodeid.startswith(EXTENDED_FILES):
         return True
     if folder_of(item) == "web":
-        return not item.get_closest_marker("story")
+        is_required = item.get_closest_marker("story") or "webkit" in programs_of(item)
+        return not is_required
     return "rabbitmq" in programs_of(item) and not item.nodeid.startswith(REQUIRED_ON_RABBITMQ)
 
 

@@ -19,6 +19,7 @@ COMMANDS = {
     "firefox": ("firefox-esr", "firefox"),
     "postgresql": ("initdb",),
     "rabbitmq": ("rabbitmq-server",),
+    "webkit": ("WPEWebDriver",),
 }
 """The commands of the programs that are not called by their name. Any one of them will do."""
 
@@ -36,7 +37,16 @@ def is_installed(program: str) -> bool:
     if program == "node":
         packages = ("scripts/node/node_modules", "examples/nodejs/node_modules")
         return all((PROJECT / folder).exists() for folder in packages)
+    if program == "webkit":
+        return find_wpe_browser() is not None
     return True
+
+
+def find_wpe_browser() -> Path | None:
+    """Return the oldest installed browser of WPE WebKit, or None. It is never on the PATH."""
+    # Debian has a folder for each architecture, such as /usr/lib/x86_64-linux-gnu.
+    patterns = ("lib/*/wpe-webkit-*/MiniBrowser", "lib*/wpe-webkit-*/MiniBrowser")
+    return min((path for pattern in patterns for path in Path("/usr").glob(pattern)), default=None)
 
 
 def installation_advice(missing: Collection[str]) -> str:

@@ -79,7 +79,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
         # New reports of conversations and doors, and the monitor's periodic report.
-        "log_conversation log_conversations log_tally log_visits report_status "
+        "log_conversation log_conversations log_phone_reports log_tally log_visits report_status "
         # An entry would tie the officer or the member to union work, a nomination or a proposal.
         "add_workplace delete_workplace discard_nominee match_nominee rename_workplace "
         "set_union_contact set_willingness submit_meeting_proposal "

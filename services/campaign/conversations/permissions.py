@@ -9,6 +9,7 @@ from infra.core.errors import Forbidden, invalid
 from infra.database import advisory_lock_by_hash
 from infra.localisation import clock
 from infra.security.caller import Caller, LinkSession
+from services.campaign.conversations.refusals import ReportRefused
 
 
 def phone_session(caller: Caller) -> LinkSession | None:
@@ -27,7 +28,7 @@ def check_day(caller: Caller, field: str, day: date) -> None:
     last = clock.day_of(link.until)
     if not first <= day <= last:
         message = f"Your link is for {first} to {last}. Ask an officer about other days."
-        raise invalid(field, message)
+        raise ReportRefused("outside_link", field, message)
 
 
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:

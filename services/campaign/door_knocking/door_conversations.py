@@ -10,11 +10,11 @@ from uuid import UUID, uuid5
 
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.conversations.refusals import ReportRefused
 from services.campaign.conversations.schemas import DoorConversations
 from services.campaign.conversations.use_cases import log_conversations
 
@@ -33,7 +33,8 @@ def check_campaign_day(
         return
     last = f" to {campaign.last_day}" if campaign.last_day else ""
     period = f"The area is for a campaign from {campaign.starts_on}{last}."
-    raise invalid(field, f"{period} After the campaign, release the area and get it again.")
+    message = f"{period} After the campaign, release the area and get it again."
+    raise ReportRefused("campaign_ended", field, message)
 
 
 def conversation_report(

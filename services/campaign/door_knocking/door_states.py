@@ -21,12 +21,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict, invalid
+from infra.core.errors import Conflict
 from infra.database import upsert_all
 from services.campaign.areas.doors import TOO_MANY_DOORS, count_listed_doors, door_id, new_door
 from services.campaign.areas.models import NEVER_VISITED_ROUND, Door, Visit
 from services.campaign.areas.progress import RoundProgress
 from services.campaign.areas.summaries import AreaSummary
+from services.campaign.conversations.refusals import ReportRefused
 from services.campaign.door_knocking.schemas import VisitRequest
 
 FINAL_OUTCOMES = ("declined", "conversation")
@@ -110,9 +111,8 @@ class DoorStates:
     def _add_door(self, request: VisitRequest) -> Door:
         ordinal = self._list_lengths[request.area_id] + 1
         if ordinal > self._areas[request.area_id].max_door_count:
-            # Report the error on the `area_id` field. Phones take an error on `door` to mean a
-            # duplicate, and discard the report.
-            raise invalid("area_id", TOO_MANY_DOORS)
+            # An error on the field `door` would mean a duplicate.
+            raise ReportRefused("area_changed", "area_id", TOO_MANY_DOORS)
         self._list_lengths[request.area_id] = ordinal
         door = new_door(request.area_id, request.door, ordinal)
         self._doors[door.id] = door

@@ -63,6 +63,11 @@ from services.campaign.door_knocking.hand_outs import (
 )
 from services.campaign.door_knocking.held_areas import HeldAreaResponse, HeldAreasQuery
 from services.campaign.door_knocking.limits import DailyLimits
+from services.campaign.door_knocking.phone_reports import (
+    PhoneQueue,
+    PhoneReportsBatch,
+    PhoneReportsResponse,
+)
 from services.campaign.door_knocking.results import (
     DoorResultsQuery,
     DoorResultsResponse,
@@ -135,6 +140,20 @@ class DoorKnockingEntrypoints(Service):
     ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
         return hand_outs.take_back_areas(session, tree, body)
+
+    @http(
+        "POST",
+        "/phone-reports",
+        "campaign:report",
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
+    def log_phone_reports(self, body: PhoneReportsBatch) -> PhoneReportsResponse:
+        """Store the conversations, doors and voids that wait on a volunteer's phone, in order.
+
+        Every caller can void only their own reports here.
+        """
+        return PhoneQueue(self).store(body.items)
 
     @http(
         "POST",

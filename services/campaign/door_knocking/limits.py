@@ -20,13 +20,14 @@ from uuid import UUID
 from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Problem, invalid
+from infra.core.errors import Problem
 from infra.database.idempotent_create import HasId
 from infra.localisation import clock
 from infra.security.caller import Caller
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import check_day, lock_phone, phone_session
+from services.campaign.conversations.refusals import ReportRefused
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.door_knocking.assignment_history import CLOCK_TOLERANCE
 from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
@@ -99,7 +100,8 @@ class DailyLimits:
         if self._link is None or visit.id in self._counted_ids:
             return
         if visit.visited_at > self._link.until + CLOCK_TOLERANCE:
-            raise invalid("visited_at", "Your access had ended then. Ask for a new link.")
+            message = "Your access had ended then. Ask for a new link."
+            raise ReportRefused("outside_link", "visited_at", message)
         # A fast phone clock can show tomorrow just before midnight.
         day = clock.day_of(min(visit.visited_at, clock.now()))
         # If the link ends at 23:55, the tolerance above accepts a visit at 00:02. That visit is
@@ -136,7 +138,8 @@ class DailyLimits:
 
 
 def _over_limit(field: str, limit: str, left: int) -> Problem:
-    return invalid(
+    return ReportRefused(
+        "daily_limit",
         field,
         f"A phone can send {limit} a day, and has {left} left for that day. "
         "Ask an officer to report the rest.",

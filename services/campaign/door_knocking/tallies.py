@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Invalid, invalid
+from infra.core.errors import Invalid
 from infra.database import Created, UtcDateTime
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.domain.date_checks import check_not_future
@@ -19,6 +19,7 @@ from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.areas.summaries import AreaSummary
 from services.campaign.conversations.events import MAX_COUNT
+from services.campaign.conversations.refusals import ReportRefused
 from services.campaign.door_knocking.assignment_history import assignment_on, assignments_of_areas
 from services.campaign.door_knocking.door_conversations import (
     check_campaign_day,
@@ -88,9 +89,8 @@ def _validate_and_link(session: Session, tree: Tree, area: AreaSummary, tally: T
     assignment = assignment_on(candidates, tally.on)
     if assignment is None:
         field = "on" if tally.assignment_id is None else "assignment_id"
-        raise invalid(
-            field, "The area was not assigned for tallies on that day. Use a day of its assignment."
-        )
+        message = "The area was not assigned for tallies on that day. Use a day of its assignment."
+        raise ReportRefused("taken_back", field, message)
     campaign = campaigns_of(session, [assignment]).get(assignment.campaign_id)
     check_campaign_day(tree, assignment, campaign, "on", tally.on)
     excessive = [name for name in OUTCOMES if getattr(tally, name) > area.max_door_count]

@@ -28,6 +28,7 @@ from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.areas.summaries import AreaSummary
+from services.campaign.conversations.refusals import ReportRefused
 from services.campaign.door_knocking.assignment_history import (
     CLOCK_TOLERANCE,
     assignment_at,
@@ -144,7 +145,7 @@ class _VisitBatch:
         # A round is closed once its visits have been deleted at the end of their retention period.
         if (area.id, assignment.round) in self._closed_rounds:
             message = "The round ended long ago. Report a conversation without its area."
-            raise invalid("visited_at", message)
+            raise ReportRefused("area_changed", "visited_at", message)
         campaign = self._campaigns.get(assignment.campaign_id)
         check_campaign_day(self._tree, assignment, campaign, "visited_at", day)
 
@@ -162,7 +163,8 @@ class _VisitBatch:
                 raise invalid("assignment_id", "The area has no such assignment.")
         assignment = assignment_at(assignments, request.visited_at)
         if assignment is None:
-            raise invalid(
+            raise ReportRefused(
+                "taken_back",
                 "visited_at",
                 "The area was not assigned at that instant. Use an instant during its assignment.",
             )

@@ -424,6 +424,12 @@ def _visit(seeded: SeededData) -> Body:
     }
 
 
+def _phone_report(seeded: SeededData) -> Body:
+    report = _visit(seeded)
+    report["made_at"] = report.pop("visited_at")
+    return {**report, "unit": seeded.campaign.visited["unit"]}
+
+
 def _tally(_: SeededData) -> Body:
     numbers = {"no_answer": 4, "declined": 3, "return_later": 2, "conversation": 1}
     return {"id": str(uuid4()), "on": str(TODAY), **numbers, "topics": ["skola"]}
@@ -742,6 +748,9 @@ EXAMPLES = {
         _calendar, path={"code": lambda seeded: seeded.home}, replay="differs"
     ),
     "campaign GET /units/{code}/calendar.ics": Example(path={"code": lambda seeded: seeded.home}),
+    "campaign POST /phone-reports": Example(
+        lambda seeded: {"items": [_phone_report(seeded)]}, replay="harmless"
+    ),
     "campaign POST /visits/batch": Example(
         lambda seeded: {"items": [_visit(seeded)]}, replay="harmless"
     ),

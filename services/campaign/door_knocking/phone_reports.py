@@ -1,0 +1,346 @@
+"""Receives what waits on a volunteer's phone: conversations, doors and voids, in one request.
+
+A page that is closing can start a request, but cannot wait for the response before it starts the
+next. The phone therefore sends its whole queue, and the items are stored in the order of the taps:
+
+    1. id A   a conversation at door 3
+    2. id B   voids A
+    3. id C   no answer at door 3
+
+Every item is idempotent, so the phone may send the same items again while an earlier request is
+still on its way. Each result says how many conversations the item has added or removed, also for a
+replay, because the phone does not keep the outcomes of its doors.
+
+If a door is refused, its conversation is logged without an area, under the same id. The exception
+is a door that has had a conversation in this round already.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
+from typing import Annotated, Any, TypeVar, get_args
+from uuid import UUID
+
+from marshmallow import ValidationError, validate
+from sqlalchemy.orm import Session
+
+from infra.core.errors import Forbidden, Problem
+from infra.database.idempotent_create import CreateResult
+from infra.localisation import clock
+from infra.programme.tree import Tree
+from infra.programme.vocabulary import ARENAS
+from infra.service import Service
+from infra.transport.http import batch
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
+from infra.validation.batch_results import BatchResponse, Result
+from infra.validation.fields import ChoiceField, IsoDateTime, StrictInt, UnitCode
+from infra.validation.schema import UNSET, not_none
+from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
+from services.campaign.areas.schemas import MAX_REFERENCE_LENGTH
+from services.campaign.areas.summaries import AreaSummary, area_summaries
+from services.campaign.conversations.events import MAX_COUNT
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.permissions import (
+    check_day,
+    check_own,
+    is_volunteer,
+    lock_phone,
+)
+from services.campaign.conversations.refusals import Cause, ReportRefused
+from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.door_knocking import void
+from services.campaign.door_knocking.limits import DailyLimits
+from services.campaign.door_knocking.schemas import LAST_INSTANT, TallyRequest, VisitRequest
+from services.campaign.door_knocking.tallies import Tally, log_tally
+from services.campaign.door_knocking.visits import log_visits
+from services.campaign.fields import FIRST_INSTANT, ImpersonalText, Topics
+
+StoredReport = Visit | Tally | Conversation
+Value = TypeVar("Value")
+
+
+@dataclass(frozen=True, kw_only=True)
+class PhoneReport:
+    """An item in a phone's queue.
+
+    With `voids` it is a void, and with `area_id` it reports one door. Otherwise it reports `count`
+    conversations outside any area.
+    """
+
+    id: UUID
+    unit: UnitCode
+    made_at: Annotated[
+        datetime,
+        IsoDateTime(
+            validate=validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and now.")
+        ),
+    ]
+    """When the volunteer tapped. An instant in the future is taken as now."""
+    arena: Annotated[str, ChoiceField(*ARENAS)] = "door"
+    count: Annotated[int, StrictInt(1, MAX_COUNT)] = 1
+    area_id: UUID | None = None
+    assignment_id: UUID | None = None
+    door: Annotated[str | None, ImpersonalText(max_length=MAX_REFERENCE_LENGTH)] = None
+    """The door that was visited. Without it, the report is a tally of one door."""
+    outcome: Annotated[str | None, ChoiceField(*OUTCOMES)] = None
+    repeats: UUID | None = None
+    """Instead of `outcome`: the caller's earlier report, whose outcome this door gets again."""
+    topics: Topics = field(default_factory=list)
+    voids: UUID | None = None
+    """The caller's report that shall no longer count."""
+
+    def __post_init__(self) -> None:
+        if self.area_id is None:
+            return
+        if (self.outcome is None) == (self.repeats is None):
+            raise ValidationError("A door needs either `outcome` or `repeats`.", "outcome")
+        if self.count != 1:
+            raise ValidationError("A door has one conversation. Leave `count` out.", "count")
+
+
+@dataclass(frozen=True, kw_only=True)
+class PhoneReportsBatch(Batch):
+    """Up to 1,000 items of a phone's queue, the oldest first. Each is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(PhoneReport)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PhoneReportResult(Result):
+    """The result for one item of a phone's queue."""
+
+    conversations: int = 0
+    """The number of conversations that the item has added. It is negative for a void."""
+    day: date = UNSET
+    """The day on which those conversations count."""
+    cause: Annotated[Cause, ChoiceField(*get_args(Cause))] = UNSET
+    """Why the item was rejected, or why only its conversation was stored, without the door."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PhoneReportsResponse(BatchResponse):
+    """The result for each item, in request order, and the totals by status."""
+
+    results: Sequence[PhoneReportResult]
+
+
+@dataclass(frozen=True)
+class _Effect:
+    """What an accepted item has done to a day's conversations, now or when it first arrived."""
+
+    conversations: int
+    day: date
+    is_new: bool
+
+
+class PhoneQueue:
+    """Stores the items of one request for the service's caller, each in its own transaction."""
+
+    def __init__(self, service: Service) -> None:
+        self._service = service
+        self._caller = service.caller
+        # By item id, the fields that its result has besides those of any batch.
+        self._details: dict[UUID | None, dict[str, Any]] = {}
+
+    def store(self, items: Sequence[Any]) -> PhoneReportsResponse:
+        response = batch.store_items(PhoneReport, items, self._store_part, self._service.event_wait)
+        results = [
+            PhoneReportResult(**vars(result), **self._details.get(result.id, {}))
+            for result in response.results
+        ]
+        return PhoneReportsResponse(**{**vars(response), "results": results})
+
+    def _store_part(self, part: LoadedItems[PhoneReport]) -> list[CreateResult[_Effect]]:
+        return [self._store_item(report) for report in part.valid_items]
+
+    def _store_item(self, report: PhoneReport) -> CreateResult[_Effect]:
+        report = replace(report, made_at=min(report.made_at, clock.now()))
+        details = self._details[report.id] = {}
+        try:
+            if report.voids is not None:
+                effect = self._run(self._void, report)
+            elif report.area_id is None:
+                effect = self._run(self._log_conversations, report)
+            else:
+                effect = self._store_door(report)
+        except Problem as problem:
+            if problem.status >= 500:
+                raise  # This is no refusal, so the phone must send the item again.
+            details["cause"] = self._cause_of(problem, report)
+            return CreateResult(report.id, problem=problem)
+        details.update(conversations=effect.conversations, day=effect.day)
+        return CreateResult(report.id, effect, created=effect.is_new)
+
+    def _store_door(self, report: PhoneReport) -> _Effect:
+        """Store a door, or else its conversation alone. Raises a Problem if neither counts."""
+        if report.repeats is not None:
+            outcome = self._run(self._find_repeated_outcome, report)
+            report = replace(report, outcome=outcome, repeats=None)
+        try:
+            return self._run(self._log_door, report)
+        except Problem as problem:
+            if problem.status >= 500 or report.outcome != "conversation":
+                raise
+            cause = self._cause_of(problem, report)
+            if cause == "door_counted" and not self._run(self._is_stored, report):
+                raise
+        self._details[report.id]["cause"] = cause
+        return self._run(self._log_conversations, replace(report, arena="door", topics=[]))
+
+    def _run(
+        self, step: Callable[[Session, Tree, PhoneReport], Value], report: PhoneReport
+    ) -> Value:
+        """Run a step in a transaction. Retry it if it may have been refused for a late event."""
+        try:
+            with self._service.database.transaction() as session:
+                # Two requests with the same item must not store it both with and without its door.
+                lock_phone(session, self._caller.subject)
+                return step(session, self._service.unit_tree(session), report)
+        except Problem as problem:
+            if self._service.event_wait.catch_up(problem):
+                return self._run(step, report)
+            self._service.event_wait.check_not_behind(problem)
+            # Otherwise `store_items` could retry the item after those that follow it.
+            problem.owner = None
+            raise
+
+    def _log_conversations(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
+        if stored := self._find_own(session, report.id):
+            return _effect_of(stored, is_new=False)
+        self._caller.require_access(tree, report.unit)
+        request = ConversationRequest(
+            id=report.id,
+            unit=report.unit,
+            arena=report.arena,
+            held_on=clock.day_of(report.made_at),
+            count=report.count,
+            topics=report.topics,
+            logged_by=self._caller.subject,
+        )
+        limits = DailyLimits.lock(session, self._caller, Conversation, [request])
+        check_limits = limits.check_and_count_conversations
+        [result] = log_conversations(session, tree, [request], check_limits=check_limits)
+        return _effect_of(result.result().value, is_new=result.created)
+
+    def _log_door(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
+        stored = self._find_own(session, report.id)
+        if isinstance(stored, Visit | Tally):
+            return _effect_of(stored, is_new=False)
+        log = self._log_tally if report.door is None else self._log_visit
+        effect = log(session, tree, report)
+        if stored is not None:
+            # The door was refused when it first arrived, and its conversation counts without it.
+            # Trying again has shown that the cause is gone, and this rolls the attempt back.
+            raise ReportRefused("other", "id", "The conversation is stored without its door.")
+        return effect
+
+    def _log_visit(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
+        request = VisitRequest(
+            id=report.id,
+            area_id=not_none(report.area_id),
+            assignment_id=report.assignment_id,
+            door=not_none(report.door),
+            visited_at=report.made_at,
+            outcome=not_none(report.outcome),
+            topics=report.topics,
+        )
+        limits = DailyLimits.lock(session, self._caller, Visit, [request])
+        area = self._lock_area(session, tree, request.area_id)
+        reporter = self._caller.subject if is_volunteer(self._caller) else None
+        check_limits = limits.check_and_count_visit
+        [result] = log_visits(session, tree, {area.id: area}, [request], reporter, check_limits)
+        return _effect_of(result.result().value, is_new=result.created)
+
+    def _log_tally(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
+        request = TallyRequest(
+            id=report.id,
+            assignment_id=report.assignment_id,
+            on=clock.day_of(report.made_at),
+            topics=report.topics,
+            **{outcome: int(outcome == report.outcome) for outcome in OUTCOMES},
+        )
+        DailyLimits.lock(session, self._caller, Tally, [request]).check_and_count_tally(request)
+        area = self._lock_area(session, tree, not_none(report.area_id))
+        created = log_tally(session, tree, area, request)
+        check_own(self._caller, _owner_of(session, created.value))
+        return _effect_of(created.value, is_new=created.is_new)
+
+    def _lock_area(self, session: Session, tree: Tree, area_id: UUID) -> AreaSummary:
+        area = area_summaries(session, [area_id], lock=True).get(area_id)
+        if area is None:
+            raise ReportRefused("area_changed", "area_id", "There is no such area.")
+        self._caller.require_access(tree, area.unit)
+        return area
+
+    def _void(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
+        stored = self._find_own(session, not_none(report.voids))
+        if stored is None:
+            # The report was refused, so it does not count, as the volunteer wants.
+            return _Effect(0, clock.day_of(report.made_at), is_new=False)
+        effect = _effect_of(stored, is_new=stored.voided_at is None)
+        if effect.is_new:
+            self._caller.require_access(tree, stored.unit)
+            check_day(self._caller, "voids", effect.day)
+            _void_as_mistake(session, stored)
+        return replace(effect, conversations=-effect.conversations)
+
+    def _find_repeated_outcome(self, session: Session, _tree: Tree, report: PhoneReport) -> str:
+        stored = self._find_own(session, not_none(report.repeats))
+        if isinstance(stored, Visit):
+            return stored.outcome
+        if isinstance(stored, Conversation):
+            return "conversation"  # It was stored without its door.
+        raise ReportRefused("other", "repeats", "You have no such visit. Send an `outcome`.")
+
+    def _is_stored(self, session: Session, _tree: Tree, report: PhoneReport) -> bool:
+        return self._find_own(session, report.id) is not None
+
+    def _find_own(self, session: Session, report_id: UUID) -> StoredReport | None:
+        """Return the caller's report with this id, whichever kind it has become."""
+        stored = (
+            session.get(Visit, report_id)
+            or session.get(Tally, report_id)
+            or session.get(Conversation, report_id)
+        )
+        if stored is None or _owner_of(session, stored) != self._caller.subject:
+            return None
+        return stored
+
+    def _cause_of(self, problem: Problem, report: PhoneReport) -> Cause:
+        if problem.code == "door_counted":
+            return "door_counted"
+        with self._service.database.read_only() as session:
+            tree = self._service.unit_tree(session)
+        # A merge also ends the unit's assignments and moves its areas, so it is looked for first.
+        if tree.is_closed_on(report.unit, clock.day_of(report.made_at)):
+            return "unit_closed"
+        if isinstance(problem, ReportRefused):
+            return problem.cause
+        return "outside_link" if isinstance(problem, Forbidden) else "other"
+
+
+def _owner_of(session: Session, stored: StoredReport) -> str | None:
+    if isinstance(stored, Conversation):
+        return stored.logged_by
+    return session.get_one(AreaAssignment, stored.assignment_id).assignee
+
+
+def _effect_of(stored: StoredReport, *, is_new: bool) -> _Effect:
+    if isinstance(stored, Conversation):
+        return _Effect(stored.count, stored.held_on, is_new)
+    if isinstance(stored, Tally):
+        return _Effect(stored.conversation, stored.on, is_new)
+    day = clock.day_of(min(stored.visited_at, stored.logged_at))
+    return _Effect(int(stored.outcome == "conversation"), day, is_new)
+
+
+def _void_as_mistake(session: Session, stored: StoredReport) -> None:
+    if isinstance(stored, Conversation):
+        void.void_conversation_and_visit(session, stored.id, "mistake")
+    elif isinstance(stored, Tally):
+        tally, area = void.lock_report(session, Tally, stored.id)
+        void.void_tally(session, area, tally, "mistake")
+    else:
+        visit, area = void.lock_report(session, Visit, stored.id)
+        void.void_visits(session, {area.id: area}, [visit], "mistake")

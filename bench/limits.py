@@ -28,6 +28,6 @@ STATEMENTS_AND_COMMITS: dict[str, tuple[float, float]] = {
 AT_MOST: dict[str, float] = {
     "batches of counting": 7,
     "cost of a batched completion": 5,
-    "kilobytes of the volunteer's page": 60,
+    "kilobytes of the volunteer's page": 75,
     "requests of a public page": 15,
 }

@@ -67,7 +67,8 @@ class Phone:
             expect(page.locator("h1")).to_have_text(f"{count + 1} samtal i dag")
 
     def send(self) -> None:
-        """Tell the page that it is online, so that it sends at once."""
+        """Make the page send everything at once, as if it were being left."""
+        self.page.evaluate("dispatchEvent(new Event('pagehide')), null")
         self.page.evaluate("dispatchEvent(new Event('online')), null")
 
     def moved(self) -> int:

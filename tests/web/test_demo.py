@@ -80,7 +80,7 @@ def test_switching_roles_sends_the_volunteers_report_and_ends_the_canvass(
     page = chair
     Member(embedded, DEMO_BRANCH)
     switch_role(page, "Volunteer")
-    with page.expect_response("**/conversations/batch") as sent:
+    with page.expect_response("**/phone-reports") as sent:
         page.locator("form .primary").click()
         expect(page.locator("h1")).to_have_text("1 conversation today")
         page.get_by_role("link", name="Switch role").click()

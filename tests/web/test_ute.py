@@ -1,5 +1,6 @@
 """No tap is lost or counted twice, whatever happens to the phone and its coverage."""
 
+import json
 import os
 import signal
 import subprocess
@@ -30,8 +31,24 @@ UNIT = "1282"
 CANVASS_UNIT = "1292"
 
 HAS_ASKED = """async () => {
-  const { readState } = await import("/web/canvass/queue.js");
-  return (await readState("today")).hasAsked;
+  const { readState } = await import("/web/canvass/storage.js");
+  return (await readState("log"))?.hasAsked;
+}"""
+STORED_LOG = """async () => {
+  const { readState } = await import("/web/canvass/storage.js");
+  return JSON.stringify(await readState("log"));
+}"""
+# The requests of a page that is not being left get no response.
+HOLD_ORDINARY_REPORTS = """() => {
+  const original = fetch;
+  window.fetch = (path, options) =>
+    options.keepalive ? original(path, options) : new Promise(() => {});
+}"""
+# As in WebKit, the connection fails until the page is reloaded.
+LOSE_DATABASE = """() => {
+  IDBDatabase.prototype.transaction = () => {
+    throw new DOMException("The database connection is closing.", "InvalidStateError");
+  };
 }"""
 FAULTS: dict[str, Callable[[Proxy], None]] = {
     "cut": Proxy.cut,
@@ -85,6 +102,21 @@ def browser_until_killed(playwright: Playwright, profile: Path) -> Iterator[Brow
             yield playwright.chromium.connect_over_cdp(address).contexts[0]
         finally:
             os.killpg(process.pid, signal.SIGKILL)
+
+
+def get_stairwell(phone: Phone, doors: int = 3) -> str:
+    """Give the phone an area with one floor, where each door is reported. Returns its id."""
+    entrances = [{"label": "Storgatan 9", "floors": 1, "doors": doors}]
+    area = {"unit": UNIT, "name": "Trappan", "entrances": entrances, "mode": "visits"}
+    area_id = ok(phone.system.call("POST", "campaign", "/areas", area))["id"]
+    phone.page.get_by_role("button", name="Hämta område").click()
+    expect(phone.page.get_by_label("Våning 1, dörr 1")).to_be_visible()
+    return str(area_id)
+
+
+def press(page: Page, name: str) -> None:
+    outlast_double_tap(page)
+    page.get_by_role("button", name=name, exact=True).click()
 
 
 @pytest.mark.parametrize("fault", FAULTS)
@@ -182,6 +214,7 @@ def test_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     phone.page.evaluate(f"() => {{ {full} }}")
     phone.tap(2)
     expect(phone.page.get_by_text("Telefonens minne är fullt")).to_be_visible()
+    expect(phone.page.get_by_text("Inte sparat än")).to_be_visible()
     phone.proxy.heal()
     phone.wait_until_sent()
     assert phone.moved() == 2
@@ -201,6 +234,12 @@ def test_undo_works_before_and_after_sending(phone: Phone) -> None:
     expect(phone.page.locator("h1")).to_have_text("0 samtal i dag")
     phone.wait_until_sent()
     assert phone.moved() == 0
+
+
+def send_with_unknown_assignment(route: Route) -> None:
+    items = json.loads(route.request.post_data or "")["items"]
+    changed = [{**item, "assignment_id": str(uuid4())} for item in items]
+    route.continue_(post_data={"items": changed})
 
 
 def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
@@ -225,13 +264,12 @@ def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
     (current,) = phone.system.call("GET", "campaign", path).json()["rounds"]
     assert current["doors"] == 2
     assert phone.moved() == 1
-    # A campaign that has ended, for example.
-    refusal = {"status": 422, "body": '{"type": "invalid", "status": 422}'}
-    phone.page.route("**/tallies", lambda route: route.fulfill(**refusal))
+    # The server accepts tallies for the rest of the assignment's day, so name another assignment.
+    phone.page.route("**/phone-reports", send_with_unknown_assignment)
     knock("Samtal", 3)
     phone.wait_until_sent()
     assert phone.moved() == 2
-    expect(phone.page.get_by_text("Området var återlämnat")).to_be_visible()
+    expect(phone.page.get_by_text("Området var återlämnat. 1 samtal räknas ändå")).to_be_visible()
     phone.page.get_by_role("button", name="Hämta område").click()
     expect(progress).to_be_visible()
 
@@ -363,6 +401,8 @@ def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     phone.proxy.heal()
     phone.wait_until_sent()
     expect(phone.page.get_by_text("Den räknas en gång")).to_be_visible()
+    expect(phone.page.locator("h1")).to_have_text("0 samtal i dag")
+    expect(phone.page.get_by_label("Våning 1, dörr 1")).to_be_disabled()
     assert phone.moved() == 1
 
 
@@ -507,3 +547,145 @@ def test_end_is_shown_in_stockholm_time_and_stops_reports(
         page.goto("/ute")
         expect(page.get_by_text("Din tid är slut. Det du har sparat")).to_be_visible()
         expect(page.locator("form")).to_have_count(0)
+
+
+def test_leaving_sends_everything_without_waiting_for_a_request_or_the_database(
+    phone: Phone,
+) -> None:
+    page = phone.page
+    get_stairwell(phone)
+    page.evaluate(HOLD_ORDINARY_REPORTS)
+    phone.tap(2)
+    page.get_by_label("Våning 1, dörr 1").click()
+    press(page, "Samtal")
+    expect(page.get_by_text("Sparat: Samtal – Våning 1, dörr 1")).to_be_visible()
+    page.evaluate("() => { IDBDatabase.prototype.transaction = undefined }")
+
+    page.goto("about:blank")
+
+    eventually(lambda: phone.moved() == 2, "the server has both conversations")
+    page.goto(f"{phone.address}/ute")
+    expect(page.get_by_text(ALL_SENT, exact=True)).to_be_visible()
+    expect(page.locator("h1")).to_have_text("2 samtal i dag")
+    assert phone.moved() == 2
+
+
+def test_later_taps_postpone_no_report_and_keep_their_time_for_topics(phone: Phone) -> None:
+    page = phone.page
+    get_stairwell(phone)
+    page.clock.install(time=page.evaluate("Date.now() / 1000"))
+    phone.tap()
+    page.clock.fast_forward(20_000)
+    phone.tap()
+
+    page.clock.fast_forward(10_000)
+
+    expect(page.get_by_text("1 skickas strax")).to_be_visible()
+    expect(page.get_by_label("Ämne")).to_be_enabled()
+    assert phone.moved() == 1
+    page.clock.fast_forward(20_000)
+    expect(page.get_by_text(ALL_SENT, exact=True)).to_be_visible()
+    expect(page.get_by_label("Ämne")).to_be_disabled()
+
+
+def test_earlier_door_is_corrected_offline_after_a_reload_and_that_is_undone(phone: Phone) -> None:
+    page = phone.page
+    get_stairwell(phone, doors=2)
+    phone.tap()
+    press(page, "Tackade nej")
+    expect(page.get_by_text("Alla dörrar är klara")).to_be_visible()
+    phone.wait_until_sent()
+    phone.proxy.cut()
+    page.reload()
+
+    expect(page.get_by_label("Våning 1, dörr 1")).to_be_visible()
+    page.get_by_label("Våning 1, dörr 1").click()
+    press(page, "Ingen öppnade")
+
+    expect(page.get_by_text("Dagens antal uppdateras när rättelsen")).to_be_visible()
+    phone.proxy.heal()
+    phone.wait_until_sent()
+    expect(page.locator("h1")).to_have_text("0 samtal i dag")
+    assert phone.moved() == 0
+    press(page, "Ångra")
+    expect(page.locator("h1")).to_have_text("1 samtal i dag")
+    phone.wait_until_sent()
+    assert phone.moved() == 1
+
+
+def test_area_that_was_taken_back_can_be_left_and_its_ids_are_forgotten(phone: Phone) -> None:
+    area_id = get_stairwell(phone, doors=1)
+    phone.tap()
+    phone.wait_until_sent()
+    ok(phone.system.call("POST", "campaign", f"/areas/{area_id}/release", {"reason": "mistake"}))
+
+    press(phone.page, "Klar med området")
+
+    expect(phone.page.locator(".area")).to_have_count(0)
+    assert "1.1.1" not in phone.page.evaluate(STORED_LOG)
+    until = clock.rfc3339(clock.now() + timedelta(hours=1))
+    somebody = {"assignee": "99", "until": until}
+    ok(phone.system.call("POST", "campaign", f"/areas/{area_id}/assignments", somebody))
+
+
+def test_retries_of_a_request_for_an_area_are_one_request(phone: Phone) -> None:
+    page = phone.page
+    waiting: list[Route] = []
+    page.route("**/areas/hand-out", waiting.append)
+    button = page.get_by_role("button", name="Hämta område")
+    with page.expect_request("**/areas/hand-out") as first:
+        button.click()
+    expect(button).to_be_disabled()
+    expect(page.get_by_text("Väntar på svar")).to_be_visible()
+
+    with page.expect_request("**/areas/hand-out") as second:
+        page.reload()
+
+    assert second.value.post_data == first.value.post_data
+
+
+def test_two_tabs_show_the_same_next_door(phone: Phone) -> None:
+    get_stairwell(phone)
+    other = phone.new_tab()
+    other.goto(f"{phone.address}/ute")
+
+    phone.tap(2, other)
+
+    selected = phone.page.locator("[aria-current=true]")
+    expect(selected).to_have_attribute("aria-label", "Våning 1, dörr 3")
+    phone.tap()
+    phone.wait_until_sent()
+    assert phone.moved() == 3
+
+
+def test_tap_after_the_database_was_lost_is_stored_by_a_reload(phone: Phone) -> None:
+    page = phone.page
+    phone.proxy.cut()
+    phone.tap()
+    page.evaluate(LOSE_DATABASE)
+
+    phone.tap()
+
+    expect(page.get_by_text("Sparat: 1 × Dörr")).to_be_visible()
+    other = phone.new_tab()
+    other.goto(f"{phone.address}/ute")
+    expect(other.locator("h1")).to_have_text("2 samtal i dag")
+    # A second loss so soon causes no reload, and the page admits that the tap is not stored.
+    page.evaluate(LOSE_DATABASE)
+    phone.tap()
+    expect(page.get_by_text("Inte sparat än: 1 × Dörr")).to_be_visible()
+    phone.proxy.heal()
+    phone.wait_until_sent()
+    assert phone.moved() == 3
+
+
+def test_browser_without_database_can_sign_in_and_is_told_why_it_cannot_report(
+    browser: Browser, embedded: System, new_link: NewLink
+) -> None:
+    with new_page(browser, embedded, reuse=False) as page:
+        page.add_init_script("delete window.indexedDB; delete window.IDBDatabase")
+        page.goto("/start")
+        expect(page.get_by_label("E-postadress")).to_be_visible()
+        page.goto(f"/start?again#k={new_link()['token']}")
+        page.get_by_role("button", name="Börja").click()
+        expect(page.get_by_role("alert")).to_contain_text("låter inte sidan spara rapporter")

@@ -62,8 +62,18 @@ function abortAfter(ms) {
  */
 export async function request(path, body, headers = {}, method = body ? "POST" : "GET") {
   const json = body ? JSON.stringify(await toStored(body), restoreBuiltIn) : null;
+  return fetchOrFail(path, json, headers, { method });
+}
+
+/**
+ * @param {string} path
+ * @param {string | null} json
+ * @param {Record<string, string>} headers
+ * @param {RequestInit} options
+ */
+async function fetchOrFail(path, json, headers, options) {
   const response = await fetch(path, {
-    method,
+    ...options,
     headers: { "Content-Type": "application/json", ...headers },
     body: json,
     signal: abortAfter(TIMEOUT_MS + Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS)),
@@ -177,6 +187,8 @@ const RENEW_AFTER_MS = 8 * 60_000;
 /** The access token of a phone that has joined a canvass. A person's token is in `token.js`. */
 const phone = { token: "", renewAt: 0 };
 
+export const isTokenDue = () => Date.now() >= phone.renewAt;
+
 /** The renewal that is under way. @type {Promise<Access["TokenResponse"]> | null} */
 let renewal = null;
 
@@ -203,7 +215,7 @@ async function fetchToken() {
  * @param {Parameters<typeof request>} parts
  */
 export async function sendSigned(onSession, ...[path, body, headers, method]) {
-  if (Date.now() >= phone.renewAt) await onSession(await renewToken());
+  if (isTokenDue()) await onSession(await renewToken());
   try {
     return await send(path, body, { Authorization: `Bearer ${phone.token}`, ...headers }, method);
   } catch (error) {
@@ -211,6 +223,17 @@ export async function sendSigned(onSession, ...[path, body, headers, method]) {
     if (hasCode(error, "unauthorized")) phone.renewAt = 0;
     throw error;
   }
+}
+
+/**
+ * Posts from a page that may be closing. The request starts at once, with the token that the phone has, and outlives the page.
+ * @param {string} path
+ * @param {unknown} body
+ */
+export async function sendSignedAtOnce(path, body) {
+  if (!phone.token) throw new Unreachable();
+  const headers = { Authorization: `Bearer ${phone.token}` };
+  return readJson(await fetchOrFail(path, JSON.stringify(body), headers, { method: "POST", keepalive: true }));
 }
 
 /** Returns a random UUID. Pages without TLS lack `crypto.randomUUID`. */

@@ -3,7 +3,7 @@
 import { addresses } from "../texts/programme.js";
 import { t } from "../texts/start/index.js";
 import { deviceId } from "./link.js";
-import { readQueue, readState, saveState } from "./queue.js";
+import { readState, saveState, updateState } from "./storage.js";
 
 /**
  * Opens a session on this device, and goes to the volunteer's page, in which case it never resolves.
@@ -21,15 +21,26 @@ export async function enterCanvass(open, previous) {
   const session = await open(id);
   // `difference` is between the server's clock and the phone's, and is not known yet.
   await saveState("session", { ...session, difference: 0 });
-  // "today" has the volunteer's count and current area, which belong to the previous unit.
-  if (storedSession?.unit !== session.unit) await saveState("today", null);
+  if (storedSession && storedSession.unit !== session.unit) await forgetPreviousUnit();
   location.replace(addresses.volunteer);
   return new Promise(() => {});
+}
+
+/** Forgets the day's count and the area. What the volunteer has yet to send, or to be told, stays. */
+async function forgetPreviousUnit() {
+  /** @param {Partial<import("./types.js").Log>} [log] */
+  const keepUnfinished = (log) => ({
+    queue: log?.queue ?? [],
+    refused: log?.refused ?? [],
+    remarks: log?.remarks ?? [],
+  });
+  // The volunteer's page says so if the database does not work.
+  await updateState("log", keepUnfinished).catch(() => {});
 }
 
 /** Sends the reports of the last session, which need its token. Returns how many are left. */
 async function sendFirst() {
   const { sendQueue } = await import("./deliveries.js");
   await sendQueue(() => {});
-  return (await readQueue()).filter((entry) => !entry.problem).length;
+  return (await readState("log"))?.queue?.length ?? 0;
 }

@@ -1,7 +1,7 @@
 /** The link with which this page was opened. The services are asked about it while the rest of the page loads. */
 
 import { ApiError, newId, renewToken, send } from "../api/requests.js";
-import { readState } from "./queue.js";
+import { readState } from "./storage.js";
 
 // Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
 export const token = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];

@@ -3,7 +3,7 @@
 import { send } from "../api/requests.js";
 import { html } from "../lib/lit-html/lit-html.js";
 import { applyColour, textColourOn } from "./colours.js";
-import { readState, saveState } from "./queue.js";
+import { readState, saveState } from "./storage.js";
 
 export let organisation = await readState("organisation");
 if (organisation) applyColour(organisation.colour);

@@ -1,134 +1,146 @@
 /**
- * What a volunteer's phone stores in IndexedDB: the queue of reports that wait to be sent, and the page's state.
- * The phone chooses a report's id, so the server counts the report once, however often it arrives.
+ * This tab's copy of the phone's log, which all tabs share through IndexedDB. `changes.js` says what the log holds.
  *
- * The state "today" has the day's count, the current area, and the last tap with what undoing it restores. It is
- * written in the same transaction as the tap's reports, so that the screen agrees with the queue after a reload.
+ * A change takes effect in `log` at once, because a page that is closing must send without waiting for the database.
+ * It is then applied to the stored log, in a transaction, and only after that does the page show it, from `shownLog`.
+ *
+ * A change that cannot be stored is tried again with the next one. Meanwhile its reports are sent from memory, and
+ * `sessionStorage` carries it over a reload.
  */
 
 import { newId } from "../api/requests.js";
-import { deleteDB, openDB } from "../lib/idb/index.js";
+import { applyChange, EMPTY_LOG } from "./changes.js";
+import { deleteStorage, readStateOrFail, updateState } from "./storage.js";
 
-/** @import { Entry, Last, Queued, Report, State, Today } from "./types.js" */
+/** @import { Change, Log } from "./types.js" */
 
-const NAME = "samtal";
+const UNSTORED_KEY = "unstored_changes";
+const RELOADED_AT_KEY = "reloaded_for_database_at";
+const MIN_MS_BETWEEN_RELOADS = 30_000;
 
-/** Set by signing out. The page still draws for a moment, so `saveState` and `readQueue` then skip the database. */
-let isDeleted = false;
-
-const database = openDB(NAME, 1, {
-  upgrade(db) {
-    db.createObjectStore("state");
-    db.createObjectStore("queue", { keyPath: "id" });
-  },
-  // Another tab deletes the database.
-  blocking: (_current, _next, event) => /** @type {IDBDatabase} */ (event.target).close(),
-});
+export let log = EMPTY_LOG;
+export let shownLog = EMPTY_LOG;
 
 /**
- * Entries that the phone had no room for. They last until the page is closed.
- * @type {Map<string, Entry>}
+ * "full" can be read but not written. "lost" has worked before, whereas "missing" never has.
+ * @type {"missing" | "working" | "full" | "lost" | "deleted"}
  */
-const unstored = new Map();
-export const isStorageFull = () => unstored.size > 0;
+export let storage = "missing";
 
-/** @type {<Name extends keyof State>(name: Name) => Promise<State[Name] | undefined>} */
-export const readState = async (name) => (await database).get("state", name);
+/** @type {(Change & {id: string})[]} */
+const unstored = JSON.parse(sessionStorage.getItem(UNSTORED_KEY) ?? "[]");
+let survivesReload = true;
+let lastWrite = Promise.resolve();
+/** The last tap that this tab has made. */
+let ownTapId = "";
 
-/** @type {<Name extends keyof State>(name: Name, value: State[Name]) => Promise<unknown>} */
-export const saveState = async (name, value) => isDeleted || (await database).put("state", value, name);
+const otherTabs = globalThis.BroadcastChannel && new globalThis.BroadcastChannel("samtal-log");
+
+/** @param {() => void} listener */
+export const onChangeInOtherTab = (listener) => otherTabs?.addEventListener("message", listener);
+
+/**
+ * Whether this tab made the last tap. Another tab may have sent its tap while closing, too late to store `isSent`.
+ * @param {Log} anyLog
+ */
+export const isOwnTap = ({ last }) => last?.ids[0] === ownTapId;
+
+/**
+ * Whether the report would be lost if the tab were closed now.
+ * @param {string} id
+ */
+export const isOnlyInMemory = (id) =>
+  shownLog.queue.some(({ body }) => body.id === id) &&
+  unstored.some((waiting) => waiting.type === "tap" && waiting.last.ids.includes(id));
+
+/**
+ * Changes the log. Resolves when the change is stored, or has failed to be, which `storage` then says.
+ * @param {Change} content
+ */
+export function change(content) {
+  const identified = { ...content, id: newId() };
+  if (content.type === "tap") ownTapId = content.last.ids[0];
+  log = applyChange(log, identified);
+  unstored.push(identified);
+  return syncLog();
+}
+
+/** Stores this tab's changes, and reads those of other tabs. */
+export function syncLog() {
+  lastWrite = lastWrite.then(syncNow);
+  return lastWrite;
+}
+
+async function syncNow() {
+  if (storage === "deleted") return;
+  const changes = [...unstored];
+  const isWritten = changes.length > 0 && (await write(changes));
+  if (!isWritten) await read(changes.length ? "full" : "working");
+  carryOverReload();
+}
+
+/**
+ * Returns whether the changes were stored.
+ * @param {typeof unstored} changes
+ */
+async function write(changes) {
+  /** @param {Partial<Log>} [stored] */
+  const update = (stored) => changes.reduce(applyChange, { ...EMPTY_LOG, ...stored });
+  const written = await updateState("log", update).catch(() => null);
+  if (!written) return false;
+  unstored.splice(0, changes.length);
+  adopt(written, "working");
+  otherTabs?.postMessage("changed");
+  return true;
+}
+
+/** @param {"working" | "full"} storageIfReadable */
+async function read(storageIfReadable) {
+  try {
+    adopt({ ...EMPTY_LOG, ...(await readStateOrFail("log")) }, storageIfReadable);
+  } catch {
+    if (storage === "working" || storage === "full") storage = "lost";
+    shownLog = log;
+  }
+}
+
+/**
+ * @param {Log} stored
+ * @param {"working" | "full"} newStorage
+ */
+function adopt(stored, newStorage) {
+  if (storage === "deleted") return;
+  storage = newStorage;
+  log = unstored.reduce(applyChange, stored);
+  shownLog = storage === "working" ? stored : log;
+}
+
+function carryOverReload() {
+  try {
+    if (storage === "working" || storage === "deleted") sessionStorage.removeItem(UNSTORED_KEY);
+    else sessionStorage.setItem(UNSTORED_KEY, JSON.stringify(unstored));
+    survivesReload = true;
+  } catch {
+    survivesReload = false;
+  }
+}
+
+/** Reloads the page if it has lost its database, because WebKit gives the same page no new connection. */
+export function reloadIfDatabaseIsLost() {
+  if (storage !== "lost") return;
+  carryOverReload();
+  const reloadedAt = Number(sessionStorage.getItem(RELOADED_AT_KEY));
+  if (!survivesReload || Date.now() - reloadedAt < MIN_MS_BETWEEN_RELOADS) return;
+  sessionStorage.setItem(RELOADED_AT_KEY, String(Date.now()));
+  location.reload();
+}
 
 /** Deletes everything that this device stores. */
 export async function deleteAll() {
-  isDeleted = true;
-  (await database).close();
-  await deleteDB(NAME);
-  // Only pages with TLS have caches.
-  if (!globalThis.caches) return;
-  for (const name of await caches.keys()) await caches.delete(name);
+  storage = "deleted";
+  log = EMPTY_LOG;
+  shownLog = EMPTY_LOG;
+  carryOverReload();
+  await deleteStorage();
+  otherTabs?.postMessage("deleted");
 }
-
-/**
- * Changes the queue in one transaction. Entries that the phone has no room for stay in memory.
- * @param {(waiting: Entry[]) => {entries?: Entry[], ids?: string[]}} decide returns what to write and to delete
- * @param {Today} [today] is saved together with the change
- */
-export async function changeQueue(decide, today) {
-  const transaction = (await database).transaction(["queue", "state"], "readwrite", { durability: "strict" });
-  const queue = transaction.objectStore("queue");
-  const { entries = [], ids = [] } = decide(inOrder(await queue.getAll()));
-  try {
-    const requests = [...entries.map((entry) => queue.put(entry)), ...ids.map((id) => queue.delete(id))];
-    if (today) requests.push(transaction.objectStore("state").put(today, "today"));
-    await Promise.all([...requests, transaction.done]);
-    for (const { id } of entries) unstored.delete(id);
-  } catch {
-    // The usual cause is a full storage. Nothing was written, so keep the new entries where they can still be sent.
-    for (const entry of entries) unstored.set(entry.id, entry);
-  }
-  for (const id of ids) unstored.delete(id);
-}
-
-/**
- * Everything that waits, the oldest first.
- * @param {Entry[]} stored
- */
-function inOrder(stored) {
-  const entries = [...stored.filter((entry) => !unstored.has(entry.id)), ...unstored.values()];
-  return entries.sort((one, other) => one.made_at - other.made_at);
-}
-
-export const readQueue = async () => (isDeleted ? [] : inOrder(await (await database).getAll("queue")));
-
-/**
- * Queues the reports of one tap, and records the tap in `today.last`, so that it can be undone. Returns the new `today`.
- * @param {Report[]} reports
- * @param {Today} today
- * @param {Omit<Last, "ids">} last
- */
-export async function addReports(reports, today, last) {
-  const entries = reports.map((report) => {
-    const id = newId();
-    const entry = { ...report, id, made_at: Date.now() };
-    // The queue's key is also the id that the server gets.
-    return withBodyFields(entry, { id });
-  });
-  const changed = { ...today, last: { ...last, ids: entries.map((entry) => entry.id) } };
-  await changeQueue(() => ({ entries }), changed);
-  return changed;
-}
-
-/** @type {<Kind extends Queued<Report>>(entry: Kind, fields: Partial<Report["body"]>) => Kind} */
-const withBodyFields = (entry, fields) => ({ ...entry, body: { ...entry.body, ...fields } });
-
-/**
- * Sets the topics of a report. Returns false if it was sent already: then it never changes.
- * @param {string} id
- * @param {string[]} topics
- */
-export async function setTopics(id, topics) {
-  let isChanged = false;
-  await changeQueue((waiting) => {
-    const entry = waiting.find((waitingEntry) => waitingEntry.id === id && !waitingEntry.sent);
-    if (!entry || "voids" in entry) return {};
-    isChanged = true;
-    return { entries: [withBodyFields(entry, { topics })] };
-  });
-  return isChanged;
-}
-
-/**
- * Deletes reports that were never sent. For each other one, a request to void it waits to be sent.
- * @param {string[]} ids
- * @param {Today} today
- */
-export async function undoReports(ids, today) {
-  await changeQueue((waiting) => {
-    const unsent = ids.filter((id) => waiting.some((entry) => entry.id === id && !entry.sent));
-    const sent = ids.filter((id) => !unsent.includes(id));
-    return { entries: sent.map((id) => ({ id: `void ${id}`, made_at: Date.now(), voids: id })), ids: unsent };
-  }, today);
-}
-
-/** @type {(entry: Entry) => entry is Queued<import("./types.js").Conversation>} */
-export const isConversation = (entry) => "body" in entry && !("area_id" in entry);

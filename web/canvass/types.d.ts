@@ -3,53 +3,99 @@
 export type Outcome = Campaign["VisitRequest"]["outcome"];
 export type Arena = Campaign["ConversationRequest"]["arena"];
 
+/** A report of conversations or of a door, or the void of a report, as the server gets it. */
+export type Item = Campaign["PhoneReport"];
+export type Result = Campaign["PhoneReportResult"];
+export type Cause = NonNullable<Result["cause"]>;
+
 /** `difference` is the server's time minus the phone's, in milliseconds. */
 export type Session = Access["SessionResponse"] & { difference: number; seen_at?: number };
 
-/** `doors` counts the visited doors. If each door is reported, `open` and `later` list the others. */
+export type DoorState = "open" | "later" | "done";
+
 export type Area = Omit<Campaign["HeldAreaResponse"], "campaign" | "round" | "doors"> & {
   advice?: string | null;
+  /** The number of visited doors. If each door is reported, `open` and `later` list those that are not done. */
   doors: number;
   open: string[];
   later: string[];
   selected?: string;
+  /** By door, the id of this phone's report, which a correction voids. */
+  reports: Record<string, string>;
 };
 
-/** The last tap: its reports, what the page says of them, their conversations, and what undoing restores. */
-export type Last = {
-  ids: string[];
-  what: string[];
-  count: number;
-  topics: string[];
-  before: Pick<Today, "area" | "count">;
-};
-
-/** `hasAsked` is whether the page has asked for the first area by itself. */
-export type Today = {
+/** An item in the queue. */
+export type Entry = {
+  body: Item;
+  /** What it adds to the count of `day`. Null if only the server knows, because it concerns an earlier door. */
+  conversations: number | null;
   day: string;
+};
+
+/** The last tap, which can be undone. */
+export type Last = {
+  /** Its reports. There are several if nobody answered on a whole floor. */
+  ids: string[];
+  /** How the page describes it. */
+  what: string[];
+  /** The conversations in each of its reports. */
+  count: number;
+  day: string;
+  topics: string[];
+  /** Until when it waits for topics, by the phone's clock. */
+  topicsUntil?: number;
+  /** Whether the server may have it. */
+  isSent?: boolean;
+  /** Only a tap at a door has an assignment. */
+  assignment_id?: string;
+  /** Its doors as they were before. */
+  doors: { door: string; state: DoorState; reportId?: string }[];
+};
+
+/** Conversations that the server refused. */
+export type Refused = { id: string; arena: Arena; count: number; day: string; cause: Cause };
+
+/** Any other refusal, of `count` items. */
+export type Remark = { id: string; effect: "door_lost" | "without_door" | "not_undone"; cause: Cause; count: number };
+
+export type Log = {
+  queue: Entry[];
+  day: string;
+  /** The conversations on `day` that the server has confirmed. */
   count: number;
   last: Last | null;
   area: Area | null;
-  arena?: Arena;
+  /** The request for an area that has had no response. Every retry repeats it, so the phone gets one area. */
+  areaRequest?: Campaign["HandOutRequest"];
+  /** Whether the first request for an area, which the page makes by itself, has had a response. */
   hasAsked?: boolean;
+  arena?: Arena;
+  refused: Refused[];
+  remarks: Remark[];
+  /** The ids of the latest changes. */
+  applied: string[];
+  /** The first item of the latest tap or undo that was ignored, because another tab had come first. */
+  ignoredId?: string;
 };
 
-export type Conversation = { body: Campaign["ConversationRequest"] };
-export type Tally = { area_id: string; unit: string; body: Campaign["TallyRequest"] };
-export type Visit = { area_id: string; unit: string; body: Campaign["VisitRequest"] };
-export type Report = Conversation | Tally | Visit;
-
-/** `sent` means that the server may have it. `problem` is the field for which the server refused it. */
-export type Queued<Content> = Content & { id: string; made_at: number; sent?: boolean; problem?: string };
-export type Entry = Queued<Report | { voids: string }>;
+export type Changes = {
+  tap: { entries: Entry[]; last: Last };
+  undo: { tapId: string; isOwnTap: boolean; voids: Entry[]; repeats: Entry[] };
+  setTopics: { tapId: string; topics: string[] };
+  markSent: { tapId: string };
+  settle: { results: Result[] };
+  select: { door: string };
+  dismiss: { noticeId: string };
+  askForArea: { request: Campaign["HandOutRequest"] };
+  receiveArea: { area: Area | null };
+  endArea: { assignmentId?: string | null };
+};
+export type Change = { [Type in keyof Changes]: { type: Type } & Changes[Type] }[keyof Changes];
 
 export type State = {
   device: string;
   session: Session | null;
-  today: Today | null;
+  log: Partial<Log>;
   organisation: Access["OrganisationResponse"];
   board_answer: Campaign["LatestBoardAnswerResponse"]["latest"];
 };
-
-/** Why the server refused a door: somebody else was there, a daily limit, or the area was taken back. */
-export type Refusal = "doubled" | "door_limit" | "returned";

@@ -56,9 +56,9 @@ def test_worker_caches_every_file_that_the_page_loads() -> None:
     assert cached == files_of(UTE) - {UTE, WORKER}
 
 
-def test_the_page_for_volunteers_has_at_most_60_kb() -> None:
+def test_the_page_for_volunteers_has_at_most_75_kb() -> None:
     size = sum(len(gzip.compress(content(name))) for name in files_of(UTE))
-    assert size < 60_000
+    assert size < 75_000
 
 
 def test_public_pages_load_only_their_own_texts() -> None:

@@ -3,7 +3,7 @@
 import { ApiError, send } from "../../api/requests.js";
 import { enterCanvass } from "../../canvass/entry.js";
 import { readLink, token } from "../../canvass/link.js";
-import { readState } from "../../canvass/queue.js";
+import { readState } from "../../canvass/storage.js";
 import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { addresses } from "../../texts/programme.js";

@@ -1,29 +1,61 @@
 /** An area with doors to knock on. In the `mode` "tally" the server gets only totals, and in "visits" each door. */
 
-import { ApiError, newId, sendSigned } from "../../api/requests.js";
+import { ApiError, hasCode, newId, sendSigned } from "../../api/requests.js";
+import { sendQueue } from "../../canvass/deliveries.js";
 import { boundsOf, outline } from "../../canvass/outline.js";
+import { change, log } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { keepSession, sendNow } from "./sender.js";
+import { keepSession } from "./sender.js";
+import { doorsLeft } from "./stairwell.js";
+import { forgetExpiredArea, now } from "./today.js";
 
-/** @import { Area, Outcome, Session, Tally, Visit } from "../../canvass/types.js" */
+/** @import { Area, Outcome, Session } from "../../canvass/types.js" */
 
 /** @type {Outcome[]} */
 const OUTCOMES = ["conversation", "no_answer", "return_later", "declined"];
 const MAX_ASSIGNMENT_MS = 12 * 3600_000;
 
 /**
- * The area that the volunteer has, or the next free one of the unit.
+ * Gets the area that the volunteer has, or the next free one of the unit.
+ * The request is stored first, so that a retry, a reload and another tab all repeat it, and get the same area.
  * @param {Session} session
+ * @returns {Promise<void>}
  */
-export async function getArea({ unit, activity_id, subject, until, difference: serverAheadMs }) {
-  const held = await readHeld();
-  if (held) return held;
-  const end = new Date(Math.min(Date.parse(until), Date.now() + serverAheadMs + MAX_ASSIGNMENT_MS));
+export async function getArea(session) {
+  await forgetExpiredArea();
+  const newRequest = handOutRequest(session);
+  await change({ type: "askForArea", request: newRequest });
+  const request = log.areaRequest ?? newRequest;
+  const isRetry = request.id !== newRequest.id;
+  let area = null;
+  try {
+    area = log.area ?? (await readHeld()) ?? (await handOut(request));
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    if (!isRetry) {
+      await change({ type: "receiveArea", area: null });
+      throw error;
+    }
+  }
+  await change({ type: "receiveArea", area });
+  // The old request may be for an earlier canvass, or its area may have been taken back since.
+  if (!area && isRetry) await getArea(session);
+}
+
+/**
+ * @param {Session} session
+ * @returns {Campaign["HandOutRequest"]}
+ */
+function handOutRequest({ unit, activity_id, subject, until }) {
+  const end = new Date(Math.min(Date.parse(until), now() + MAX_ASSIGNMENT_MS));
   const place = activity_id ? { activity_id } : { unit };
-  /** @type {Campaign["HandOutRequest"]} */
-  const body = { id: newId(), ...place, assignee: subject, until: end.toISOString() };
-  await sendSigned(keepSession, "/campaign/areas/hand-out", body);
+  return { id: newId(), ...place, assignee: subject, until: end.toISOString() };
+}
+
+/** @param {Campaign["HandOutRequest"]} request */
+async function handOut(request) {
+  await sendSigned(keepSession, "/campaign/areas/hand-out", request);
   return readHeld();
 }
 
@@ -35,9 +67,8 @@ async function readHeld() {
   const held = items.find((area) => area.mode === "tally" || area.entrances.length);
   if (!held) return null;
   const { campaign, round, ...rest } = held;
-  const area = { ...rest, advice: campaign?.text };
+  const area = { ...rest, advice: campaign?.text, reports: {} };
   if (area.mode === "tally") return { ...area, doors: 0, open: [], later: [] };
-  const { doorsLeft } = await import("./stairwell.js");
   const left = doorsLeft(held);
   return { ...area, ...left, doors: left.door_count - left.open.length };
 }
@@ -56,33 +87,33 @@ export function confirmDone({ doors, door_count }) {
  * Gives the area back. The next volunteer gets it if doors are left.
  * @param {Area} area
  */
-export async function releaseArea({ area_id, assignment_id, mode, doors, door_count }) {
-  /** @param {Campaign["ReleaseRequest"]} body */
-  const release = (body) => sendSigned(keepSession, `/campaign/areas/${area_id}/release`, body);
-  // The server refuses "done" until it has a report of the area, so send those first.
-  await sendNow();
+export async function releaseArea({ assignment_id: assignmentId }) {
+  // The server refuses "done" until it has a report of the area. Its results may also reopen doors, or end the area.
+  await sendQueue(keepSession);
+  if (log.area?.assignment_id !== assignmentId) return;
+  const { mode, doors, door_count } = log.area;
   const hasDoorsLeft = mode === "visits" && doors < (door_count ?? 0);
-  try {
-    await release({ assignment_id, reason: hasDoorsLeft ? "unfinished" : "done" });
-  } catch (error) {
-    if (!(error instanceof ApiError && error.errors.reason)) throw error;
-    await release({ assignment_id, reason: "unfinished" });
-  }
+  await release(log.area, hasDoorsLeft ? "unfinished" : "done");
+  await change({ type: "endArea", assignmentId });
 }
 
-/** @type {(area: Area, outcome: Outcome, door: string, visited_at: string) => Visit} */
-export const visitReport = ({ area_id, assignment_id, unit }, outcome, door, visited_at) => ({
-  area_id,
-  unit,
-  body: { area_id, assignment_id, door, visited_at, outcome },
-});
-
-/** @type {(area: Area, outcome: Outcome, on: string) => Tally} */
-export const tallyReport = ({ area_id, assignment_id, unit }, outcome, on) => ({
-  area_id,
-  unit,
-  body: { assignment_id, on, conversation: 0, no_answer: 0, return_later: 0, declined: 0, [outcome]: 1 },
-});
+/**
+ * @param {Area} area
+ * @param {Campaign["ReleaseRequest"]["reason"]} reason
+ * @returns {Promise<void>}
+ */
+async function release(area, reason) {
+  const { area_id, assignment_id } = area;
+  try {
+    await sendSigned(keepSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
+  } catch (error) {
+    const hasNoDoors = reason === "done" && error instanceof ApiError && error.errors.reason;
+    if (hasNoDoors) return release(area, "unfinished");
+    // An officer may have taken the area back, deleted it, or merged its unit into another.
+    const isGone = hasCode(error, "already_recorded", "area_not_assigned", "not_found", "forbidden");
+    if (!isGone) throw error;
+  }
+}
 
 /**
  * For a tally only. With visits, the stairwell shows the addresses.
@@ -111,10 +142,15 @@ export const areaProgress = (area) => html`
   ${area.mode === "tally" && area.entrances.length ? addresses(area) : nothing}
   ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
 
-/** @param {(outcome: Outcome) => void} onOutcome */
-export const outcomeButtons = (onOutcome) => html`<div class="outcomes">
+/**
+ * @param {(outcome: Outcome) => void} onOutcome
+ * @param {Outcome | null} currentOutcome what the door is known to have already
+ */
+export const outcomeButtons = (onOutcome, currentOutcome) => html`<div class="outcomes">
   ${OUTCOMES.map(
-    (outcome) => html`<button class=${outcome === "conversation" ? "primary" : ""} @click=${() => onOutcome(outcome)}
-      >${t(`outcome.${outcome}`)}</button>`,
+    (
+      outcome,
+    ) => html`<button class=${outcome === "conversation" ? "primary" : ""} ?disabled=${outcome === currentOutcome}
+      @click=${() => onOutcome(outcome)}>${t(`outcome.${outcome}`)}</button>`,
   )}
 </div>`;

@@ -1,7 +1,7 @@
 /** What a board last answered its members, so that volunteers can tell voters what came of their words. */
 
 import { sendSigned } from "../../api/requests.js";
-import { readState, saveState } from "../../canvass/queue.js";
+import { readState, saveState } from "../../canvass/storage.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession } from "./sender.js";

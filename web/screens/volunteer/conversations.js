@@ -1,5 +1,6 @@
 /** The form for conversations, and what can follow one at a door: its topics, and a QR code to scan. */
 
+import { isOwnTap, shownLog } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { translate } from "../../texts/language.js";
 import { addresses, programme } from "../../texts/programme.js";
@@ -24,9 +25,10 @@ export function afterConversation({ last, area, unit }, onTopic, redraw) {
     if (history.state !== id) history.pushState(id, "");
     redraw();
   };
+  const canGetTopics = Boolean(last.topicsUntil) && !last.isSent && isOwnTap(shownLog);
   return html`<div class="more">
       <button @click=${showCode}>${t("after.wants_more")}</button>
-      ${area.topics.length ? topicPicker(area.topics, last.topics, onTopic) : nothing}
+      ${area.topics.length ? topicPicker(area.topics, last.topics, canGetTopics ? onTopic : null) : nothing}
     </div>
     ${history.state === id ? code(`${location.origin}${addresses.meet}/${unit}#c=${id}`) : nothing}`;
 }
@@ -35,20 +37,20 @@ export function afterConversation({ last, area, unit }, onTopic, redraw) {
  * Choosing a topic again takes it back. The first option shows what is chosen.
  * @param {string[]} topics
  * @param {string[]} chosen
- * @param {(topic: string) => void} onTopic
+ * @param {((topic: string) => void) | null} onTopic null once the topics cannot change
  */
 function topicPicker(topics, chosen, onTopic) {
   /** @param {{target: HTMLSelectElement}} event */
   const choose = ({ target }) => {
     const topic = target.value;
     target.value = "";
-    onTopic(topic);
+    onTopic?.(topic);
   };
   /** @param {string} topic */
   const name = (topic) => translate(programme.topics[topic]) || topic;
   // The first use of a locale is slow on a phone, so the names are sorted without one.
   const sorted = [...topics].sort((a, b) => (name(a).toLowerCase() < name(b).toLowerCase() ? -1 : 1));
-  return html`<select aria-label=${t("after.topic")} @change=${choose}>
+  return html`<select aria-label=${t("after.topic")} ?disabled=${!onTopic} @change=${choose}>
     <option value="">${chosen.map(name).join(", ") || t("after.topic")}</option>
     ${sorted.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${name(topic)}</option>`)}
   </select>`;

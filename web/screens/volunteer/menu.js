@@ -4,19 +4,20 @@ import { IS_DEMO } from "../../api/demo.js";
 import { send } from "../../api/requests.js";
 import { logoImage } from "../../canvass/logo.js";
 import { phoneCode } from "../../canvass/phone_code.js";
-import { deleteAll, readQueue } from "../../canvass/queue.js";
+import { deleteAll, log } from "../../canvass/queue.js";
 import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { addresses } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 import { isProposing, proposalButton } from "./proposal.js";
-import { status } from "./sender.js";
+import { sendAll, status } from "./sender.js";
 
 /** @import { Session } from "../../canvass/types.js" */
 
 async function signOut() {
-  const count = (await readQueue()).filter((entry) => !entry.problem).length;
+  await sendAll();
+  const count = log.queue.length;
   if (count && !confirm(t("menu.sign_out_anyway", { count }))) return;
   await send("/access/leave", {});
   await deleteAll();
@@ -24,6 +25,8 @@ async function signOut() {
 }
 
 async function describeCode() {
+  // The volunteer is about to put this phone away.
+  await sendAll();
   /** @type {Access["CodeResponse"]} */
   const { code } = await send("/access/codes", {});
   return t("menu.code", { address: location.host, code: code.replace(/^(.{4})/, "$1 ") });
@@ -39,6 +42,10 @@ function toggleMenu({ type, target }) {
 }
 addEventListener("click", toggleMenu);
 addEventListener("keydown", (event) => event.key === "Escape" && toggleMenu(event));
+
+/** @param {(request: () => Promise<unknown>) => void} ask */
+const otherDeviceButton = (ask) =>
+  html`<button ?disabled=${status.isWaiting} @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>`;
 
 const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
 
@@ -56,8 +63,8 @@ export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBa
     <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
     ${status.access === "closed" || isProposing() ? nothing : proposalButton(ask)}
     ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
-    <button @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
-    <button @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
+    ${status.access === "closed" || isEnded ? nothing : otherDeviceButton(ask)}
+    <button ?disabled=${status.isWaiting} @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
     <a href=${addresses.privacy} target="_blank">${t("menu.privacy")}</a>
   </div>
 </div></header>`;

@@ -1,17 +1,14 @@
 /** What a volunteer must know about reports that wait or were refused, and about their access. */
 
-import { isStorageFull } from "../../canvass/queue.js";
+import { storage } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { status } from "./sender.js";
+import { now } from "./today.js";
 
-/**
- * @import { Conversation, Entry, Queued } from "../../canvass/types.js"
- * @typedef {Queued<Conversation>} Refused
- */
+/** @import { Entry, Refused, Remark } from "../../canvass/types.js" */
 
 const LONG_WAIT_MS = 24 * 3600_000;
-const EXPLAINED = /** @type {const} */ (["held_on", "unit", "count"]);
 
 /** @param {Entry[]} unsent */
 export function queueState({ length: count }) {
@@ -24,9 +21,12 @@ const warning = (message) => html`<p class="notice" role="alert">${message}</p>`
 
 export const withdrawn = () => html`<main><h1>${t("page.title")}</h1>${warning(t("page.withdrawn"))}</main>`;
 
-/** The phone knows no session, and cannot ask for one. */
-export const unreachable = () => html`<main><h1>${t("page.title")}</h1>
-  ${warning(t("page.unreachable"))}
+/**
+ * Replaces the page when it cannot work at all.
+ * @param {string} message
+ */
+export const obstacle = (message) => html`<main><h1>${t("page.title")}</h1>
+  ${warning(message)}
   <button class="primary" @click=${() => location.reload()}>${t("page.again")}</button>
 </main>`;
 
@@ -36,29 +36,50 @@ export const unreachable = () => html`<main><h1>${t("page.title")}</h1>
  */
 export function notices(unsent, isEnded) {
   const messages = [];
-  if (status.access === "closed") messages.push(t("notice.closed"));
+  if (status.access === "closed") messages.push(t(isEnded ? "notice.closed_and_ended" : "notice.closed"));
   else if (isEnded) messages.push(t("notice.ended"));
-  if (isStorageFull()) messages.push(t("notice.full"));
-  if (unsent.some((entry) => Date.now() - entry.made_at > LONG_WAIT_MS)) messages.push(t("notice.waits_long"));
+  if (unsent.length && (storage === "full" || storage === "lost")) messages.push(t(`notice.${storage}`));
+  if (unsent.some((entry) => entry.conversations === null)) messages.push(t("notice.correcting"));
+  const hasWaitedLong = unsent.some(({ body }) => now() - Date.parse(body.made_at) > LONG_WAIT_MS);
+  if (hasWaitedLong && status.access !== "closed") messages.push(t("notice.waits_long"));
   if (!navigator.serviceWorker) messages.push(t("notice.needs_tls"));
   return messages.map(warning);
 }
 
 /**
- * Reports that the server refused: why, and what the volunteer can do.
+ * Refusals that concern a door or an undo: why, and what follows from it.
+ * @param {Remark[]} remarks
+ * @param {(id: string) => void} onDismiss
+ */
+export const remarkNotices = (remarks, onDismiss) =>
+  remarks.map(
+    ({ id, cause, effect, count }) => html`<div class="notice remark row">
+      <p role="alert">${t(`cause.${cause}`)} ${t(`effect.${effect}`, { count })}</p>
+      <button @click=${() => onDismiss(id)}>${t("refused.ok")}</button>
+    </div>`,
+  );
+
+/**
+ * Whether the form could save the conversations after all: under today's link, or fewer of them.
+ * @param {Refused} report
+ */
+const isCorrectable = ({ cause, count }) => cause === "outside_link" || (cause === "daily_limit" && count > 1);
+
+/**
+ * Conversations that the server refused: why, and what the volunteer can do.
  * @param {Refused[]} reports
- * @param {(report: Refused) => void} onCorrect
- * @param {(report: Refused) => void} onRemove
+ * @param {((report: Refused) => void) | null} onCorrect null if the phone can report no more
+ * @param {(id: string) => void} onRemove
  */
 export function refusedReports(reports, onCorrect, onRemove) {
   if (!reports.length) return nothing;
   const items = reports.map((report) => {
-    const { count, arena, held_on } = report.body;
+    const { id, count, arena, day, cause } = report;
+    const correctButton = html`<button @click=${() => onCorrect?.(report)}>${t("refused.correct")}</button>`;
     return html`<li class="row">
-      <p><strong>${count} × ${t(`arena.${arena}`)}, ${held_on}.</strong>
-        ${t(`refused.${EXPLAINED.find((field) => field === report.problem) ?? "other"}`)}</p>
-      <button @click=${() => onCorrect(report)}>${t("refused.correct")}</button>
-      <button @click=${() => onRemove(report)}>${t("refused.remove")}</button>
+      <p><strong>${count} × ${t(`arena.${arena}`)}, ${day}.</strong> ${t(`cause.${cause}`)}</p>
+      ${onCorrect && isCorrectable(report) ? correctButton : nothing}
+      <button @click=${() => onRemove(id)}>${t("refused.remove")}</button>
     </li>`;
   });
   return html`<section class="notice refused">

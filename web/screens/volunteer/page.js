@@ -1,33 +1,46 @@
 /**
  * The volunteer's page, which logs conversations online and offline. It shows an area's doors, or a form for
- * conversations elsewhere. It has no frame, so `redraw` and `act` are its own. It draws from three sources:
+ * conversations elsewhere. It has no frame, so `redraw` and `act` are its own. It draws from two sources:
  *
  * - `status` is what the server last said. Its `access` is "open", "closed" (sign in again) or "withdrawn" (shut out).
- * - `today.js` has the day's count, the area and the last tap, and stores every change.
- * - The queue has the reports that are unsent, or were refused with a `problem`.
+ * - `shownLog` is what the phone has stored: the unsent reports, the day's count, the area and the last tap.
  */
 
 import { ApiError } from "../../api/requests.js";
+import { countOn } from "../../canvass/changes.js";
 import { refreshLogo } from "../../canvass/logo.js";
-import { deleteAll, isConversation, readQueue, readState } from "../../canvass/queue.js";
+import {
+  change,
+  deleteAll,
+  isOnlyInMemory,
+  log,
+  reloadIfDatabaseIsLost,
+  shownLog,
+  storage,
+  syncLog,
+} from "../../canvass/queue.js";
+import { readState } from "../../canvass/storage.js";
+import { dayOf } from "../../canvass/time.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { areaProgress, confirmDone, outcomeButtons } from "./area.js";
+import { areaProgress, confirmDone, getArea, outcomeButtons, releaseArea } from "./area.js";
 import { boardAnswer, refreshBoardAnswer } from "./board_answer.js";
 import { afterConversation, reportForm } from "./conversations.js";
 import { header } from "./menu.js";
-import { notices, queueState, refusedReports, unreachable, withdrawn } from "./notices.js";
+import { notices, obstacle, queueState, refusedReports, remarkNotices, withdrawn } from "./notices.js";
 import { isProposing, proposalButton, proposalForm } from "./proposal.js";
-import { startSending, status } from "./sender.js";
+import { noteFailure, startSending, status } from "./sender.js";
+import * as stairwell from "./stairwell.js";
 import * as day from "./today.js";
 
-/** @import { Area, Conversation, Entry, Queued, Session } from "../../canvass/types.js" */
+/** @import { Area, Arena, Refused, Session } from "../../canvass/types.js" */
 
 const DOUBLE_TAP_MS = 400;
 const AREA_WAIT_MS = 2000;
 const FORGET_AFTER_MS = 30 * 24 * 3600_000;
 
-const form = { arena: day.today.arena ?? "door", count: 1 };
+/** @type {{arena: Arena, count: number}} */
+const form = { arena: "door", count: 1 };
 /** Whether the volunteer has left their area's doors for the form. */
 let isElsewhere = false;
 let savedAt = 0;
@@ -39,10 +52,11 @@ let awaitsArea = false;
 /** @param {Session} session */
 const hasCanvassEnded = (session) => day.now() >= Date.parse(session.until);
 
-async function redraw() {
-  const queue = await readQueue();
+function redraw() {
   if (!status.session && status.access === "closed") location.replace("/start");
-  else render(page(queue), document.body);
+  else render(page(), document.body);
+  // A reload would discard a proposal, and a hidden page may still be sending.
+  if (!isProposing() && !document.hidden) reloadIfDatabaseIsLost();
 }
 
 /**
@@ -53,17 +67,27 @@ async function act(action) {
   hint = "";
   const result = await action();
   if (typeof result === "string") hint = result;
-  await redraw();
+  redraw();
 }
 
 /**
- * As `act`, for a request that cannot wait in the queue.
+ * As `act`, for a request that cannot wait in the queue. Until its response, all buttons for such requests are off.
  * @param {() => Promise<unknown>} request
  */
-const actOnline = (request) => act(() => request().catch(explain));
+async function actOnline(request) {
+  if (status.isWaiting) return;
+  await act(async () => {
+    status.isWaiting = true;
+    redraw();
+    const result = await request().catch(explain);
+    status.isWaiting = false;
+    return result;
+  });
+}
 
 /** @param {unknown} error */
-function explain(error) {
+async function explain(error) {
+  await noteFailure(error);
   if (!(error instanceof ApiError)) return t("page.no_coverage");
   if (error.code === "too_many_areas") return t("area.limit");
   return t(error.code === "no_free_area" ? "area.none_free" : "page.refused");
@@ -71,7 +95,7 @@ function explain(error) {
 
 /**
  * Saves a report, unless this tap follows the last one so soon that the volunteer did not mean it.
- * @param {() => Promise<void>} save
+ * @param {() => Promise<string>} save
  */
 async function saveTap(save) {
   if (Date.now() - savedAt < DOUBLE_TAP_MS) return;
@@ -83,34 +107,39 @@ async function saveTap(save) {
 
 /**
  * Puts a refused report back into the form.
- * @param {Queued<Conversation>} refused
+ * @param {Refused} refused
  */
 function correct(refused) {
   isElsewhere = true;
-  Object.assign(form, { arena: refused.body.arena, count: refused.body.count });
-  act(() => day.removeRefused(refused));
+  Object.assign(form, { arena: refused.arena, count: refused.count });
+  dismiss(refused.id);
 }
+
+/** @param {string} noticeId */
+const dismiss = (noticeId) => act(() => change({ type: "dismiss", noticeId }));
 
 function toggleElsewhere() {
   isElsewhere = !isElsewhere;
   redraw();
 }
 
-/** @param {Entry[]} queue */
-function page(queue) {
-  const { session, access, refusal } = status;
+function page() {
+  const { session, access } = status;
   if (access === "withdrawn") return withdrawn();
-  if (!session) return status.isOnline ? nothing : unreachable();
-  const unsent = queue.filter((entry) => !entry.problem);
-  const refused = queue.filter(isConversation).filter((entry) => entry.problem);
-  const count = Math.max(0, day.countToday() - day.countRefused(refused));
-  const unfoldsBoardAnswer = !day.countToday() && !isProposing();
-  return html`${header(session, hasCanvassEnded(session), actOnline)}
+  if (storage === "missing") return obstacle(t("page.no_database"));
+  if (!session) return status.isOnline ? nothing : obstacle(t("page.unreachable"));
+  const { queue, refused, remarks } = shownLog;
+  const count = countOn(shownLog, dayOf(day.now()));
+  const isEnded = hasCanvassEnded(session);
+  const hasForm = !isEnded && access !== "closed" && !isProposing();
+  const unfoldsBoardAnswer = !count && !isProposing();
+  return html`${header(session, isEnded, actOnline)}
     <main>
-      <div class="row today"><h1>${t("page.today", { count })}</h1>${queueState(unsent)}</div>
-      <p class="hint" role="status">${refusal ? t(`refusal.${refusal}`) : hint || nothing}</p>
-      ${notices(unsent, hasCanvassEnded(session))}
-      ${refusedReports(refused, correct, (entry) => act(() => day.removeRefused(entry)))}
+      <div class="row today"><h1>${t("page.today", { count })}</h1>${queueState(queue)}</div>
+      <p class="hint" role="status">${hint || (status.isWaiting ? t("page.waiting") : nothing)}</p>
+      ${notices(queue, isEnded)}
+      ${remarkNotices(remarks, dismiss)}
+      ${refusedReports(refused, hasForm ? correct : null, dismiss)}
       ${access === "closed" ? nothing : [boardAnswer(unfoldsBoardAnswer), workspace(session)]}
     </main>`;
 }
@@ -122,17 +151,17 @@ function page(queue) {
 function workspace(session) {
   if (isProposing()) return proposalForm(session.unit, actOnline);
   if (hasCanvassEnded(session)) return proposalButton(actOnline);
-  const area = day.heldArea();
+  const area = day.heldArea(shownLog);
   if (area && !isElsewhere) return doors(area, session);
   if (awaitsArea) return nothing;
   const save = () => {
     const { arena, count } = form;
     form.count = 1;
-    return day.saveElsewhere(session.unit, arena, count);
+    return day.saveElsewhere(arena, count);
   };
   const toArea = area
     ? html`<button @click=${toggleElsewhere}>${t("area.back", { area: area.name })}</button>`
-    : html`<button @click=${() => actOnline(() => day.beginArea(session))}>${t("area.get")}</button>`;
+    : html`<button ?disabled=${status.isWaiting} @click=${() => actOnline(() => getArea(session))}>${t("area.get")}</button>`;
   return html`${toArea}${proposalButton(actOnline)}${reportForm(form, lastReport(), () => saveTap(save), redraw)}`;
 }
 
@@ -142,37 +171,39 @@ function workspace(session) {
  */
 function doors(area, { unit }) {
   const entrance = () =>
-    day.stairwell.entrance(
+    stairwell.entrance(
       area,
-      (door) => day.selectDoor(door).then(redraw),
+      (door) => act(() => change({ type: "select", door })),
       (floor) => saveTap(() => day.saveDoors(floor, "no_answer")),
     );
   // A "tally" counts doors without naming them, whereas "visits" reports the selected door.
-  const hasDoor = area.mode === "tally" || day.stairwell.selectedDoor(area);
+  const hasDoor = area.mode === "tally" || stairwell.selectedDoor(area);
   const isFinished = area.door_count && area.doors >= area.door_count;
   return html`<div class="card">${areaProgress(area)} ${area.mode === "visits" ? entrance() : nothing}</div>
     ${isFinished ? proposalButton(actOnline) : nothing}
     <div class="row others">
       <button class="quiet" @click=${toggleElsewhere}>${t("area.elsewhere")}</button>
-      <button class="quiet" @click=${() => confirmDone(area) && actOnline(() => day.endArea(area))}>${t("area.done")}</button>
+      <button class="quiet" ?disabled=${status.isWaiting}
+        @click=${() => confirmDone(area) && actOnline(() => releaseArea(area))}>${t("area.done")}</button>
     </div>
     <div class="thumb">
-      ${afterConversation({ last: day.today.last, area, unit }, (topic) => act(() => day.chooseTopic(topic)), redraw)}
+      ${afterConversation({ last: shownLog.last, area, unit }, (topic) => act(() => day.chooseTopic(topic)), redraw)}
       <p class="last" role="status">${lastReport()}</p>
-      ${hasDoor ? outcomeButtons((outcome) => saveTap(() => day.saveDoor(outcome))) : nothing}
+      ${hasDoor ? outcomeButtons((outcome) => saveTap(() => day.saveDoor(outcome)), stairwell.ownOutcome(area)) : nothing}
     </div>`;
 }
 
 function lastReport() {
-  const { last } = day.today;
+  const { last } = shownLog;
   if (!last) return nothing;
-  return html`<span>${t("page.saved", { what: last.what.join(" – ") })}</span>
+  const state = isOnlyInMemory(last.ids[0]) ? "not_saved" : "saved";
+  return html`<span>${t(`page.${state}`, { what: last.what.join(" – ") })}</span>
     <button type="button" class="quiet" @click=${() => act(day.undo)}>${t("page.undo")}</button>`;
 }
 
 function stopAwaitingArea() {
   awaitsArea = false;
-  return redraw();
+  redraw();
 }
 
 async function prepareOffline() {
@@ -197,25 +228,40 @@ async function restoreSession() {
   }
 }
 
-// First, draw what the phone has stored.
+/** Asks for an area on the first visit, so that the volunteer need not, and repeats a request that had no response. */
+async function getFirstArea() {
+  const { session, access } = status;
+  if (access !== "open" || !session || hasCanvassEnded(session)) return;
+  if (log.area || (log.hasAsked && !log.areaRequest)) return;
+  await actOnline(() => getArea(session).catch(() => {}));
+}
+
+async function start() {
+  // First, draw what the phone has stored.
+  await restoreSession();
+  await day.forgetExpiredArea();
+  form.arena = log.arena ?? form.arena;
+  awaitsArea = !status.session;
+  // With poor coverage, reporting must not wait for an area.
+  setTimeout(stopAwaitingArea, AREA_WAIT_MS);
+  redraw();
+  // "Back" closes the QR code.
+  addEventListener("popstate", redraw);
+  // The canvass or the assignment may end while the page is open.
+  setInterval(() => day.forgetExpiredArea().then(redraw), 60_000);
+
+  // Then contact the server, which sends the queue and sets `status.access`.
+  await startSending(redraw);
+  await getFirstArea();
+  stopAwaitingArea();
+  // A phone whose access was withdrawn stores nothing.
+  if (status.access !== "withdrawn") prepareOffline().catch(() => {});
+  if (status.access === "open") await Promise.all([refreshBoardAnswer().then(redraw), refreshLogo().then(redraw)]);
+}
+
 reloadOnUpdate();
 document.title = `${t("page.title")} – Samtal`;
 document.body.replaceChildren();
-await restoreSession();
-awaitsArea = !status.session;
-// With poor coverage, reporting must not wait for an area.
-setTimeout(stopAwaitingArea, AREA_WAIT_MS);
-await redraw();
-// "Back" closes the QR code.
-addEventListener("popstate", redraw);
-// The canvass may end while the page is open.
-setInterval(redraw, 60_000);
-
-// Then contact the server, which sends the queue and sets `status.access`.
-await startSending(redraw);
-if (status.access === "open" && status.session && !hasCanvassEnded(status.session))
-  await day.beginFirstArea(status.session);
-await stopAwaitingArea();
-// A phone whose access was withdrawn stores nothing.
-if (status.access !== "withdrawn") prepareOffline().catch(() => {});
-if (status.access === "open") await Promise.all([refreshBoardAnswer().then(redraw), refreshLogo().then(redraw)]);
+await syncLog();
+if (storage === "missing") redraw();
+else await start();

@@ -4,7 +4,7 @@ import { ApiError, newId, sendSigned } from "../../api/requests.js";
 import { hasUnsaved, noteInput } from "../../api/unsaved.js";
 import { html } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { keepSession } from "./sender.js";
+import { keepSession, status } from "./sender.js";
 
 /** @typedef {(request: () => Promise<unknown>) => void} Ask Runs what needs coverage, and shows the text that it returns. */
 
@@ -20,7 +20,7 @@ async function setForm(id) {
 
 /** @param {Ask} ask */
 export const proposalButton = (ask) =>
-  html`<button @click=${() => ask(() => setForm(newId()))}>${t("proposal.open")}</button>`;
+  html`<button ?disabled=${status.isWaiting} @click=${() => ask(() => setForm(newId()))}>${t("proposal.open")}</button>`;
 
 /** @type {(unit: string, values: FormData) => Promise<string>} */
 async function send(unit, values) {
@@ -55,7 +55,7 @@ export function proposalForm(unit, ask) {
       <p id="heard-hint">${t("proposal.hint")}</p>
       <textarea id="heard" name="text" rows="3" maxlength="300" required aria-describedby="heard-hint"></textarea>
     </div>
-    <button class="primary">${t("proposal.send")}</button>
-    <button type="button" @click=${cancel}>${t("proposal.cancel")}</button>
+    <button class="primary" ?disabled=${status.isWaiting}>${t("proposal.send")}</button>
+    <button type="button" ?disabled=${status.isWaiting} @click=${cancel}>${t("proposal.cancel")}</button>
   </form>`;
 }

@@ -1,68 +1,104 @@
-/** Sends the queue whenever that may succeed, and knows what hinders it. */
+/** Decides when the queue is sent, and knows what hinders it. */
 
-import { ApiError, isAboutSession, renewToken, Unreachable } from "../../api/requests.js";
-import { sendQueue } from "../../canvass/deliveries.js";
-import { deleteAll, readQueue, saveState } from "../../canvass/queue.js";
+import { ApiError, isAboutSession, isTokenDue, renewToken, Unreachable } from "../../api/requests.js";
+import { sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
+import { deleteAll, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
+import { readState, saveState } from "../../canvass/storage.js";
 
-/** @import { Refusal, Session } from "../../canvass/types.js" */
+/** @import { Last, Session } from "../../canvass/types.js" */
 
-const AFTER_TAP_SECONDS = 5;
+const AFTER_TAP_MS = 5000;
 /** After a conversation, the volunteer may add topics. A report that was sent never changes. */
-const AFTER_CONVERSATION_SECONDS = 30;
-const MAX_WAIT_SECONDS = 60;
+export const TOPICS_WAIT_MS = 30_000;
+const MAX_RETRY_SECONDS = 30;
+const TOKEN_CHECK_MS = 60_000;
 
 /**
  * @typedef {object} Status
  * @property {Session | null} session
  * @property {"unknown" | "open" | "closed" | "withdrawn"} access unknown until the server has answered
  * @property {boolean} isOnline
- * @property {Refusal | null} refusal why the last report at a door was refused
- * @property {string | null} endedAssignment the id of the area's assignment, if it had ended then
+ * @property {boolean} isWaiting whether a button waits for the server's response
  */
 
 /** @type {Status} */
-export const status = { session: null, access: "unknown", isOnline: true, refusal: null, endedAssignment: null };
+export const status = { session: null, access: "unknown", isOnline: true, isWaiting: false };
 
 let onChange = () => {};
-let timer = 0;
+let retryTimer = 0;
 let failures = 0;
 
+/** @param {Last} last */
+const waitsForTopics = (last) => Date.now() < (last.topicsUntil ?? 0);
+
 /**
- * Sends now, and again after taps, with coverage, when the page comes to the front, and every minute.
+ * Sends now, and again when the volunteer leaves the page or comes back, and when coverage returns.
  * @param {() => void} redraw
  */
 export function startSending(redraw) {
   onChange = redraw;
-  addEventListener("online", sendNow);
-  document.addEventListener("visibilitychange", () => document.hidden || sendNow());
-  return sendNow();
+  addEventListener("online", sendDue);
+  addEventListener("pagehide", leave);
+  addEventListener("click", ({ target }) => target instanceof Element && target.closest("a[href]") && leave());
+  document.addEventListener("visibilitychange", () => (document.hidden ? leave() : catchUp().then(sendAll)));
+  onChangeInOtherTab(catchUp);
+  // A page that is closing has no time to renew its token.
+  setInterval(() => !document.hidden && isTokenDue() && sendDue(), TOKEN_CHECK_MS);
+  return sendAll();
 }
 
-export const sendSoon = ({ mayGetTopics = false } = {}) =>
-  schedule(mayGetTopics ? AFTER_CONVERSATION_SECONDS : AFTER_TAP_SECONDS);
-
-/** @param {number} seconds */
-function schedule(seconds) {
-  clearTimeout(timer);
-  timer = setTimeout(sendNow, seconds * 1000);
+/**
+ * Sends a tap when its time has come. Each tap has its own timer, so later taps never postpone it.
+ * @param {Last} tap
+ */
+export function sendLater(tap) {
+  /** @param {Last} last */
+  const mustWait = (last) => last.ids[0] !== tap.ids[0] && waitsForTopics(last);
+  setTimeout(() => trySending(mustWait), tap.topicsUntil ? TOPICS_WAIT_MS : AFTER_TAP_MS);
+  if (isTokenDue()) sendDue();
 }
 
-export async function sendNow() {
-  clearTimeout(timer);
-  let wait = MAX_WAIT_SECONDS;
+/** Sends everything but a conversation that may still get topics. */
+export const sendDue = () => trySending(waitsForTopics);
+
+export const sendAll = () => trySending(() => false);
+
+async function leave() {
+  if (status.access === "withdrawn") return;
+  // A page that is only hidden may get the time to renew its token, and to send what did not fit.
+  await sendBeforeLeaving().catch(() => {});
+  await sendDue();
+}
+
+/** Reads what other tabs have done. One of them may have opened another canvass, which needs another token. */
+async function catchUp() {
+  await syncLog();
+  const stored = await readState("session");
+  const { session } = status;
+  const isSameSession = stored?.unit === session?.unit && stored?.until === session?.until;
+  if (stored && !isSameSession && status.access !== "withdrawn") {
+    await renewToken().then(keepSession).catch(noteFailure);
+  }
+  onChange();
+}
+
+/** @param {(last: Last) => boolean} mustWait */
+async function trySending(mustWait) {
+  if (status.access === "withdrawn") return;
+  let retrySeconds = MAX_RETRY_SECONDS;
   try {
-    if (status.access === "unknown") await keepSession(await renewToken());
-    await sendQueue(keepSession, (refusal, endedAssignment = status.endedAssignment) =>
-      Object.assign(status, { refusal, endedAssignment }),
-    );
+    if (status.access !== "open" || isTokenDue()) await keepSession(await renewToken());
+    await sendQueue(keepSession, mustWait);
     failures = 0;
     status.isOnline = true;
   } catch (error) {
     failures += 1;
-    wait = Math.max(error instanceof Unreachable ? error.seconds : 0, Math.min(2 ** failures, MAX_WAIT_SECONDS));
-    await handle(error);
+    const askedSeconds = error instanceof Unreachable ? error.seconds : 0;
+    retrySeconds = Math.max(askedSeconds, Math.min(2 ** failures, MAX_RETRY_SECONDS));
+    await noteFailure(error);
   }
-  if ((await readQueue()).some((entry) => !entry.problem)) schedule(wait);
+  clearTimeout(retryTimer);
+  if (log.queue.length) retryTimer = setTimeout(sendDue, retrySeconds * 1000);
   onChange();
 }
 
@@ -76,8 +112,11 @@ export async function keepSession({ token, now, ...session }) {
   await saveState("session", status.session);
 }
 
-/** @param {unknown} error */
-async function handle(error) {
+/**
+ * Records what a failed request says about the coverage and the phone's access.
+ * @param {unknown} error
+ */
+export async function noteFailure(error) {
   status.isOnline = error instanceof ApiError;
   if (isAboutSession(error, "unauthorized")) status.access = "closed";
   if (isAboutSession(error, "access_ended")) {

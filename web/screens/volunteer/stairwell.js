@@ -1,10 +1,11 @@
 /** The doors of an entrance, floor by floor, where each door is reported. The phone keeps no names. */
 
+import { stateOf } from "../../canvass/changes.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /**
- * @import { Area, Outcome } from "../../canvass/types.js"
+ * @import { Area } from "../../canvass/types.js"
  * @typedef {(door: string) => void} OnSelect
  */
 
@@ -13,8 +14,6 @@ import { t } from "../../texts/volunteer/index.js";
  * @param {string} door
  */
 const partsOf = (door) => door.split(".").map(Number);
-/** `2.3.1` gives 20301. @param {string} door */
-const walkingOrder = (door) => partsOf(door).reduce((sum, part) => sum * 100 + part, 0);
 /** `2.3.1` gives `2.3`. @param {string} door */
 const floorOf = (door) => door.slice(0, door.lastIndexOf("."));
 /** @param {number} length */
@@ -45,21 +44,36 @@ export function doorsLeft({ doors, round, entrances }) {
   };
 }
 
-/** @type {(area: Area) => string | undefined} */
-export const selectedDoor = ({ selected, open, later }) => selected ?? open[0] ?? later[0];
+/**
+ * Whether a tap can change the door. Once a door is done, only the phone that reported it can correct it.
+ * @param {Area} area
+ * @param {string} door
+ */
+const isReportable = (area, door) => stateOf(area, door) !== "done" || door in area.reports;
 
 /**
- * The area after an outcome at these doors. Its `doors` counts those visited, and the next open door is selected.
+ * The door that the volunteer has chosen, or else the next one.
  * @param {Area} area
- * @param {string[]} doors
- * @param {Outcome} outcome
+ * @returns {string | undefined}
  */
-export function areaAfter(area, doors, outcome) {
-  const open = area.open.filter((door) => !doors.includes(door));
-  const later = [...area.later.filter((door) => !doors.includes(door)), ...(outcome === "return_later" ? doors : [])];
-  const selected = open.find((door) => walkingOrder(door) > walkingOrder(doors[doors.length - 1]));
-  const firstVisits = area.open.length - open.length;
-  return { ...area, open, later, selected, doors: area.doors + firstVisits };
+const doorInView = ({ selected, open, later }) => selected ?? open[0] ?? later[0];
+
+/**
+ * The door that the outcome buttons report, if any.
+ * @param {Area} area
+ */
+export function selectedDoor(area) {
+  const door = doorInView(area);
+  return door && isReportable(area, door) ? door : undefined;
+}
+
+/**
+ * The selected door's outcome, if this phone reported it and knows it. It knows only the doors to come back to.
+ * @param {Area} area
+ */
+export function ownOutcome(area) {
+  const door = selectedDoor(area) ?? "";
+  return door in area.reports && area.later.includes(door) ? "return_later" : null;
 }
 
 /** @param {string} door */
@@ -69,14 +83,16 @@ export function describeDoor(door) {
 }
 
 /**
- * The entrance of the selected door.
+ * The entrance of the selected door. When all doors are done, it is that of the last report, which may need correcting.
  * @param {Area} area
  * @param {OnSelect} onSelect
  * @param {(doors: string[]) => void} onFloorDone gets all open doors of a floor
  */
 export function entrance(area, onSelect, onFloorDone) {
-  const selected = selectedDoor(area);
-  if (!selected) return html`<p role="status">${t("stairwell.all_done")}</p>`;
+  const isAllDone = !area.open.length && !area.later.length;
+  const allDone = isAllDone ? html`<p role="status">${t("stairwell.all_done")}</p>` : nothing;
+  const selected = doorInView(area) ?? Object.keys(area.reports).at(-1);
+  if (!selected) return allDone;
   const [number, floor] = partsOf(selected);
   const { label } = area.entrances[number - 1];
   const floors = floorsOf(area.entrances[number - 1], number).filter((doors) => doors.length);
@@ -89,7 +105,8 @@ export function entrance(area, onSelect, onFloorDone) {
     >${t("stairwell.whole_floor", { floor })}</button>`;
   return html`${area.entrances.length > 1 ? entrancePicker(area, number, onSelect) : html`<h3>${label}</h3>`}
     <ol class="floors">${rows}</ol>
-    ${openOnFloor.length > 1 ? wholeFloor : nothing}`;
+    ${openOnFloor.length > 1 ? wholeFloor : nothing}
+    ${allDone}`;
 }
 
 /**
@@ -115,9 +132,9 @@ function entrancePicker(area, number, onSelect) {
  * @param {OnSelect} onSelect
  */
 function doorButton(area, door, onSelect) {
-  const state = area.open.includes(door) ? "open" : area.later.includes(door) ? "later" : "done";
+  const state = stateOf(area, door);
   const label = state === "open" ? describeDoor(door) : `${describeDoor(door)}, ${t(`door.${state}`)}`;
   const mark = { open: partsOf(door)[2], later: "↻", done: "✓" }[state];
   return html`<button class=${state} aria-label=${label} aria-current=${door === selectedDoor(area)}
-    @click=${() => onSelect(door)}>${mark}</button>`;
+    ?disabled=${!isReportable(area, door)} @click=${() => onSelect(door)}>${mark}</button>`;
 }

@@ -1,64 +1,95 @@
-/** What the volunteer has reported today, and the taps that change it. Each change is stored before it returns. */
+/**
+ * Turns the volunteer's taps into changes of the phone's log, and has them sent.
+ * A function that returns a text wants the page to show it.
+ */
 
-import { addReports, changeQueue, readState, saveState, setTopics, undoReports } from "../../canvass/queue.js";
+import { newId } from "../../api/requests.js";
+import { stateOf } from "../../canvass/changes.js";
+import { change, isOwnTap, log } from "../../canvass/queue.js";
 import { dayOf } from "../../canvass/time.js";
 import { t } from "../../texts/volunteer/index.js";
-import { getArea, releaseArea, tallyReport, visitReport } from "./area.js";
-import { sendSoon, status } from "./sender.js";
+import { sendAll, sendDue, sendLater, status, TOPICS_WAIT_MS } from "./sender.js";
+import { describeDoor, selectedDoor } from "./stairwell.js";
 
-/** @import { Area, Arena, Conversation, Outcome, Queued, Report, Session, Today } from "../../canvass/types.js" */
-
-/**
- * `count` is the number of conversations on `day`. `last` is the last tap, with its reports' `ids` and the state `before` it.
- * @type {Today}
- */
-export let today = (await readState("today")) ?? { day: "", count: 0, last: null, area: null };
-
-/**
- * Loaded only for areas where each door is reported.
- * @type {typeof import("./stairwell.js")}
- */
-export let stairwell;
-await loadStairwell(today.area);
+/** @import { Area, Arena, Entry, Item, Last, Log, Outcome } from "../../canvass/types.js" */
 
 /** The server's time, since the phone's clock may be wrong. */
 export const now = () => Date.now() + (status.session?.difference ?? 0);
 
-/** The current area, unless its time is up or an officer has taken it back. */
-export function heldArea() {
-  const { area } = today;
-  return area && area.assignment_id !== status.endedAssignment && now() < Date.parse(area.until) ? area : null;
-}
-
-export const countToday = () => (today.day === dayOf(now()) ? today.count : 0);
-
-/** @param {Queued<Conversation>[]} refused */
-export const countRefused = (refused) =>
-  refused.filter((entry) => dayOf(entry.made_at) === today.day).reduce((sum, { body }) => sum + (body.count ?? 1), 0);
-
 /**
- * Queues one tap's reports, and makes it the tap that can be undone. `what` is how the page describes it.
- * @param {Report[]} reports
- * @param {{what: string[], conversations: number, areaAfter?: Area}} tap Only a tap at a door has `areaAfter`.
+ * The log's area, unless its time is up.
+ * @param {Log} anyLog
  */
-async function save(reports, { what, conversations, areaAfter }) {
-  const before = { area: today.area, count: countToday() };
-  status.refusal = null;
-  const after = { ...today, area: areaAfter ?? today.area, day: dayOf(now()), count: before.count + conversations };
-  today = await addReports(reports, after, { what, count: conversations, before, topics: [] });
-  // A conversation at a door waits longer before it is sent, so that topics can be added.
-  sendSoon({ mayGetTopics: conversations > 0 && Boolean(areaAfter) });
+export const heldArea = ({ area }) => (area && now() < Date.parse(area.until) ? area : null);
+
+/** Forgets the area, with its reports' ids, if its time is up. */
+export async function forgetExpiredArea() {
+  if (log.area && !heldArea(log)) await change({ type: "endArea", assignmentId: log.area.assignment_id });
 }
 
 /**
- * @param {string} unit
+ * @param {Partial<Item>} fields
+ * @param {number | null} conversations
+ * @returns {Entry}
+ */
+function newEntry(fields, conversations, day = dayOf(now())) {
+  const body = { id: newId(), unit: status.session?.unit ?? "", made_at: new Date(now()).toISOString(), ...fields };
+  return { body, conversations, day };
+}
+
+/** @param {Area} area */
+const placeOf = ({ area_id, assignment_id, unit }) => ({ area_id, assignment_id, unit });
+
+/**
+ * The entry that voids a report. The phone knows the report's conversations only if it waits, or is the last tap's.
+ * @param {string} reportId
+ */
+function voidOf(reportId) {
+  const { last, queue } = log;
+  const known = last?.ids.includes(reportId)
+    ? { conversations: last.count, day: last.day }
+    : queue.find(({ body }) => body.id === reportId);
+  if (!known || known.conversations === null) return newEntry({ voids: reportId }, null);
+  return newEntry({ voids: reportId }, -known.conversations, known.day);
+}
+
+/**
+ * The entry that gives a door the outcome of the report that a correction voided.
+ * @param {Area} area
+ * @param {string} door
+ * @param {string} reportId
+ */
+function repeatOf(area, door, reportId) {
+  const removed = log.queue.find(({ body }) => body.voids === reportId)?.conversations ?? null;
+  return newEntry({ ...placeOf(area), door, repeats: reportId }, removed === null ? null : -removed);
+}
+
+/**
+ * Queues one tap's reports, after the voids of those that they replace, and makes it the tap that can be undone.
+ * @param {Entry[]} reports
+ * @param {Pick<Last, "what" | "doors" | "assignment_id" | "topicsUntil">} description
+ */
+async function save(reports, description) {
+  const ids = reports.map(({ body }) => body.id);
+  const [{ conversations, day }] = reports;
+  const last = { ...description, ids, count: conversations ?? 0, day, topics: [] };
+  const voids = last.doors.flatMap(({ reportId }) => (reportId ? [voidOf(reportId)] : []));
+  await change({ type: "tap", entries: [...voids, ...reports], last });
+  if (log.ignoredId === ids[0]) return t("page.changed_elsewhere");
+  sendLater(last);
+  // The day's count needs the server's response to a correction.
+  if (voids.length) sendDue();
+  // The volunteer may have left while the tap was being stored.
+  if (document.hidden) sendAll();
+  return "";
+}
+
+/**
  * @param {Arena} arena
  * @param {number} count
  */
-export function saveElsewhere(unit, arena, count) {
-  today.arena = arena;
-  const body = { unit, arena, count, held_on: dayOf(now()) };
-  return save([{ body }], { what: [`${count} × ${t(`arena.${arena}`)}`], conversations: count });
+export function saveElsewhere(arena, count) {
+  return save([newEntry({ arena, count }, count)], { what: [`${count} × ${t(`arena.${arena}`)}`], doors: [] });
 }
 
 /**
@@ -66,103 +97,53 @@ export function saveElsewhere(unit, arena, count) {
  * @param {Outcome} outcome
  */
 export async function saveDoor(outcome) {
-  const { area } = today;
-  if (area?.mode === "tally") {
-    const report = tallyReport(area, outcome, dayOf(now()));
-    const conversations = outcome === "conversation" ? 1 : 0;
-    const areaAfter = { ...area, doors: area.doors + 1 };
-    await save([report], { what: [t(`outcome.${outcome}`)], conversations, areaAfter });
-  } else {
-    const door = area && stairwell.selectedDoor(area);
-    if (door) await saveDoors([door], outcome);
-  }
+  const { area } = log;
+  if (area?.mode === "tally") return saveDoors([], outcome);
+  const door = area && selectedDoor(area);
+  return door ? saveDoors([door], outcome) : "";
 }
 
 /**
- * Reports one door, or a whole floor where nobody answered.
- * @param {string[]} doors
+ * Reports one door, or a whole floor where nobody answered. An earlier report of a door from this phone is replaced.
+ * @param {string[]} doors empty in the mode "tally", which names no doors
  * @param {Outcome} outcome
  */
 export async function saveDoors(doors, outcome) {
-  const { area } = today;
-  if (!area) return;
-  const at = new Date(now()).toISOString();
-  const reports = doors.map((door) => visitReport(area, outcome, door, at));
-  const what = [t(`outcome.${outcome}`), stairwell.describeDoor(doors[doors.length - 1])];
+  const { area } = log;
+  if (!area) return t("page.changed_elsewhere");
   const conversations = outcome === "conversation" ? 1 : 0;
-  await save(reports, { what, conversations, areaAfter: stairwell.areaAfter(area, doors, outcome) });
+  /** @param {string} [door] */
+  const report = (door) => newEntry({ ...placeOf(area), door, outcome }, conversations);
+  return save(doors.length ? doors.map(report) : [report()], {
+    what: [t(`outcome.${outcome}`), ...doors.slice(-1).map(describeDoor)],
+    doors: doors.map((door) => ({ door, state: stateOf(area, door), reportId: area.reports[door] })),
+    assignment_id: area.assignment_id,
+    topicsUntil: conversations ? Date.now() + TOPICS_WAIT_MS : undefined,
+  });
 }
-
-/** @param {Partial<Today>} fields */
-async function change(fields) {
-  today = { ...today, ...fields };
-  await saveState("today", today);
-}
-
-/** @param {string} selected */
-export const selectDoor = (selected) => change({ area: today.area && { ...today.area, selected } });
 
 export async function undo() {
-  if (!today.last) return;
-  const { ids, before } = today.last;
-  today = { ...today, ...before, last: null };
-  await undoReports(ids, today);
-  sendSoon();
+  const { last, area } = log;
+  if (!last) return "";
+  const voids = last.ids.map(voidOf);
+  const repeats = last.doors.flatMap(({ door, reportId }) =>
+    area && reportId ? [repeatOf(area, door, reportId)] : [],
+  );
+  await change({ type: "undo", tapId: last.ids[0], isOwnTap: isOwnTap(log), voids, repeats });
+  if (log.ignoredId === voids[0].body.id) return t("page.changed_elsewhere");
+  sendDue();
+  return "";
 }
 
 /**
- * Adds a topic to the last conversation, or takes it back. Returns a message if the report was sent already.
+ * Adds a topic to the last conversation, or takes it back.
  * @param {string} topic
  */
 export async function chooseTopic(topic) {
-  const { last } = today;
+  const { last } = log;
   if (!last) return "";
-  const topics = last.topics.includes(topic)
-    ? last.topics.filter((otherTopic) => otherTopic !== topic)
-    : [...last.topics, topic];
-  const isChanged = await setTopics(last.ids[0], topics);
-  if (isChanged) await change({ last: { ...last, topics } });
-  sendSoon({ mayGetTopics: true });
-  return isChanged ? "" : t("after.too_late");
-}
-
-/**
- * Deletes a refused report, and takes it out of the day's count.
- * @param {Queued<Conversation>} report
- */
-export async function removeRefused(report) {
-  today = { ...today, count: today.count - countRefused([report]), last: null };
-  await changeQueue(() => ({ ids: [report.id] }), today);
-}
-
-/** @param {Area | null} area */
-async function loadStairwell(area) {
-  if (area?.mode === "visits") stairwell ??= await import("./stairwell.js");
-}
-
-/**
- * Switches to another area, or to none. Undoing the last report restores `last.before`, so that gets the new area too.
- * @param {Area | null} area
- */
-async function changeArea(area) {
-  await loadStairwell(area);
-  Object.assign(status, { refusal: null, endedAssignment: null });
-  await change({ area, last: today.last && { ...today.last, before: { ...today.last.before, area } } });
-}
-
-/** @param {Session} session */
-export const beginArea = async (session) => changeArea(await getArea(session));
-
-/** @param {Area} area */
-export const endArea = (area) => releaseArea(area).then(() => changeArea(null));
-
-/**
- * Asks for an area on the first visit, so that the volunteer need not. `hasAsked` keeps a reload from asking again.
- * @param {Session} session
- */
-export async function beginFirstArea(session) {
-  if (today.hasAsked || heldArea()) return;
-  const area = await getArea(session).catch(() => null);
-  today = { ...today, hasAsked: true };
-  await changeArea(area);
+  const isAdded = !last.topics.includes(topic);
+  const topics = isAdded ? [...last.topics, topic] : last.topics.filter((otherTopic) => otherTopic !== topic);
+  await change({ type: "setTopics", tapId: last.ids[0], topics });
+  return log.last?.topics.includes(topic) === isAdded ? "" : t("after.too_late");
 }

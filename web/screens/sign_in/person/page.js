@@ -3,7 +3,7 @@
 import { IS_DEMO } from "../../../api/demo.js";
 import { ApiError, isAboutSession, send } from "../../../api/requests.js";
 import { firstAnswer } from "../../../canvass/link.js";
-import { readState } from "../../../canvass/queue.js";
+import { readState } from "../../../canvass/storage.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { show, showOffline } from "../shell.js";

@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { applyChange, countOn, EMPTY_LOG } from "../../../web/canvass/changes.js";
+
+const DAY = "2026-05-04";
+const AREA = { assignment_id: "a", mode: "visits", door_count: 2, doors: 0, later: [], reports: {} };
+const START = { ...EMPTY_LOG, area: { ...AREA, open: ["1.1.1", "1.1.2"] } };
+
+const apply = (log, ...changes) =>
+  changes.reduce((before, change) => applyChange(before, { id: crypto.randomUUID(), ...change }), log);
+
+/** A conversation at the first door, by a tab that shows the door as open. */
+const tap = (id) => ({
+  type: "tap",
+  entries: [{ body: { id, assignment_id: "a", door: "1.1.1", outcome: "conversation" }, conversations: 1, day: DAY }],
+  last: { ids: [id], count: 1, topics: [], assignment_id: "a", doors: [{ door: "1.1.1", state: "open" }] },
+});
+const undo = (tapId, isOwnTap) => ({
+  type: "undo",
+  tapId,
+  isOwnTap,
+  voids: [{ body: { id: "void", voids: tapId }, conversations: -1, day: DAY }],
+  repeats: [],
+});
+const settle = (result) => ({ type: "settle", results: [{ id: "A", ...result }] });
+const idsIn = ({ queue }) => queue.map(({ body }) => body.id);
+
+test("tap at a door that another tab has reported is ignored", () => {
+  const log = apply(START, tap("A"), tap("B"));
+  assert.deepEqual(idsIn(log), ["A"]);
+  assert.equal(log.ignoredId, "B");
+});
+
+test("undo deletes only a report that the server cannot have", () => {
+  assert.deepEqual(idsIn(apply(START, tap("A"), undo("A", true))), []);
+  assert.deepEqual(idsIn(apply(START, tap("A"), undo("A", false))), ["A", "void"]);
+  assert.deepEqual(idsIn(apply(START, tap("A"), { type: "markSent", tapId: "A" }, undo("A", true))), ["A", "void"]);
+});
+
+test("topics never change a sent report", () => {
+  const log = apply(
+    START,
+    tap("A"),
+    { type: "markSent", tapId: "A" },
+    { type: "setTopics", tapId: "A", topics: ["x"] },
+  );
+  assert.equal(log.queue[0].body.topics, undefined);
+});
+
+test("result that comes twice counts once", () => {
+  const result = settle({ status: "created", conversations: 1, day: DAY });
+  assert.equal(countOn(apply(START, tap("A"), result, result), DAY), 1);
+});
+
+test("refused conversation leaves the count, and its door is open again", () => {
+  const log = apply(START, tap("A"), settle({ status: "rejected", cause: "daily_limit" }));
+  assert.equal(countOn(log, DAY), 0);
+  assert.deepEqual(log.area.open, ["1.1.1", "1.1.2"]);
+  assert.equal(log.last, null);
+  assert.equal(log.refused[0].cause, "daily_limit");
+});
+
+test("report whose undo is refused counts again", () => {
+  const stored = settle({ status: "created", conversations: 1, day: DAY });
+  const refusal = settle({ id: "void", status: "rejected", cause: "unit_closed" });
+  const log = apply(START, tap("A"), stored, undo("A", true), refusal);
+  assert.equal(countOn(log, DAY), 1);
+  assert.equal(log.remarks[0].effect, "not_undone");
+});

@@ -54,6 +54,7 @@ NOT_STORED = {
     "/campaign/*conversations* *topics": UNKNOWN_TOPIC,
     "/campaign/areas/tallies topics": UNKNOWN_TOPIC,
     "/campaign/phone-reports items.topics": UNKNOWN_TOPIC,
+    "/campaign/phone-reports items.unit": "a door gets its unit from the area's assignment",
     "/campaign/visits/batch items.topics": UNKNOWN_TOPIC,
 }
 """The fields that accept a marker without storing it, each with the reason."""

@@ -126,9 +126,13 @@ class Accepted:
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatusRequest:
-    """Asks whether codes can be mailed right now. Each `purpose` has its own room in the quota."""
+    """Asks whether codes can be mailed right now. Each `purpose` has its own room in the quota.
 
-    purpose: Literal["sign_in", "address", "joining", "signature"] = "sign_in"
+    `address` is the code for a confirmed member's new e-mail address, and `newcomer_address` is the
+    same code for an unconfirmed member.
+    """
+
+    purpose: Literal["sign_in", "address", "newcomer_address", "joining", "signature"] = "sign_in"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,7 +10,7 @@ let timer = 0;
 
 /**
  * Keeps `mail` up to date while the page has a field for a code, and calls `redraw` when it changes.
- * @param {"sign_in" | "address"} purpose What the code is for.
+ * @param {"sign_in" | "address" | "newcomer_address"} purpose What the code is for.
  * @param {() => void} redraw
  */
 export function watchMail(purpose, redraw) {

@@ -47,6 +47,7 @@ def notify_participant(
     else:
         [addressee_id] = lock_and_follow_merges(session, [person_id])
     # Anybody can sign up a guest with any e-mail address, so that is mail from a public form.
+    # It stays so if the guest is a member, or the room in the quota would reveal that they are.
     is_guest = isinstance(data, ActivitySeatData) and data.member_id is None
     queue_with_deliveries(
         session, {message: [addressee_id]}, priority=OTHER_FORM if is_guest else kind.priority

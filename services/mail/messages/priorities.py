@@ -4,4 +4,8 @@ CODE, OTHER_SECRET, URGENT, JOINING, OTHER_FORM, TIMELY, BULK = range(7)
 """The sending priorities, highest first. CODE is for sign-in codes, which no statistics include."""
 
 VISITOR_PRIORITIES = (JOINING, OTHER_FORM)
-"""The priorities of mail that anybody can cause, by typing an e-mail address into a public form."""
+"""The priorities of visitors' mail, which is the mail that anybody can cause.
+
+That is the public forms' mail, and the automatic mail to prospects and unconfirmed members. JOINING
+is for the code and the welcome of somebody who joins, and OTHER_FORM is for all the rest.
+"""

@@ -30,6 +30,12 @@ class Skipped(Enum):
     """A last check held it back, for example because a housemate's copy is being sent."""
 
 
+class Requeued(NamedTuple):
+    """A result that returns the delivery to the queue at once, with another priority."""
+
+    priority: int
+
+
 class Mail(NamedTuple):
     """Whom an e-mail goes to, and what it says. This is fetched for one attempt, and not stored."""
 
@@ -51,7 +57,7 @@ class Attempt:
     """Set by screening, if the recipient still gets the message."""
     has_begun: bool = False
     """Whether the state `sending` was committed, after which the e-mail may have left."""
-    result: Outcome | Refusal | Skipped | None = None
+    result: Outcome | Refusal | Skipped | Requeued | None = None
     recorded: Outcome | None = None
     """The state and reason that were stored, for the log."""
 

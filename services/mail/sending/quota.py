@@ -3,10 +3,14 @@
 Less important mail stops earlier, which leaves room for more important mail. For example, with a
 quota of 600 messages an hour:
 
-- Mailings and welcomes wait when 420 messages have been sent in the last hour.
-- Mail from contact forms and petitions waits at 450, or when 100 of the messages are its own.
-- Codes for joining wait at 480. All public forms together get at most 200 of the messages.
+- Mailings and reminders wait when 420 messages have been sent in the last hour.
+- Most of the visitors' mail waits at 450, or when 100 of the messages are its own.
+- The code and the welcome of somebody who joins online wait at 480, or when 200 of the messages
+  are visitors' mail of any kind.
 - Security notices, invitations to a role and confirmations wait at 540.
+
+Visitors' mail is the mail that anybody can cause: that of the public forms, and all automatic mail
+to prospects and unconfirmed members, even a confirmation. `screening.py` applies that rule.
 
 Sign-in codes are not counted, and the last tenth is left for them. Anybody can request a code for
 any e-mail address, but only a member is sent one. If codes were counted, a change in the room that

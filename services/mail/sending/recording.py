@@ -4,12 +4,14 @@
     Outcome            it was dropped, or got a reply       it gets the outcome's state and reason
     Refusal            the SMTP relay refused it            `relay_pauses.py` defers or fails it
     Skipped            an earlier stage held it back        it is retried when its lease expires
+    Requeued           it is a visitor's mail               it gets that priority, and is due
     None               the batch ended before it was tried  `close_batch` requeues it at once
 
 Whatever is stored is also noted in `attempt.recorded`, from which `close_batch` writes the log.
 """
 
 from collections import Counter, defaultdict
+from uuid import UUID
 
 import structlog
 
@@ -19,7 +21,7 @@ from services.mail.messages import course_offers, deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import CODE
 from services.mail.sending import quota, relay_pauses
-from services.mail.sending.batch import Attempt, Batch, Group, RelayState, Skipped
+from services.mail.sending.batch import Attempt, Batch, Group, RelayState, Requeued, Skipped
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.transports import Outcome, has_reached_recipient
 
@@ -41,10 +43,21 @@ def record_dropped(database: Database, attempts: Group) -> None:
                 attempt.recorded = outcome
 
 
+def record_requeued(database: Database, attempts: Group) -> None:
+    """Return the attempts that screening gave another priority to the queue."""
+    ids_by_priority: dict[int, list[UUID]] = defaultdict(list)
+    for attempt in attempts:
+        if isinstance(attempt.result, Requeued):
+            ids_by_priority[attempt.result.priority].append(attempt.delivery.id)
+    for priority, ids in ids_by_priority.items():
+        with database.transaction() as session:
+            deliveries.requeue(session, ids, priority)
+
+
 def record_reply(settings: Config, database: Database, batch: Batch, attempt: Attempt) -> None:
     """Store the mail server's reply to one e-mail, and what the reply says about the relay."""
     result = attempt.result
-    if result is None or isinstance(result, Skipped):
+    if result is None or isinstance(result, Skipped | Requeued):
         return  # The e-mail was untried or held back, so there is no reply.
     if isinstance(result, Outcome) and result.state == "sent":
         _record_sent(settings, database, attempt, result)

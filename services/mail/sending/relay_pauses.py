@@ -59,7 +59,7 @@ MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
 
 NEVER_IN_RUN = (CODE, *VISITOR_PRIORITIES)
-"""The priorities of mail that a stranger can cause: sign-in codes, and the public forms' mail."""
+"""The priorities of mail that a stranger can cause: sign-in codes, and visitors' mail."""
 
 TRIED_DURING_PAUSE = (CODE, OTHER_SECRET, *VISITOR_PRIORITIES)
 """The priorities of codes and links, which soon expire and which somebody is waiting for."""

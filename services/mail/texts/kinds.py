@@ -66,6 +66,8 @@ _SEAT_VARIABLES = (*_OCCASION_VARIABLES, "withdraw_link")
 WELCOME = BatchKind(
     name="welcome",
     priority=TIMELY,
+    # There is only one for each joining form, and a flood of sign-ups must not hold it back.
+    visitor_priority=JOINING,
     is_outdated=never,
     read=occasions.read_welcomes,
     own_template_variables=(*_OCCASION_VARIABLES, "introduction_link", "fee_text", "payment_link"),

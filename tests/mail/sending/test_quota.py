@@ -148,13 +148,13 @@ def test_public_status_is_stopped_only_for_the_codes_that_wait(
     set_quota(mail_harness, 20, DAY)
     write_as(mail_harness, 3, "subscription")
     run(1)
-    assert stopped_purposes() == {"signature"}
+    assert stopped_purposes() == {"signature", "newcomer_address"}
     write_as(mail_harness, 3, "joining")
     run(1)
-    assert stopped_purposes() == {"signature", "joining"}
+    assert stopped_purposes() == {"signature", "newcomer_address", "joining"}
     write_as(mail_harness, 12, "confirmation")
     run(1)
-    assert stopped_purposes() == {"signature", "joining", "address"}
+    assert stopped_purposes() == {"signature", "newcomer_address", "joining", "address"}
 
 
 def test_concurrent_sender_counts_the_claimed_batch(

@@ -32,7 +32,7 @@ function explainLimit(error) {
  * @type {(session: Session, me: Membership["MeResponse"], email?: string, linked?: string) => unknown}
  */
 export function askForCode({ method }, me, email, linked) {
-  if (email) watchMail("address", redraw);
+  if (email) watchMail(me.confirmed_at ? "address" : "newcomer_address", redraw);
   // A session that a mailed code opened ends with the address that the code went to.
   const endsSession = method === "code";
   const isChange = !me.email_bounced || (email ?? me.email) !== me.email;

@@ -47,7 +47,18 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
         email=former["email"],
         address_id=change.id,
         language=known_language(former["language"]),
+        is_visitor=_is_unconfirmed_members_own(session, change),
     )
+
+
+def _is_unconfirmed_members_own(session: Session, change: SignInChange) -> bool:
+    """Whether an unconfirmed member changed their own e-mail address, as they can do at will.
+
+    If somebody else changed it, the account may have been taken over, so the notice is urgent.
+    """
+    if change.member_id is None or change.who != str(change.member_id):
+        return False
+    return session.get_one(Member, change.member_id).confirmed_at is None
 
 
 def read_notice(

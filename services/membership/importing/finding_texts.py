@@ -81,7 +81,7 @@ def describe_finding(
         field=finding.field or None,
         rows=total["rows"],
         title=_fill(title, language, **values),
-        about=_fill(texts["about"], language),
+        about=_fill(texts["about"], language, rows=total.get("row_numbers", "")),
         examples=[
             schemas.ImportExample(text=text, rows=number)
             for text, number in details.most_common(MAX_EXAMPLES)

@@ -66,6 +66,10 @@ def _delete_quoted_cells(vault: Vault, upload: Import) -> None:
     """Delete the examples in the import's details, which erasing a member would not find."""
     details = upload.read_details(vault)
     upload.update_details(vault, findings=without_personal_data(details.get("findings", {})))
+    if choices := details.get("choices"):
+        # An answer's key quotes the file after a colon, and may so name a person.
+        answers = {key: answer for key, answer in choices["answers"].items() if ":" not in key}
+        upload.update_details(vault, choices=choices | {"answers": answers})
     table = details.get("table")
     if not table:
         return

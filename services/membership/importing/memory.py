@@ -15,6 +15,7 @@ ASKED_EACH_TIME = (
     "more_roles", "doubtful_roles", "departures", "paid_mark",
     "union", "exemption", "corrected_fee",
     "remark", "namesakes", "subscribers", "unpaid_period", "date_order", "short_date_order",
+    "protection_wording", "protection_column", "protection_heading", "protection_namesake",
 )  # fmt: skip
 """Questions to the uploader that are never remembered, as they grant roles or concern one file."""
 

@@ -28,6 +28,7 @@ from services.membership.importing.pieces import ImportPiece, PieceContent, repl
 from services.membership.importing.preview import finish_preview, preview_rows
 from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.stopping import fail_import
+from services.membership.importing.totals import add_question
 from services.membership.member_details.vault import Vault
 from services.membership.roles.holders import APPOINT_SCOPE
 
@@ -60,7 +61,7 @@ def _handle_messages(job: ImportJob, messages: Iterator[Message]) -> Iterator[bo
     batch_size = MIN_PREVIEW_ROWS
     for message in messages:
         rows = message.get("rows") if message else None
-        if not rows:  # The reader is busy, or has sent the table's description or a problem.
+        if not rows:  # The reader is busy, or has sent something about the whole file.
             # Open a chunk even while the reader is busy, so that a cancellation is noticed.
             with job.open_chunk() as chunk:
                 if message:
@@ -105,6 +106,7 @@ def _build_task(job: ImportJob, vault: Vault) -> Task:
     if choices := details.get("choices"):
         step = Validate(
             name="validate",
+            remembered=remembered,
             columns=dict(chosen_columns(details)),
             left_out=left_out_columns(details, is_fees_only=upload.is_fees_only),
             answers=choices["answers"],
@@ -114,6 +116,7 @@ def _build_task(job: ImportJob, vault: Vault) -> Task:
         )
     return Task(
         source="screened_copy" if details.get("is_screened") else "upload",
+        file_name=details["name"],
         fields=upload.fields,
         layout=details.get("layout", {}),
         step=step,
@@ -135,13 +138,21 @@ def _read_pieces(job: ImportJob, vault: Vault) -> Iterator[bytes]:
 
 def _store_table_or_problem(chunk: Chunk, message: dict[str, Any]) -> None:
     upload = chunk.upload
-    if upload.status == "reading":
-        # The reader sends a copy of the file if it has removed people with protected details.
-        if copy := message.get("copy"):
-            replace_file(chunk.session, chunk.vault, upload, copy)
+    # The reader sends a copy of the file if it has removed people with protected details.
+    if copy := message.get("copy"):
+        replace_file(chunk.session, chunk.vault, upload, copy)
+    if copy or upload.status == "reading":
         table = message.get("table", NO_TABLE)
         upload.update_details(chunk.vault, table=table)
-        upload.status = "read"
         upload.rows = table.get("rows", 0)
+        if "problem" in message:
+            upload.update_details(chunk.vault, choices=None)  # They were for the former columns.
+    if upload.status == "reading":
+        upload.status = "read"
+    if questions := message.get("questions"):
+        totals = upload.read_details(chunk.vault)["findings"]
+        for question in questions:
+            add_question(totals, **question)
+        upload.update_details(chunk.vault, findings=totals)
     if problem := message.get("problem"):
         fail_import(chunk.session, chunk.vault, upload, **problem)

@@ -4,6 +4,7 @@ A row has findings from two stages. The reader, which sees only the file, finds 
 "Lundd" is no unit. The pipeline, which sees the register, finds for example that a fee is outdated.
 """
 
+from collections.abc import Iterable
 from typing import Any
 
 from infra.core.errors import describe_errors
@@ -63,9 +64,14 @@ def _still_matters(finding: dict[str, Any], row: WorkingRow) -> bool:
     return True
 
 
-def result_columns(vault: Vault, content: RowContent, row: WorkingRow) -> dict[str, Any]:
-    """Return the columns of the ImportRow that hold the row's result."""
-    keys = {finding.key for finding in findings_of(content)}
+def result_columns(
+    vault: Vault, content: RowContent, row: WorkingRow, question_keys: Iterable[str] = ()
+) -> dict[str, Any]:
+    """Return the columns of the ImportRow that hold the row's result.
+
+    `question_keys` belong to the questions about the whole file that concern this row.
+    """
+    keys = {*question_keys, *(finding.key for finding in findings_of(content))}
     return {
         "status": row.status,
         "member_id": row.member_id,

@@ -28,6 +28,8 @@ class Total(TypedDict):
     """How often each `Finding.detail` occurs, such as {"31/2 1990": 2} for an unreadable date."""
     example: NotRequired[tuple[str, str]]
     """For a question, the name in its first row, and that row's detail."""
+    row_numbers: NotRequired[str]
+    """For a question about the whole file, its rows, such as "2-4, 7"."""
 
 
 Totals = dict[str, Total]
@@ -46,6 +48,16 @@ def add_row(
 ) -> None:
     """Count a row's findings. `person` has the row's values, for the name in an example."""
     _count_row(totals, findings, 1, person)
+
+
+def add_question(
+    totals: Totals, finding: dict[str, Any], rows: int, row_numbers: str, examples: dict[str, int]
+) -> None:
+    """Add a question that the reader has counted over the whole file. A repeat changes nothing."""
+    question = Finding(**finding)
+    if _has_room_for(totals, question):
+        total = Total(first=finding, rows=rows, details=examples, row_numbers=row_numbers)
+        totals[question.key] = total
 
 
 def subtract_row(totals: Totals, findings: Iterable[Finding]) -> None:

@@ -25,7 +25,7 @@ from infra.validation.schema import load
 from services.membership.importing import applying, chunks, row_lists, schemas, stopping
 from services.membership.importing.field_types import restore_row
 from services.membership.importing.files import reader
-from services.membership.importing.models import FILE_ERASED, Import
+from services.membership.importing.models import FILE_ERASED
 from services.membership.importing.pieces import ImportPiece
 from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.stored_rows import ImportRow
@@ -436,34 +436,6 @@ def test_protected_row_is_dropped(database: Database, vault: Vault, header: str,
     with database.read_only() as session:
         stored = [row.read_content(vault) for row in session.scalars(select(ImportRow))]
     assert "Sara" not in str(stored)
-
-
-@pytest.mark.parametrize(
-    "content",
-    [
-        "Vem;Bor\nSara Dold;Skyddad identitet\nBo;Storgatan 1",
-        f"{line('1', 'Sara Dold')};Skyddad identitet\n{HEADER};Adress\n{line('2')};Torget 2",
-        "Vem;Bor\nSara Dold;Skyddad\nBo;Storgatan 1",
-    ],
-    ids=["unknown header", "above the header", "one word below an unknown header"],
-)
-def test_file_is_refused_if_a_protected_row_could_be_its_header(
-    database: Database, vault: Vault, content: str
-) -> None:
-    upload = Upload(database, vault, content=content.encode())
-    assert upload.state.problem.kind == "protected"
-    assert "Sara" not in str(upload.state)
-    with database.read_only() as session:
-        assert session.scalars(select(Import.is_file_marked_for_deletion)).one()
-
-
-def test_protected_row_with_one_cell_is_dropped_below_an_unknown_header(
-    database: Database, vault: Vault
-) -> None:
-    content = "Vem;Bor\nSara Dold (skyddad identitet);\nBo;Storgatan 1"
-    upload = Upload(database, vault, content=content.encode())
-    assert "Storgatan" in str(upload.table)
-    assert "Sara" not in str(upload.table)
 
 
 def read_stored_rows(database: Database, vault: Vault) -> str:

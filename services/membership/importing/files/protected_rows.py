@@ -1,180 +1,208 @@
-"""Removes people with a protected identity (for example, under threat) from an uploaded file.
+"""Keeps people with protected personal details (for example, under threat) out of an import.
 
-A register shows the protection either in a column of its own, or with a phrase in any cell. In this
-sheet, the rows of Bo and Cia are removed:
+`protection_mentions` finds the rows that may be about such a person. In this sheet, Bo's row is
+dropped at once, and the uploader is asked one question about Cia's and another about Dan's:
 
-    Name    Address               Protected
-    Ada     Storgatan 1           no
-    Bo      Nygatan 2             x
-    Cia     Protected identity
+    Name    Note               Protected
+    Ada                        no
+    Bo                         x
+    Cia     Secret address
+    Dan     Data protection
 
-The cleaned copy replaces the upload, so their rows cannot reappear if the file is read again with
-other import settings. This module finds the header itself, even if the uploader has named its row.
+A person is dropped in all their rows. A *screened copy* without those rows then replaces the
+upload, so that they cannot reappear if the file is read again with other settings or answers.
 """
 
 import gzip
-import re
 from base64 import b64decode, b64encode
-from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from io import BytesIO
-from itertools import islice
-from typing import Any
+from typing import Any, TypedDict
 
 import orjson
 
+from services.membership.importing.files.protection_mentions import (
+    UNDERSTOOD,
+    Mentions,
+    Question,
+    find_mentions,
+    find_wordings,
+)
+from services.membership.importing.files.sheet_rows import RowId, find_other_rows
+from services.membership.importing.findings import Finding, ask
 from services.membership.importing.spreadsheets.cells import clean
 from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.header_rows import (
-    MIN_KNOWN_COLUMNS,
-    Header,
-    find_header,
-)
-from services.membership.importing.spreadsheets.sheets import IsHeader, Sheet
-
-PROTECTION_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
-NO_WORDS = ("", "-", "0", "n", "nej", "no", "falskt", "false")
-YES_WORDS = ("x", "1", "j", "ja", "y", "yes", "sant", "true")
-PROTECTION_PHRASE = re.compile(
-    r"skyddade? (identitet|personuppgift|folkbokföring|adress)|sekretessmark|protected identity"
-)
-"""Texts that some member registers write in place of the address of a protected identity."""
+from services.membership.importing.spreadsheets.lists import list_runs
+from services.membership.importing.spreadsheets.sheets import Sheet
 
 DROPPED = (
     "The person has protected personal details, so the row was dropped. Their branch keeps the "
     "details outside Samtal. If the person is registered, pseudonymise them on their page."
 )
 
-UNCLEAR = (
-    "Row {row} mentions protected personal details, and could be a person or the header. Remove "
-    "protected people and any column that marks them, and upload the file again."
-)
-
 PLACEHOLDER = ["-"]
 """Replaces the row of a person with a protected identity, so the import can report the removal."""
 
-
-def screened_copy(sheets: list[Sheet], is_header: IsHeader, encoding: str | None) -> str | None:
-    """Return the sheets as JSON without protected people's rows, or None if they have none."""
-    protected = [set(_protected_rows(sheet, is_header)) for sheet in sheets]
-    if not any(protected):
-        return None
-    return orjson.dumps(
-        {"encoding": encoding, "sheets": list(map(_pack, sheets, protected))}
-    ).decode()
+CHOICES = ("not_protected", "protected")
 
 
-def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
-    """Return the sheets in a `screened_copy`.
+class AskedQuestion(TypedDict):
+    """A question about protection. It belongs to the file, as its rows may be in any sheet."""
 
-    The copy has decoded text and not the file's bytes, so it cannot be read in another encoding.
-    """
-    copy = orjson.loads(content)
-    if encoding not in (None, copy["encoding"]):
-        text = "The file had protected rows, so only its text was kept. Upload it again as .xlsx."
-        raise TableError("encoding", text)
-    return list(map(_unpack, copy["sheets"]))
+    finding: dict[str, Any]
+    rows: int
+    row_numbers: str
+    examples: dict[str, int]
 
 
-def _protected_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
-    """Yield the numbers of the rows to remove. Raises TableError if one of them may be a header.
+@dataclass
+class ScreenedFile:
+    """A file's sheets, from which the rows of protected people are removed."""
 
-    If no row has enough known column names, the header is only a guess. Below "Who;Where", the row
-    "Sara;Protected" is a person. Below the title "Members;Lund", the row "Who;Protected" is the
-    real header. The two cannot be told apart, so both files are refused.
-    """
-    header = find_header(sheet, is_header, None)
-    columns = _find_protection_columns(sheet, header)
-    yield from _marked_rows_above(sheet, header, columns)
-    may_have_missed_header = _is_guess(header) and not columns
-    usual_width = _usual_width(sheet, header) if columns else len(header.texts)
-    for number, cells in islice(enumerate(sheet.read_rows(), start=1), header.row, None):
-        texts = [clean(cell).lower() for cell in cells]
-        if may_have_missed_header and _looks_like_protection_header(texts):
-            raise TableError("protected", UNCLEAR.format(row=number))
-        extra_cells = len(texts) - usual_width
-        is_marked = _has_mark(texts, columns) or _has_shifted_mark(texts, columns, extra_cells)
-        if is_marked or PROTECTION_PHRASE.search(";".join(texts)):
-            yield number
+    sheets: list[Sheet]
+    encoding: str | None
+    similar_rows: dict[RowId, RowId] = field(default_factory=dict)
+    """The rows that resemble a dropped row, such as a namesake's, each with that row."""
+    has_changed: bool = False
+
+    @classmethod
+    def from_copy(cls, content: bytes, encoding: str | None) -> "ScreenedFile":
+        """Read a screened copy. It has decoded text, so it cannot be read in another encoding."""
+        copy = orjson.loads(content)
+        if encoding not in (None, copy["encoding"]):
+            text = (
+                "The file had protected rows, so only its text was kept. Upload it again as .xlsx."
+            )
+            raise TableError("encoding", text)
+        similar_rows = {RowId(*row): RowId(*dropped) for row, dropped in copy["similar_rows"]}
+        return cls(list(map(_unpack, copy["sheets"])), copy["encoding"], similar_rows)
+
+    def new_copy(self) -> str | None:
+        """Return the screened copy as JSON, or None if no row was dropped since it was read."""
+        if not self.has_changed:
+            return None
+        similar_rows = [[list(row), list(dropped)] for row, dropped in self.similar_rows.items()]
+        sheets = list(map(_pack, self.sheets))
+        copy = {"encoding": self.encoding, "sheets": sheets, "similar_rows": similar_rows}
+        return orjson.dumps(copy).decode()
+
+    def screen(self, file_name: str, answers: Mapping[str, str]) -> dict[Question, Mentions]:
+        """Drop the people who are understood or said to be protected, and return the questions."""
+        questions = self._find_questions(file_name)
+        while protected := [
+            mentions
+            for question, mentions in questions.items()
+            if question == UNDERSTOOD or _ask(question, answers).answer == "protected"
+        ]:
+            self._drop(protected)
+            questions = self._find_questions(file_name)
+        return questions
+
+    def _find_questions(self, file_name: str) -> dict[Question, Mentions]:
+        questions = find_mentions(self.sheets, file_name)
+        for row, dropped in self.similar_rows.items():
+            question = Question("protection_namesake", self._name_rows([dropped]))
+            questions.setdefault(question, Mentions()).rows.add(row)
+        return questions
+
+    def _drop(self, protected: list[Mentions]) -> None:
+        rows = {row for mentions in protected for row in mentions.rows}
+        headings = {heading for mentions in protected for heading in mentions.headings}
+        others = find_other_rows(self.sheets, rows)
+        rows |= others.same.keys()
+        similar_rows = others.similar | self.similar_rows
+        self.similar_rows = {row: other for row, other in similar_rows.items() if row not in rows}
+        self.sheets = [
+            _without(sheet, index, rows, headings) for index, sheet in enumerate(self.sheets)
+        ]
+        self.has_changed = True
+
+    def describe_questions(
+        self, questions: Mapping[Question, Mentions], answers: Mapping[str, str], imported: Sheet
+    ) -> tuple[list[AskedQuestion], dict[int, list[str]]]:
+        """Return the questions, and their keys by row number in the `imported` sheet."""
+        index = self.sheets.index(imported)
+        asked = []
+        keys_by_number: dict[int, list[str]] = {}
+        # A mention in another sheet matters for the same people's rows in the imported sheet.
+        elsewhere = {
+            row for mentions in questions.values() for row in mentions.rows if row.sheet != index
+        }
+        origins = find_other_rows(self.sheets, elsewhere).same
+        for question, mentions in questions.items():
+            rows = mentions.rows | {
+                row for row, origin in origins.items() if origin in mentions.rows
+            }
+            finding = _ask(question, answers)
+            asked.append(
+                AskedQuestion(
+                    finding=vars(finding),
+                    rows=len(rows),
+                    row_numbers=self._name_rows(rows),
+                    examples=mentions.examples,
+                )
+            )
+            key = finding.key
+            for row in rows:
+                if row.sheet == index:
+                    keys_by_number.setdefault(row.number, []).append(key)
+        return asked, keys_by_number
+
+    def _name_rows(self, rows: Collection[RowId]) -> str:
+        """Return "2-4, 7" or, if the file has several sheets, "2-4 (Lund); 7 (Malmö)"."""
+        names = []
+        for index, sheet in enumerate(self.sheets):
+            if numbers := sorted(row.number for row in rows if row.sheet == index):
+                sheet_name = f" ({sheet.name})" if len(self.sheets) > 1 else ""
+                names.append(list_runs(numbers) + sheet_name)
+        return "; ".join(names)
 
 
-def _marked_rows_above(sheet: Sheet, header: Header, columns: set[int]) -> Iterator[int]:
-    """Yield the protected people above the header, where sorting a whole sheet can put them.
-
-    Only a yes counts as a mark here, because titles and notes are above the header too.
-    """
-    for number, cells in enumerate(islice(sheet.read_rows(), header.row), start=1):
-        marks = {clean(cells[column]).lower() for column in columns if column < len(cells)}
-        if not marks.isdisjoint(YES_WORDS):
-            yield number
+def _ask(question: Question, answers: Mapping[str, str]) -> Finding:
+    finding = Finding(question.cause, subject=question.subject, choices=CHOICES, is_open=True)
+    return ask(answers, finding)
 
 
-def _find_protection_columns(sheet: Sheet, header: Header) -> set[int]:
-    """Return the positions of columns such as "Protected", named in the header or above it."""
-    columns = set[int]()
-    for number, cells in enumerate(islice(sheet.read_rows(), header.row), start=1):
-        texts = [clean(cell).lower() for cell in cells]
-        if _is_title(texts):
-            continue
-        # "Protected identity" names a column in a sure header. Elsewhere, it may mark a person.
-        is_sure_header = number == header.row and not _is_guess(header)
-        if not is_sure_header and PROTECTION_PHRASE.search(";".join(texts)):
-            raise TableError("protected", UNCLEAR.format(row=number))
-        columns |= {column for column, text in enumerate(texts) if PROTECTION_HEADER.search(text)}
-    return columns
+def _without(sheet: Sheet, index: int, rows: set[RowId], cells: set[tuple[RowId, int]]) -> Sheet:
+    """Return the sheet with placeholders for the `rows`, and with the `cells` emptied."""
+    numbers = {row.number for row in rows if row.sheet == index}
+    emptied = {(row.number, column) for row, column in cells if row.sheet == index}
+    emptied_numbers = {number for number, _ in emptied}
+
+    def read_rows() -> Iterator[list[str]]:
+        for number, texts in enumerate(sheet.read_rows(), start=1):
+            if number in emptied_numbers and len(set(filter(None, texts))) <= 1:
+                yield []  # A line of its own is no person, so it needs no placeholder.
+            elif number in numbers:
+                yield PLACEHOLDER
+            elif number in emptied_numbers:
+                yield ["" if (number, at) in emptied else text for at, text in enumerate(texts)]
+            else:
+                yield texts
+
+    comments = [
+        (number, column, text)
+        for number, column, text in sheet.comments
+        if number not in numbers and (number, column) not in emptied and find_wordings(clean(text))
+    ]
+    problems = sheet.problems | dict.fromkeys(numbers, DROPPED)
+    return replace(sheet, read_rows=read_rows, problems=problems, comments=comments)
 
 
-def _is_guess(header: Header) -> bool:
-    return header.known_columns < MIN_KNOWN_COLUMNS
-
-
-def _is_title(texts: list[str]) -> bool:
-    return sum(map(bool, texts)) <= 1
-
-
-def _looks_like_protection_header(texts: list[str]) -> bool:
-    """Return whether the row has several cells and no digits, and mentions protection."""
-    line = ";".join(texts)
-    if _is_title(texts) or re.search(r"\d", line):
-        return False
-    return PROTECTION_HEADER.search(line) is not None
-
-
-def _has_mark(texts: list[str], columns: set[int]) -> bool:
-    """Return whether one of these columns has anything but a no, such as "x" or a date."""
-    return any(texts[column] not in NO_WORDS for column in columns if column < len(texts))
-
-
-def _has_shifted_mark(texts: list[str], columns: set[int], extra_cells: int) -> bool:
-    """Return whether a row with too many cells has a yes just right of one of these columns.
-
-    A delimiter inside a value, as in "Gatan 1; lgh 2", moves the following cells to the right.
-    """
-    if extra_cells <= 0:
-        return False
-    nearby = (text for column in columns for text in texts[column : column + extra_cells + 1])
-    return any(text in YES_WORDS for text in nearby)
-
-
-def _usual_width(sheet: Sheet, header: Header) -> int:
-    """Return the usual number of cells in a data row, which may end with a delimiter."""
-    widths = Counter(map(len, islice(sheet.read_rows(), header.row, None)))
-    commonest_width = max(widths, key=lambda width: widths[width], default=0)
-    return max(len(header.texts), commonest_width)
-
-
-def _pack(sheet: Sheet, protected: set[int]) -> dict[str, Any]:
+def _pack(sheet: Sheet) -> dict[str, Any]:
     rows = BytesIO()
     with gzip.open(rows, "wb", compresslevel=1) as file:
-        for number, cells in enumerate(sheet.read_rows(), start=1):
-            file.write(orjson.dumps(PLACEHOLDER if number in protected else cells) + b"\n")
+        for cells in sheet.read_rows():
+            file.write(orjson.dumps(cells) + b"\n")
     return {
         "name": sheet.name,
         "rows": b64encode(rows.getvalue()).decode(),
         "is_hidden": sheet.is_hidden,
-        "problems": list((sheet.problems | dict.fromkeys(protected, DROPPED)).items()),
+        "problems": list(sheet.problems.items()),
         "hidden_columns": list(sheet.hidden_columns),
         "notes": sheet.notes,
+        "comments": sheet.comments,
     }
 
 
@@ -183,6 +211,12 @@ def _unpack(packed: dict[str, Any]) -> Sheet:
         with gzip.open(BytesIO(b64decode(packed["rows"]))) as file:
             yield from map(orjson.loads, file)
 
-    problems = dict(packed["problems"])
-    hidden = set(packed["hidden_columns"])
-    return Sheet(packed["name"], read_rows, packed["is_hidden"], problems, hidden, packed["notes"])
+    return Sheet(
+        packed["name"],
+        read_rows,
+        packed["is_hidden"],
+        dict(packed["problems"]),
+        set(packed["hidden_columns"]),
+        packed["notes"],
+        list(map(tuple, packed["comments"])),
+    )

@@ -5,7 +5,6 @@ from typing import Literal
 ProblemKind = Literal[
     "not_a_table",
     "bank_file",
-    "protected",
     "damaged",
     "empty",
     "encoding",

@@ -48,6 +48,8 @@ class Sheet:
     """Error messages for rows that cannot be imported, by row number."""
     hidden_columns: set[int] = field(default_factory=set)
     notes: list[str] = field(default_factory=list)
+    comments: list[tuple[int, int, str]] = field(default_factory=list)
+    """The row number, column and text of each comment on a cell."""
 
 
 def column_letters(index: int) -> str:

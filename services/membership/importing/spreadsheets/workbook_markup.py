@@ -6,6 +6,7 @@ The calamine library does not expose them.
 # Safe: Expat limits entity expansion, and ElementTree does not fetch external entities.
 # ruff: noqa: S314
 
+import posixpath
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -31,6 +32,7 @@ class Markup:
     """Cells that contain an error or a formula without a calculated result."""
     merged_ranges: list[tuple[Position, Position]] = field(default_factory=list)
     has_comments: bool = False
+    comments: list[tuple[Position, str]] = field(default_factory=list)
 
 
 def read_markup(path: File) -> dict[str, Markup]:
@@ -52,7 +54,24 @@ def _read_archive(source: IO[bytes]) -> dict[str, Markup]:
             for name, part in _xlsx_parts(archive):
                 with archive.open(part) as file:
                     markup[name] = _read_xlsx(file)
+                markup[name].comments += _xlsx_comments(archive, part)
     return markup
+
+
+def _xlsx_comments(archive: ZipFile, sheet_part: str) -> Iterator[tuple[Position, str]]:
+    """Yield a sheet's notes and threaded comments, which are in XML files of their own."""
+    folder, name = posixpath.split(sheet_part)
+    relations = f"{folder}/_rels/{name}.rels"
+    if relations not in archive.namelist():
+        return
+    for relation in fromstring(archive.read(relations)):
+        if not relation.attrib["Type"].endswith(("/comments", "/threadedComment")):
+            continue
+        part = posixpath.normpath(posixpath.join(folder, relation.attrib["Target"])).lstrip("/")
+        for comment in fromstring(archive.read(part)).iterfind(".//*[@ref]"):
+            cell = comment.attrib["ref"].partition(":")[0]
+            row = int(re.sub(r"\D", "", cell)) - 1
+            yield (row, _column_index(cell)), "".join(comment.itertext())
 
 
 def _xlsx_parts(archive: ZipFile) -> Iterator[tuple[str, str]]:
@@ -133,6 +152,9 @@ def _read_ods_cells(element: Element, row: int, markup: Markup) -> None:
         columns = _following(columns, cell, "columns")
         if cell.get(CALC_TYPE) == "error":
             markup.error_cells.append((row, columns.start))
+        for comment in cell.iterfind("{*}annotation"):
+            paragraphs = ("".join(part.itertext()) for part in comment.iterfind(".//{*}p"))
+            markup.comments.append(((row, columns.start), " ".join(paragraphs)))
         if spanned := cell.get(f"{TABLE}number-rows-spanned"):
             bottom = row + int(spanned) - 1
             markup.merged_ranges.append(((row, columns.start), (bottom, columns.start)))

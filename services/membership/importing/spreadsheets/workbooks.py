@@ -91,10 +91,12 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
     width = max((row.count(SEPARATOR) + 1 for row in rows), default=0)
     columns = {column for span in markup.hidden_columns for column in _within(span, width)}
 
+    comments = [(row + 1, column, text) for (row, column), text in markup.comments]
+
     def read_rows() -> Iterator[list[str]]:
         return (_cells(row, width) for row in rows)
 
-    return Sheet(source.name, read_rows, is_hidden, problems, columns, notes)
+    return Sheet(source.name, read_rows, is_hidden, problems, columns, notes, comments)
 
 
 def _read_rows(source: CalamineSheet) -> list[str]:

@@ -128,7 +128,9 @@ def test_remembered_field_must_fit_the_new_values() -> None:
 )
 def test_bank_file_is_sent_to_the_fee_system(text: str, is_bank: bool) -> None:
     step = Describe(name="describe", remembered={})
-    task = Task(source="upload", fields=list(FIELD_TYPES), layout={}, step=step)
+    task = Task(
+        source="upload", file_name="members.csv", fields=list(FIELD_TYPES), layout={}, step=step
+    )
     (message,) = run_task(task, text.encode())
     problem = message.get("problem", {})
     assert problem.get("kind") == ("bank_file" if is_bank else None)

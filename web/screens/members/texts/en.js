@@ -253,8 +253,6 @@ export default {
   "import.stop.about": "The rows that are already imported stay in the register. The rest are not imported.",
   "import.problem.not_a_table":
     "The file is not a spreadsheet. Save the list of members as .xlsx or CSV, and upload that.",
-  "import.problem.protected":
-    "The file mentions protected personal details in a row that could be a person or the header. Remove protected people and any column that marks them, and upload the file again.",
   "import.problem.bank_file":
     "The file lists bank transactions, which belong in the fee system. Read it in there. Then import the fee system's list of members, which says until when each has paid.",
   "import.problem.damaged": "The file is damaged or has a password. Save a new copy without a password.",

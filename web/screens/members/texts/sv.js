@@ -261,8 +261,6 @@ export default {
   "import.stop.about": "De rader som redan är inlästa ligger kvar i registret. Resten läses inte in.",
   "import.problem.not_a_table":
     "Filen är inget kalkylblad. Spara medlemslistan som .xlsx eller CSV, och ladda upp den.",
-  "import.problem.protected":
-    "Filen nämner skyddade personuppgifter på en rad som kan vara en person eller rubrikraden. Ta bort skyddade personer och kolumner som markerar dem, och ladda upp filen igen.",
   "import.problem.bank_file":
     "Filen innehåller banktransaktioner, och de hör hemma i avgiftssystemet. Läs in den där. Läs sedan in avgiftssystemets medlemslista här, som visar till när var och en har betalat.",
   "import.problem.damaged": "Filen är skadad eller har lösenord. Spara en ny kopia utan lösenord.",

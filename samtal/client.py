@@ -4,6 +4,7 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from hashlib import sha256
 from typing import Any
 from uuid import uuid4
 
@@ -235,8 +236,7 @@ class Client:
             self._token = sign_token(self.settings, self._scopes, self._caller)
             self._renew_at = time.monotonic() + TOKEN_LIFE_SECONDS / 2
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
-        # The id becomes the correlation id of logs and events, and shows which command caused them.
-        headers["X-Request-Id"] = f"{self._caller}-{uuid4()}"
+        headers["X-Request-Id"] = request_id_prefix(self._caller) + uuid4().hex
         headers |= more_headers or {}
         url = self.settings.url(service) + path
         # After a redirect, a POST would become a GET, and seem to have succeeded.
@@ -252,6 +252,14 @@ class Client:
             # Ignore this machine's proxy and .netrc.
             session.trust_env = False
         return session
+
+
+def request_id_prefix(caller: str) -> str:
+    """Return the 16 hexadecimal digits with which the ids of a caller's requests begin.
+
+    A request's id becomes the correlation id of its events, so the demo can recognise its own.
+    """
+    return sha256(caller.encode()).hexdigest()[:16]
 
 
 def sign_token(settings: Config, scopes: str, caller: str = CALLER) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from infra.config import DEMO_CALLER
 from infra.programme.tree import ROOT
-from samtal.client import Client, Json
+from samtal.client import Client, Json, request_id_prefix
 
 COUNTED_SERVICES = ("membership", "campaign", "training")
 UNIT_FIELDS = ("unit", "from_unit", "to_unit", "code", "parent")
@@ -33,7 +33,8 @@ def _is_from_visitor(event: Json) -> bool:
     """Whether a request that the demo did not send is the direct cause of an event."""
     # The event of a background job is correlated with itself, and an anonymous one with nothing.
     cause = event.get("correlationid") or event["id"]
-    return not (event.get("causationid") or cause == event["id"] or cause.startswith(DEMO_CALLER))
+    is_from_demo = cause.startswith(request_id_prefix(DEMO_CALLER))
+    return not (event.get("causationid") or cause == event["id"] or is_from_demo)
 
 
 def _read_feed(client: Client, service: str) -> Iterator[Json]:

@@ -13,7 +13,6 @@ import pika
 import requests
 
 from infra.config import SERVICES
-from tests.attacks.marks import word
 from tests.conftest import System, migrate, real_environment
 from tests.servers import free_ports, postgres, rabbitmq
 from tests.support import fork_server, poison, process
@@ -25,7 +24,8 @@ Place = tuple[Path, str]
 SUBSCRIBER = "subscriber"
 """The name of a queue that receives every event."""
 
-CONTROL_WORD = word(random.Random(3))
+CONTROL_WORD = "".join(random.Random(3).choices("abcdef", k=16))
+"""The control marker. It is hexadecimal, so that it reaches the logs as a request id."""
 
 
 @dataclass

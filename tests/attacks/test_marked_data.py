@@ -43,11 +43,36 @@ from tests.support import fork_server, process
 from tests.support.answer_links import consultation_link_token, panel_tokens
 from tests.support.panel import GRADED
 from tests.support.process import eventually
-from tests.support.rpc import PlainCaller
+from tests.support.rpc import PlainCaller, payload
 from tests.support.uploads import Uploader
 
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
 PANEL_ANSWER = {"participated": False, **dict.fromkeys(GRADED, 4)}
+HEADERS = (
+    "X-Request-Id",
+    "traceparent",
+    "tracestate",
+    "baggage",
+    "Idempotency-Key",
+    "User-Agent",
+    "Referer",
+    "Origin",
+    "Cookie",
+    "Sec-Fetch-Site",
+    "Accept",
+    "Accept-Encoding",
+    "Accept-Language",
+    "Forwarded",
+    "Via",
+    "X-Forwarded-For",
+    "X-Forwarded-Host",
+    "X-Forwarded-Proto",
+    "X-Real-IP",
+)
+"""The request headers that a service or the gateway reads, and some that clients commonly add."""
+HEADERS_THAT_MAY_REFUSE = ("Host", "Content-Encoding", "If-Match", "If-None-Match")
+"""These are sent one at a time, so that a request with all of HEADERS is carried out."""
+CONTEXT_DATA = ("correlation_id", "traceparent", "tracestate", "caller", "user_id", "user_agent")
 OUTSIDE_DATABASES = ("RabbitMQ", "RabbitMQ, stopped", "the logs", "the gateway", "the answers")
 """Locations where submitted free text must not appear.
 
@@ -116,9 +141,42 @@ def send_what_is_no_request(site: Site, person: Person) -> None:
         for query in (f"unit={text}", f"{text}=1", f"cursor={text}", f"status={text}"):
             assert site.tell("GET", "membership", f"/members?{query}", **WHY).status_code == 422
         assert site.tell("GET", "training", f"/obligations?unit={text}").status_code == 422
-    for name in ("Authorization", "traceparent", "Cookie", "Referer", "User-Agent"):
-        headers = {name.replace("-", "_"): f"Bearer {person.email}"}
-        site.tell("GET", "membership", "/members", **headers)
+    site.tell("GET", "membership", "/members", Authorization=f"Bearer {person.email}")
+    site.tell(person.mailbox.upper(), "membership", "/members")
+
+
+def unmarked_joining(site: Site) -> dict[str, str]:
+    """Return a registration of a new person whose details are not searched for."""
+    person = {"id": str(uuid4()), "name": "Någon", "email": f"{uuid4().hex}@example.se"}
+    return {**person, "unit": site.unit, "joined_on": "2024-05-06", "source": "digital"}
+
+
+def send_marked_headers(site: Site, person: Person, purpose: str) -> None:
+    """Send markers in every header, with requests that are logged and that publish events."""
+    for text in (person.email, person.mailbox, person.number.replace("-", "")):
+        headers = dict.fromkeys(HEADERS, text)
+        body = unmarked_joining(site)
+        assert site.tell("POST", "membership", "/members", body, **headers).status_code == 201
+        path = f"/members/{body['id']}"
+        renaming = {"name": "Någon Annan"}
+        assert site.ask("PATCH", "membership", path, renaming, X_Purpose=purpose, **headers).ok
+        site.tell("POST", "access", "/sign-in/passkey/options", {}, **headers)
+        site.tell("GET", "access", "/bli-medlem", **headers)
+        for name in HEADERS_THAT_MAY_REFUSE:
+            site.tell("POST", "membership", "/members", body, **{name: text})
+
+
+def send_marked_context_data(site: Site, person: Person) -> None:
+    """Join over RPC, with markers in the context data and in the message's properties."""
+    with closing(PlainCaller(site.env["SAMTAL_AMQP_URI"])) as caller:
+        for text in (person.email, person.mailbox):
+            headers: dict[str, object] = {f"nameko.{name}": text for name in CONTEXT_DATA}
+            headers["nameko.call_id_stack"] = [text]
+            headers["nameko.auth_token"] = site.system.token()
+            body = unmarked_joining(site)
+            properties = dict.fromkeys(("correlation_id", "message_id", "app_id", "type"), text)
+            caller.send("membership.join", payload(**body), headers=headers, **properties)
+            assert caller.reply()["error"] is None
 
 
 def call_over_rpc(site: Site, person: Person) -> None:
@@ -294,8 +352,10 @@ def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path)
     text = word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])
+    send_marked_headers(site, people[2], purpose=text)
     if site.system.mode == "real":
         call_over_rpc(site, people[8])
+        send_marked_context_data(site, people[2])
     ask_a_prospect(site, people[5])
     write_texts(site, people[6], text)
     search_and_nominate(site, people[0], member_id)

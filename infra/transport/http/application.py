@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable
 from dataclasses import replace
+from http import HTTPMethod
 from typing import Any
 from wsgiref.types import StartResponse, WSGIEnvironment
 
@@ -58,7 +59,9 @@ class Application:
         with use_context(request_context):
             response, refusal = self._handle(request, endpoint)
             seconds = time.perf_counter() - started
-            self._count_and_log(request.method, endpoint, response.status_code, seconds, refusal)
+            self._count_and_log(
+                _method_of(environ), endpoint, response.status_code, seconds, refusal
+            )
         if endpoint.logs_only_failures and response.status_code >= 400:
             # Such a route is traced only if it fails, so its span is started now and backdated.
             span = self._start_span(environ, endpoint, seconds_ago=seconds)
@@ -112,7 +115,7 @@ class Application:
     def _start_span(
         self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
     ) -> tracing.Span:
-        name = f"{environ['REQUEST_METHOD']} {endpoint.url}"
+        name = f"{_method_of(environ)} {endpoint.url}"
         parent = environ.get("HTTP_TRACEPARENT")
         return tracing.start(self._service, name, "SERVER", parent, seconds_ago)
 
@@ -130,6 +133,12 @@ class Application:
         else:
             # Repeated warnings are aggregated, so an outage does not flood the log.
             log.warning("request_answered", **fields, ms=round(seconds * 1000, 2))
+
+
+def _method_of(environ: WSGIEnvironment) -> str:
+    """Return the method for logs and traces. A client can send any text as the method."""
+    method: str = environ["REQUEST_METHOD"]
+    return method if method in HTTPMethod.__members__ else "OTHER"
 
 
 def _add_common_headers(response: Response, correlation_id: str | None) -> None:

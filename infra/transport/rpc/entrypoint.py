@@ -1,6 +1,5 @@
 """The nameko entrypoint that answers RPC calls to stable operations and internal methods."""
 
-import re
 import time
 from collections.abc import Mapping
 from typing import Any
@@ -31,14 +30,13 @@ PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": StrictInt(), None: Te
 NAMEKO_ERRORS = (IncorrectSignature, MalformedRequest)
 """The errors that nameko's clients know, and that are therefore not converted to a Problem."""
 
-CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
-
 
 class RpcEntrypoint(Entrypoint):
     """Runs a route's method in a worker, with the same checks as over HTTP.
 
     `RpcSignature` says which arguments a call takes. Its token is `auth_token` in the context data.
-    The worker's context data does not contain the token.
+    Of the other context data, only a valid `correlation_id` and `traceparent` reach the worker. The
+    rest is free text, which the worker's own calls would pass on.
     """
 
     server = RpcServer()
@@ -134,11 +132,8 @@ class RpcEntrypoint(Entrypoint):
             http_headers = {name.lower(): text for name, text in _texts(parts, "headers").items()}
             route.check_headers(http_headers)
             arguments |= route.load(caller, _texts(parts, "query"), http_headers, parts["body"])
-            stack = _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
-            result = run_worker(
-                self, (), arguments, caller=caller, call_id_stack=stack, pause=pause
-            )
+            result = run_worker(self, (), arguments, caller=caller, pause=pause)
             if isinstance(result, RawResponse) and isinstance(result.body, bytes):
                 return result.body
             return as_json(result, route.response)
@@ -187,9 +182,3 @@ def _texts(parts: Mapping[str, Any], part: str) -> dict[str, str]:
         for name, value in values.items()
         if value is not None
     }
-
-
-def _call_ids(stack: object) -> list[str]:
-    """Return the valid ids in a nameko call id stack. Invalid ids would crash the service."""
-    ids = stack if isinstance(stack, list) else []
-    return [call_id for call_id in ids if isinstance(call_id, str) and CALL_ID.fullmatch(call_id)]

@@ -373,7 +373,7 @@ def _handler(fake_subscriber: FakeSubscriber, handle: Any) -> Handler:
     return Handler(given.type, given.data_class, handle)
 
 
-@pytest.mark.parametrize("correlation_id", ["request", None])
+@pytest.mark.parametrize("correlation_id", ["0af7651916cd4711", None])
 def test_dead_letter_is_traced_unless_anonymous(
     database: Database, fake_subscriber: FakeSubscriber, correlation_id: str | None
 ) -> None:
@@ -386,7 +386,7 @@ def test_dead_letter_is_traced_unless_anonymous(
             schedule_retry(database)
             fake_subscriber.subscription.retry()
             fake_subscriber.poison = set()
-    expected = [["request"], sent["id"], str(dead_letter.id)] if correlation_id else [None] * 3
+    expected = [[correlation_id], sent["id"], str(dead_letter.id)] if correlation_id else [None] * 3
     for name in ("event_dead_lettered", "event_retry_failed", "event_recovered"):
         [line] = [line for line in lines if line["event"] == name]
         assert [line.get(key) for key in ("correlation_ids", "event_id", "dead_letter")] == expected

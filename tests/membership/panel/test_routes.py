@@ -104,7 +104,7 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
     invitation_tokens = post_invitations(membership, path, 10)
     before = membership.log.read_text(encoding="utf-8")
     head = membership.send("GET", "/events?limit=1").json()["head"]
-    marks = {"X-Request-Id": "mail-4711", "traceparent": f"00-{TRACE}-b7ad6b7169203331-01"}
+    marks = {"X-Request-Id": "aaaaaaaaaaaa4711", "traceparent": f"00-{TRACE}-b7ad6b7169203331-01"}
 
     answers = [
         post_answer(membership, {**GOOD, "token": token}, **marks) for token in invitation_tokens
@@ -113,7 +113,7 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
     wrong = post_answer(
         membership, {**GOOD, "token": invitation_tokens[0], "voice_matters": 6}, **marks
     )
-    closing = {"Authorization": f"Bearer {membership.token()}", "X-Request-Id": "closing-4711"}
+    closing = {"Authorization": f"Bearer {membership.token()}", "X-Request-Id": "cccccccccccc4711"}
     url = membership.url("membership") + path
     assert requests.post(f"{url}/close", json={}, headers=closing, timeout=90).ok
 
@@ -122,7 +122,7 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
     assert not any("X-Request-Id" in response.headers for response in (*answers, refused, wrong))
     log = membership.log.read_text(encoding="utf-8").removeprefix(before)
     assert '"route":"/panel/waves/<uuid:wave_id>/close"' in log
-    for mark in ("/panel/answers", "mail-4711", TRACE, *invitation_tokens):
+    for mark in ("/panel/answers", "aaaaaaaaaaaa4711", TRACE, *invitation_tokens):
         assert mark not in log
     events = eventually(lambda: wave_events(membership, path, head), "the answers are in the feed")
     assert len(events) == 10

@@ -19,6 +19,7 @@ import requests
 
 from infra.config import DEMO_CALLER, DEMO_FILE, SERVICES
 from infra.localisation import clock
+from samtal.client import request_id_prefix
 from samtal.demo import voice
 from samtal.demo.plan import MIN_BRANCHES
 from services.access.demo.roles import DEMO_ROLES
@@ -110,7 +111,8 @@ def test_demo_fails_if_board_differs(filled: ServiceProcess) -> None:
     year = clock.today().year - 1
     body = {"unit": "1080", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     # With this id, the request passes for one of the demo's own.
-    headers = {"Authorization": f"Bearer {filled.token()}", "X-Request-Id": DEMO_CALLER}
+    request_id = request_id_prefix(DEMO_CALLER)
+    headers = {"Authorization": f"Bearer {filled.token()}", "X-Request-Id": request_id}
     post = partial(requests.post, headers=headers, timeout=TIMEOUT_SECONDS)
     url = f"{filled.url('campaign')}/conversations"
     logged = post(url, json=body).json()

@@ -3,6 +3,7 @@ from unittest.mock import Mock
 import pytest
 
 from infra.config import DEMO_CALLER
+from samtal.client import request_id_prefix
 from samtal.demo.visitors import find_changed_units
 
 PARENTS = {"SE": None, "blekinge": "SE", "1080": "blekinge", "1082": "blekinge"}
@@ -12,7 +13,7 @@ PARENTS = {"SE": None, "blekinge": "SE", "1080": "blekinge", "1082": "blekinge"}
     ("origin", "changed"),
     [
         pytest.param({"correlationid": "request"}, {"1082", "blekinge", "SE"}, id="visitor"),
-        pytest.param({"correlationid": f"{DEMO_CALLER}-1"}, set(), id="demo"),
+        pytest.param({"correlationid": f"{request_id_prefix(DEMO_CALLER)}01"}, set(), id="demo"),
         pytest.param({"correlationid": "event"}, set(), id="job"),
         pytest.param({"correlationid": "earlier", "causationid": "earlier"}, set(), id="handler"),
         pytest.param({}, set(), id="anonymous"),

@@ -328,16 +328,16 @@ def test_request_id_is_copied_to_response_and_event(embedded: System) -> None:
     url = embedded.url("campaign") + "/conversations"
     headers = {
         "Authorization": f"Bearer {embedded.token()}",
-        "X-Request-Id": "request-4711",
+        "X-Request-Id": "0af7651916cd4711",
         "traceparent": "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
     }
     report = {**REPORT, "id": str(uuid4())}
     embedded.settle()
     head = embedded.call("GET", "campaign", "/events?limit=1").json()["head"]
     answer = requests.post(url, json=report, headers=headers, timeout=90)
-    assert answer.headers["X-Request-Id"] == "request-4711"
+    assert answer.headers["X-Request-Id"] == "0af7651916cd4711"
     embedded.settle()
     events = embedded.call("GET", "campaign", f"/events?after={head}").json()["items"]
     (event,) = [e for e in events if e["subject"] == f"conversation/{report['id']}"]
-    assert event["correlationid"] == "request-4711"
+    assert event["correlationid"] == "0af7651916cd4711"
     assert event["traceparent"] == headers["traceparent"]

@@ -5,6 +5,7 @@ import re
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -69,13 +70,17 @@ def access(request: pytest.FixtureRequest) -> ServiceProcess:
     return running
 
 
+def request_id_for(method: str) -> str:
+    return sha256(method.encode()).hexdigest()
+
+
 def call(access: ServiceProcess, address: str, token: str = "", **arguments: Any) -> dict[str, Any]:
     service, method = address.split(".")
     body = {"service": service, "method": method, "arguments": json.dumps(arguments)}
     response = requests.post(
         f"{access.url('access')}/calls",
         json={**body, "token": token or access.token()},
-        headers={"X-Request-Id": f"asked-for-{method}"},
+        headers={"X-Request-Id": request_id_for(method)},
         timeout=60,
     )
     assert response.ok, response.text
@@ -95,7 +100,7 @@ def fails_in_time(access: ServiceProcess) -> bool:
 def test_result_is_returned_and_correlation_id_passed_on(access: ServiceProcess) -> None:
     assert get_unit(access)["result"]["name"] == "Malmö"
     logs = "".join(log.read_text(encoding="utf-8") for log in access.log.parent.glob("*.log"))
-    calls = [json.loads(line) for line in logs.splitlines() if "asked-for-get_unit" in line]
+    calls = [json.loads(line) for line in logs.splitlines() if request_id_for("get_unit") in line]
     assert ("call_answered", "membership") in [
         (log_line["event"], log_line["service"]) for log_line in calls
     ]

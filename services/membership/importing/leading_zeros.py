@@ -65,7 +65,7 @@ def _find_holders(chunk: Chunk, numbers: list[str]) -> dict[str, list[bytes]]:
     if unused and not chunk.upload.is_fees_only:
         erased_condition = among_condition(chunk.session, ErasedIndex.blind_index, unused)
         for erased in chunk.session.scalars(select(ErasedIndex).where(erased_condition)):
-            if uploader.can_access(chunk.tree, erased.unit):
+            if erased.applies_to(chunk.tree, uploader.unit):
                 holders[by_index[erased.blind_index]].append(ERASED)
     return holders
 

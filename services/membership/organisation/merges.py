@@ -19,6 +19,7 @@ from services.membership.events import MembershipEvent
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.member_details.erased_people import ErasedIndex
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
@@ -112,6 +113,8 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     _end_mentorships_in(session, unit.code, today)
     _move_prospects(session, unit.code, into)
     session.execute(update(Petition).filter_by(unit=unit.code).values(unit=into))
+    # The successor's officers get the unit's old files, which must not bring erased people back.
+    session.execute(update(ErasedIndex).filter_by(unit=unit.code).values(unit=into))
     close_unit(session, unit, today)
     session.get_one(UnitVersion, (unit.code, unit.version)).merged_into = into
     outbox.append(session, UnitMerged(code=unit.code, into=into, merged_on=today))

@@ -6,19 +6,27 @@ from sqlalchemy import select
 
 from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
-from infra.domain.organisation.units import load_tree
+from infra.domain.organisation.units import Unit, load_tree
 from infra.localisation import clock
+from services.membership.importing.rows.working_row import Run
 from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names
 from services.membership.member_details.vault import Vault
+from services.membership.organisation.merges import merge_unit
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.named_lists import on_list_condition
 from services.membership.welcome.call_conditions import awaiting_welcome_condition
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
-from tests.membership.factories.members import published_events
+from tests.membership.factories.imports import import_values
+from tests.membership.factories.members import (
+    apply_units,
+    edition_unit,
+    published_events,
+    small_edition,
+)
 from tests.membership.factories.officers import acting_as, officer
 
 pytestmark = pytest.mark.slow
@@ -118,3 +126,55 @@ def test_district_is_refused_whatever_the_branch_and_joining_day(do: Changes) ->
         for unit in ("1280", "1281"):
             with pytest.raises(Erased):
                 do.join(member_number="17", unit=unit, joined_on=date(2023, 1, 1))
+
+
+@pytest.fixture
+def after_pseudonymising_in_club(empty: Database, vault: Vault) -> Changes:
+    """A register whose member number 17 was pseudonymised in `0001-by`, one of two clubs."""
+    with empty.transaction() as session:
+        apply_units(session, [*small_edition(), edition_unit("0001-stan", "association", "0001")])
+    do = Changes(empty, vault)
+    with acting_as(uuid4(), "0001-by", "registrar"):
+        member_id = do.join(member_number="17", unit="0001-by")
+    code_name_for(do, member_id)
+    return do
+
+
+def is_refused_for_officer_of(do: Changes, unit: str, home: str) -> bool:
+    """Whether the unit's registrar is kept from registering member number 17 in `home`."""
+    with acting_as(uuid4(), unit, "registrar"):
+        try:
+            do.join(member_number="17", unit=home)
+        except Erased:
+            return True
+    return False
+
+
+def test_refusal_reveals_the_branch_but_not_the_club(after_pseudonymising_in_club: Changes) -> None:
+    do = after_pseudonymising_in_club
+    assert is_refused_for_officer_of(do, "0001-by", home="0001-by")
+    assert is_refused_for_officer_of(do, "0001-stan", home="0001-stan")
+    assert is_refused_for_officer_of(do, "0001", home="0001")
+    assert is_refused_for_officer_of(do, "norr", home="0002")
+    assert is_refused_for_officer_of(do, "SE", home="0003")
+    assert not is_refused_for_officer_of(do, "0002", home="0002")
+
+
+def test_old_file_is_refused_in_her_own_club(after_pseudonymising_in_club: Changes) -> None:
+    do = after_pseudonymising_in_club
+    row = {"member_number": "17", "name": "Sara Dold", "unit": "0001-by", "joined_on": "2019-01-01"}
+
+    with acting_as(uuid4(), "0001-by", "registrar"), do.database.transaction() as session:
+        run = Run(session, load_tree(session), do.vault, lambda unit: unit == "0001-by")
+        (outcome,) = import_values(run, row)
+
+    assert isinstance(outcome.problem, Erased)
+
+
+def test_refusal_follows_a_merged_branch(after_pseudonymising_in_club: Changes) -> None:
+    do = after_pseudonymising_in_club
+    with do.database.transaction() as session:
+        merge_unit(session, session.get_one(Unit, "0001"), "0002")
+
+    assert is_refused_for_officer_of(do, "0001-by", home="0001-by")
+    assert is_refused_for_officer_of(do, "0002", home="0002")

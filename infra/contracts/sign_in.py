@@ -96,7 +96,10 @@ class JoinerRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Joiner:
+    """A new member. `address_id` stands for the e-mail address that they have just confirmed."""
+
     member_id: UUID
+    address_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)

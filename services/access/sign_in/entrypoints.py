@@ -5,8 +5,10 @@ session cookie. `headers.check_site()` refuses a request that another site made 
 In the rate limits, a "client" is an IP address, and `count_client` raises if it is over the limit.
 
 A change of e-mail address or member number revokes the sessions that were opened before it. Suppose
-that Anna's address is looked up at 12:00:00, it changes at 12:00:01, and her session opens at
-12:00:02. That session must be revoked too, so a Proof's `opened_at` is a time before the lookup.
+that Anna's address is looked up at 12:00:00, it changes at 12:00:01, and her session is stored at
+12:00:02. The revocation may then have found no session. So the address is looked up again once the
+session is stored, and the cookie is sent only if the address is still hers. Any later change finds
+the session, and revokes it, because a Proof's `opened_at` is a time before the first lookup.
 """
 
 from collections.abc import Mapping
@@ -17,7 +19,7 @@ from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
 from infra.config import OpenIdClient
-from infra.contracts.sign_in import JoinerRequest, MailStatus, MailStatusRequest
+from infra.contracts.sign_in import JoinerRequest, MailStatus, MailStatusRequest, SingleSignOnMember
 from infra.core.errors import Forbidden, NotFound, Unavailable, invalid
 from infra.database.paging import Page
 from infra.domain.mailed_codes import wrong_code
@@ -33,6 +35,7 @@ from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
 from services.access.roles.holders import grant_covers_unit, held_roles
 from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
+from services.access.sessions.models import PersonSession
 from services.access.sessions.schemas import SignedIn
 from services.access.sessions.use_cases import (
     Proof,
@@ -40,6 +43,7 @@ from services.access.sessions.use_cases import (
     choose_unit,
     lock_member,
     open_session,
+    revoke_sessions,
 )
 from services.access.sign_in import codes, passkey_verification, passkeys, single_sign_on
 from services.access.sign_in.codes import SignInCode
@@ -114,6 +118,10 @@ class SignInEntrypoints(AccessBase):
                     outbox.append(session, from_attributes(AddressConfirmed, owner))
             proof = Proof(member_ids[0], "code", opened_at=code.sent_at)
             header = open_session(session, self.settings, headers, proof)
+        present_owners = self.find_address_owners(body.email).owners
+        if proof.member_id not in [owner.member_id for owner in present_owners]:
+            self._discard_session(proof)
+            raise wrong_code()
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
 
     @http("POST", "/sign-in/joining", None, response=SignedIn)
@@ -125,9 +133,14 @@ class SignInEntrypoints(AccessBase):
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
         opened_at = clock.now()  # Before the lookup: see the module's docstring.
-        proof = Proof(self.identify_joiner(body).member_id, "code", opened_at=opened_at)
+        joiner = self.identify_joiner(body)
+        proof = Proof(joiner.member_id, "code", opened_at=opened_at)
         with self.database.transaction() as session:
             header = open_session(session, self.settings, headers, proof)
+        identities = self.get_identities([joiner.member_id])
+        if joiner.address_id not in [identity.address_id for identity in identities]:
+            self._discard_session(proof)
+            raise invalid("token", "This token signs nobody in. Sign in with a mailed code.")
         return with_cookie(SignedIn(member_id=proof.member_id), header)
 
     @http("POST", "/sign-in/passkey/options", None)
@@ -246,15 +259,20 @@ class SignInEntrypoints(AccessBase):
         The session grants all the member's roles, for 12 hours.
         """
         try:
-            proof = self._complete_single_sign_on(
-                single_sign_on.COOKIE.read(self.settings, headers), parameters
-            )
+            header = self._complete_single_sign_on(headers, parameters)
         except SignInFailed as error:
             _log_failure(error)
             return _redirect_to_start(f"problem={error.problem}", {})
+        return _redirect_to_start("single_sign_on", header)
+
+    def _discard_session(self, proof: Proof) -> None:
+        """Delete the session that was just opened with `proof`, whose cookie nobody has got."""
         with self.database.transaction() as session:
-            header = open_session(session, self.settings, headers, proof)
-            return _redirect_to_start("single_sign_on", header)
+            revoke_sessions(
+                session,
+                PersonSession.member_id == proof.member_id,
+                PersonSession.opened_at == proof.opened_at,
+            )
 
     def _ask_which_member(self, member_ids: list[UUID]) -> RawResponse:
         people = [
@@ -290,8 +308,11 @@ class SignInEntrypoints(AccessBase):
             raise NotFound("Single sign-on is not configured. Use a passkey or a code.")
         return openid_client, IdentityProvider(openid_client, self.settings.site)
 
-    def _complete_single_sign_on(self, secret: str, parameters: Mapping[str, str]) -> Proof:
-        """Complete a single sign-on, and look up the user in the member register."""
+    def _complete_single_sign_on(
+        self, headers: BrowserHeaders, parameters: Mapping[str, str]
+    ) -> dict[str, str]:
+        """Complete a single sign-on, and open the member's session. Returns the cookie header."""
+        secret = single_sign_on.COOKIE.read(self.settings, headers)
         openid_client, provider = self._provider()
         # Check this before the OAuth state, because some providers omit the state from error
         # responses.
@@ -305,16 +326,25 @@ class SignInEntrypoints(AccessBase):
         claim = single_sign_on.read_member_claim(openid_client, claims)
         single_sign_on.check_second_factor(openid_client, claims)
         opened_at = clock.now()  # Before the lookup: see the module's docstring.
-        try:
-            owner = self.find_single_sign_on_member(claim)
-        except Unavailable:
-            raise SignInFailed("unavailable") from None
+        owner = self._find_claim_owner(claim)
         if owner.member_id is None:
             raise SignInFailed("no_member", owner.problem)
         is_own = sign_in.is_own_device
-        return Proof(
+        proof = Proof(
             owner.member_id, "single_sign_on", reach=ROOT, is_own_device=is_own, opened_at=opened_at
         )
+        with self.database.transaction() as session:
+            header = open_session(session, self.settings, headers, proof)
+        if self._find_claim_owner(claim).member_id != proof.member_id:
+            self._discard_session(proof)
+            raise SignInFailed("no_member")
+        return header
+
+    def _find_claim_owner(self, claim: str) -> SingleSignOnMember:
+        try:
+            return self.find_single_sign_on_member(claim)
+        except Unavailable:
+            raise SignInFailed("unavailable") from None
 
 
 def _narrow_to_chosen(owner_ids: list[UUID], chosen_id: UUID | None) -> list[UUID]:

@@ -21,7 +21,7 @@ from infra.events import outbox
 from infra.programme.tree import ROOT, Tree
 from infra.service import http, internal_rpc, timer
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import EmptyRequest, from_attributes
+from infra.validation.schema import EmptyRequest, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.events import MailRequested
 from services.membership.joining import proofs
@@ -42,9 +42,11 @@ from services.membership.joining.applications.schemas import (
 )
 from services.membership.joining.public_routes import MAX_BODY, client_ip_address
 from services.membership.member_details.attempts import delete_expired_attempts
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import PERSONAL_SCOPE, OptionalPurpose
 from services.membership.member_details.vault import Vault
 from services.membership.register import admissions
+from services.membership.register.correspondence.recipients import address_id
 from services.membership.register.merging.comparison_log import log_comparison
 from services.membership.roles.oversight import nearest_chairs
 
@@ -203,7 +205,9 @@ class ApplicationEntrypoints(EntrypointsBase):
         """Return the member who has just joined with this joining form's token, for sign-in."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
-            return Joiner(member_id=codes.redeem_sign_in_token(session, body.token))
+            member = session.get_one(Member, codes.redeem_sign_in_token(session, body.token))
+            email_index = not_none(member.email_index)
+            return Joiner(member_id=member.id, address_id=address_id(member.id, email_index))
 
     @timer(interval=600, eager=True)
     def delete_expired_applications(self) -> bool:

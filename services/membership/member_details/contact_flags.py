@@ -35,7 +35,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapp
 
 from infra.database import Base, UtcDateTime, upsert_all
 from infra.database.changes import note_changed
-from infra.database.queries import among_condition
+from infra.database.queries import among_condition, get_row
 from infra.events import outbox
 from infra.localisation import clock
 from infra.security import context
@@ -129,16 +129,24 @@ def _stop_calls(session: Session, member_ids: Sequence[UUID]) -> None:
 
 
 def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
-    """Record an opt-out that a locked member has given to an officer or to another system."""
-    check_not_erased_or_merged(member)
-    member.check_no_code_name()
+    """Record an opt-out that a locked member has given to an officer or to another system.
+
+    If the member was merged, every record up to the remaining one gets the opt-out. The person then
+    keeps it whichever of the merges is voided.
+    """
+    records = [member]
+    while into_id := records[-1].merged_into:
+        records.append(get_row(session, Member, into_id, lock=True))
+    remaining = records[-1]
+    check_not_erased_or_merged(remaining)
+    remaining.check_no_code_name()
     channels = []
     if request.mail:
         # Another system can stop only mailings, and not invitations or reminders.
         channels.append("mailings" if context.current().is_connection else "mail")
     if request.calls:
         channels.append("calls")
-    record_opt_outs(session, [(member.id, channel) for channel in channels])
+    record_opt_outs(session, [(record.id, channel) for record in records for channel in channels])
 
 
 def mail_opt_out_times(

@@ -7,8 +7,11 @@ from sqlalchemy import (
     Select,
     select,
 )
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session, aliased, object_session
 
+from infra.programme.tree import Tree
+from infra.security.caller import Caller
+from infra.validation.schema import not_none
 from services.membership.member_details.member import Member
 
 
@@ -19,6 +22,15 @@ def remaining_record(session: Session, member: Member, *, lock: bool = False) ->
             Member, member.merged_into, with_for_update=lock or None, populate_existing=lock
         )
     return member
+
+
+def check_remaining_record(caller: Caller, tree: Tree, member: Member) -> None:
+    """Check access for a route that follows merges, and lock the record that remains.
+
+    For a merged duplicate, that is the record it was merged into, which may be in another unit.
+    """
+    remaining = remaining_record(not_none(object_session(member)), member, lock=True)
+    caller.require_access(tree, remaining.unit)
 
 
 def select_merge_targets(duplicate_condition: ColumnElement[bool]) -> Select[UUID]:

@@ -15,7 +15,10 @@ from infra.service import http
 from infra.validation.query_strings import UnitQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.member import Member
-from services.membership.member_details.merged_records import remaining_record
+from services.membership.member_details.merged_records import (
+    check_remaining_record,
+    remaining_record,
+)
 from services.membership.member_details.permissions import PERSONAL_SCOPE, RequiredPurpose
 from services.membership.member_details.vault import Vault
 from services.membership.register.fees import fee_lists, payments
@@ -80,7 +83,7 @@ class FeeEntrypoints(EntrypointsBase):
         self,
         session: Session,
         vault: Vault,
-        member: Annotated[Member, payments.check_payer],
+        member: Annotated[Member, check_remaining_record],
         body: payments.FeeRequest,
         headers: RequiredPurpose,
     ) -> payments.RecordedFee:

@@ -2,12 +2,11 @@
 
 from dataclasses import dataclass
 
-from sqlalchemy.orm import Session, object_session
+from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
 from infra.programme.tree import Tree
-from infra.security.caller import Caller
-from infra.validation.schema import from_attributes, not_none
+from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
@@ -43,15 +42,6 @@ def set_exemption(member: Member, exemption: Exemption) -> None:
         raise Conflict("not_current_member", "Only a current member can be exempt from the fee.")
     member.check_no_code_name()
     member.is_fee_exempt = exemption.is_fee_exempt
-
-
-def check_payer(caller: Caller, tree: Tree, member: Member) -> None:
-    """Check access for the route that records a payment, and lock the record that gets it.
-
-    For a merged duplicate, that is the record it was merged into, which may be in another unit.
-    """
-    payer = remaining_record(not_none(object_session(member)), member, lock=True)
-    caller.require_access(tree, payer.unit)
 
 
 def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> RecordedFee:

@@ -13,6 +13,7 @@ from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details.bounces import remove_bounces
 from services.membership.member_details.contact_flags import OptOutRequest, opt_out
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import check_remaining_record
 from services.membership.register.opt_outs.contact_updates import (
     BounceData,
     CallChoiceData,
@@ -50,9 +51,15 @@ class OptOutEntrypoints(EntrypointsBase):
         needs_recent_passkey=False,
     )
     def record_member_opt_out(
-        self, session: Session, member: Member, body: OptOutRequest
+        self,
+        session: Session,
+        member: Annotated[Member, check_remaining_record],
+        body: OptOutRequest,
     ) -> OptOutRequest:
-        """Record that a member has asked for no mail or no calls. Only they can take it back."""
+        """Record that a member has asked for no mail or no calls. Only they can take it back.
+
+        Under a merged duplicate's id, the opt-out also applies to the record that remains.
+        """
         opt_out(session, member, body)
         return body
 

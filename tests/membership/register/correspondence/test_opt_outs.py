@@ -127,6 +127,35 @@ def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) 
         assert session.scalars(select(OptOut)).all() == []
 
 
+def test_opt_out_under_a_merged_id_reaches_every_record_in_the_chain(membership: Client) -> None:
+    first, second, remaining = (f"/members/{membership.post_member()['id']}" for _ in range(3))
+    for duplicate, target in ((first, second), (second, remaining)):
+        merge = {"into": target.removeprefix("/members/")}
+        assert membership.send("POST", f"{duplicate}/merge", merge).ok
+    system = membership.token(f"connection {SCOPES}")
+
+    assert membership.post(f"{first}/opt-out", {"mail": True}, system)[0] == 200
+
+    assert membership.get(remaining, system, PURPOSE)["mail_opted_out"] is True
+    for duplicate in (second, first):
+        assert membership.send("POST", f"{duplicate}/merge/void", {}).ok
+    for path in (first, second, remaining):
+        assert membership.get(path, system, PURPOSE)["mail_opted_out"] is True
+
+
+def test_opt_out_under_a_merged_id_needs_the_remaining_records_unit(membership: Client) -> None:
+    duplicate = f"/members/{membership.post_member(unit='1280')['id']}"
+    remaining = membership.post_member(unit="1281")
+    assert membership.send("POST", f"{duplicate}/merge", {"into": remaining["id"]}).ok
+
+    def status_for(unit: str) -> int:
+        token = membership.token(SCOPES, unit)
+        return membership.post(f"{duplicate}/opt-out", {"mail": True}, token)[0]
+
+    assert status_for("1280") == 403
+    assert status_for("1281") == 200
+
+
 def test_only_systems_get_the_flag_and_cannot_clear_it(membership: Client) -> None:
     member = membership.post_member()
     email = {"email": f"{uuid4().hex}@example.se"}

@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.change_log import ActorMixin
 from infra.programme.tree import Tree
+from services.membership.member_details.later_names import find_hidden_names
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.vault import Vault
@@ -32,6 +33,8 @@ class OfficerResponse:
 class Names:
     """Looks up members' names by id. A merged duplicate gets the name of the member who remains.
 
+    A member has no name here if `later_names.py` hides it from the caller.
+
     These lookups are not logged, because people may know which officer acted on their record.
     A caller that shows other members' names must check access to them, and log it if necessary.
     """
@@ -39,7 +42,14 @@ class Names:
     def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
         self._vault = vault
         self._members = _remaining_members(session, {member_id for member_id in ids if member_id})
-        query = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
+        hidden_ids = find_hidden_names(session, {member.id for member in self._members.values()})
+        self._named_members = {
+            member_id: member
+            for member_id, member in self._members.items()
+            if member.id not in hidden_ids
+        }
+        query = select(OfficerName.id, OfficerName.name)
+        query = query.where(OfficerName.id.in_(self._named_members))
         # The encrypted names that officers had before a recent renaming, merge or erasure.
         self._earlier_names: dict[UUID | None, bytes] = dict(session.execute(query).all())
 
@@ -51,8 +61,8 @@ class Names:
         return self._members[member_id].unit
 
     def of(self, member_id: UUID | None) -> str | None:
-        """Return the name, unless the member is erased."""
-        member = self._members.get(member_id) if member_id else None
+        """Return the name, unless the member is erased or the name is hidden."""
+        member = self._named_members.get(member_id) if member_id else None
         if member is None:
             return None
         return self._vault.decrypt(member.personal).get("name")

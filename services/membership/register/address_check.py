@@ -22,6 +22,7 @@ from infra.validation.fields import HEX_ID, ChoiceField
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.actor_names import Names
 from services.membership.member_details.bounces import is_flagged
+from services.membership.member_details.later_names import find_hidden_names
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.vault import Vault
@@ -82,7 +83,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     author = session.get(Member, author_id) if author_id else None
     shown_ids = {member.id}
     author_name = None
-    if author is not None and author.personal:
+    if author is not None and author.personal and not find_hidden_names(session, [author.id]):
         shown_ids.add(author.id)
         author_name = vault.decrypt(author.personal)["name"]
     log_access(session, who=who, members=shown_ids, purpose=APPOINTING, what="read")

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
 from infra.database.change_log import record_effects
+from infra.localisation import clock
 from infra.security import context
 from infra.validation.partial_dates import last_day, updated
 from infra.validation.schema import provided_fields
@@ -156,6 +157,7 @@ def _store_personal(
     if personal["name"] != stored["name"]:
         # Keep the old name of an officer for the logs, and show the renaming in the change log.
         keep_officer_name(session, vault, member)
+        member.renamed_on = clock.today()
         record_effects(session, [(str(member.id), "member_renamed", member.unit)])
     update_identity_indexes(session, vault, member.id, personal, visible_unit)
     reindex_name(session, vault, member.id, personal["name"])

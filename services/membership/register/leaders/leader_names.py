@@ -23,6 +23,7 @@ from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
 from services.membership.joining.prospects.submissions import reused_prospects
+from services.membership.member_details.later_names import find_hidden_names
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import UnitAccessCheck, allow_all_units
 from services.membership.member_details.vault import Vault
@@ -103,16 +104,18 @@ def name_leaders(
 
     A leader who has accepted is named freely. Somebody who has only been asked has not agreed to
     that, so they are named only if they hold a public office or the caller has access to their
-    unit, and the reading is recorded in their access log.
+    unit, and the reading is recorded in their access log. A leader who has left the caller's unit
+    and changed their name is left out.
     """
     session = view.session
     named = []
     ids_to_log = set()
+    hidden_ids = find_hidden_names(session, [leader.member_id for leader in leaders])
     for leader in leaders:
         member = session.get(Member, leader.member_id)
         titles = _titles(session, leader.member_id)
         # Campaign may not yet know that the member has left.
-        if member is None or member.status != "member":
+        if member is None or member.status != "member" or member.id in hidden_ids:
             continue
         if not leader.has_accepted:
             if not (titles or can_access(member.unit)):

@@ -27,6 +27,7 @@ from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
 from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.events import DEPARTURE_REASONS, Source
+from services.membership.member_details.later_names import find_hidden_names
 from services.membership.member_details.member import STATUSES, Member
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
@@ -237,7 +238,8 @@ def read_names(
 ) -> NamesResponse:
     """Return the requested names that the caller may see, and record each in the access log.
 
-    The members in `seated` attend the caller's course, so they are named even if in another unit.
+    The members in `seated` attend the caller's course, so they are named even if in another unit,
+    unless they have left the caller's unit and changed their name.
     """
     query = select(Prospect).where(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))
@@ -255,6 +257,7 @@ def read_names(
     for prospect in prospects:
         if prospect.member_id:
             member_id_of[prospect.id] = prospect.member_id
+    seated = seated - find_hidden_names(view.session, seated)
     member_names = {
         **view.names(set(member_id_of.values()) - seated, can_access),
         **view.names(seated, allow_all_units),

@@ -15,7 +15,8 @@ from infra.localisation import clock
 from infra.security.link_tokens import new_token
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
-from services.mail.messages.priorities import VISITOR_PRIORITIES
+from services.mail.messages.priorities import BULK, VISITOR_PRIORITIES
+from services.mail.sending import quota
 from tests.access.client import Device, Member, ok
 from tests.conftest import System
 from tests.support import fork_server
@@ -46,6 +47,14 @@ def system(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     running.close()
 
 
+def apply_to_join(system: System, device: Device, email: str) -> None:
+    sender = {"token": new_token(), "email": email}
+    form = {"unit": BRANCH, "name": "Kim Ny", "birth_date": "1990-05-06", "consent": True}
+    ok(device.post("/membership/joining", form | sender))
+    code = joining_code_sent_to(system, email)
+    ok(device.post("/membership/joining/confirm", sender | {"code": code}))
+
+
 class Newcomer(Device):
     """Somebody who has joined with the public form, and is signed in as an unconfirmed member."""
 
@@ -53,11 +62,7 @@ class Newcomer(Device):
         super().__init__(system)
         self.system = system
         self.email = f"{uuid4().hex}@example.se"
-        sender = {"token": new_token(), "email": self.email}
-        form = {"unit": BRANCH, "name": "Kim Ny", "birth_date": "1990-05-06", "consent": True}
-        ok(self.post("/membership/joining", form | sender))
-        code = joining_code_sent_to(system, self.email)
-        ok(self.post("/membership/joining/confirm", sender | {"code": code}))
+        apply_to_join(system, self, self.email)
         ok(self.request_code(self.email))
         ok(self.verify_code(code_sent_to(system, self.email)))
 
@@ -110,6 +115,10 @@ def kinds_sent_as_visitors(system: System) -> set[str]:
         return set(session.scalars(query))
 
 
+def wait_for_text(system: System, email: str, text: str) -> None:
+    eventually(lambda: text in "".join(texts_sent_to(system, email)), f"a mail with {text!r}")
+
+
 def test_newcomers_mail_arrives_and_counts_as_a_visitors(system: System) -> None:
     meeting_id = plan_meeting(system)
     newcomer = Newcomer(system)
@@ -150,9 +159,47 @@ def test_unconfirmed_member_cannot_stop_other_mail(system: System) -> None:
     assert invitation_sent_to(system, chair.email)
 
     newcomer = Newcomer(system)
-    eventually(lambda: "Välkommen" in "".join(texts_sent_to(system, newcomer.email)), "a welcome")
+    wait_for_text(system, newcomer.email, "Välkommen")
 
     # A change that somebody else makes is not the unconfirmed member's doing, so it is urgent.
     own_id = ok(newcomer.post("/access/me/token"))["member_id"]
     change_address_as_operator(system, own_id)
     eventually(lambda: notices_sent_to(system, newcomer.email), "the newcomer is warned")
+
+
+def test_confirmations_do_not_hold_back_news_of_a_changed_meeting(system: System) -> None:
+    meeting_id = plan_meeting(system)
+    newcomer = Newcomer(system)
+    newcomer.sign_up(meeting_id)
+    for _ in range(DAILY_QUOTA // 6):
+        newcomer.sign_up(plan_meeting(system))
+    system.settle()
+    status_path = "/mail-status?purpose=signature"
+    eventually(lambda: ok(system.call("GET", "access", status_path))["is_stopped"], "mail waits")
+
+    ok(system.call("PATCH", "campaign", f"/activities/{meeting_id}", {"place": "Biblioteket"}))
+    wait_for_text(system, newcomer.email, "ändrat planerna")
+
+    ok(system.call("POST", "campaign", f"/activities/{meeting_id}/cancel", {"reason": "weather"}))
+    wait_for_text(system, newcomer.email, "ställa in")
+
+
+def test_newcomer_is_welcomed_while_a_mailing_waits_for_the_quota(system: System) -> None:
+    database = database_of(system.running["mail"], "mail")
+    with closing(database), database.transaction() as session:
+        quota.reserve(session, DAILY_QUOTA * 7 // 10, BULK)
+
+    newcomer = Newcomer(system)
+
+    wait_for_text(system, newcomer.email, "Välkommen")
+
+
+def test_mail_about_a_declined_application_counts_as_a_visitors(system: System) -> None:
+    ok(system.call("PUT", "membership", "/joining/rule", {"needs_approval": True}))
+    apply_to_join(system, Device(system), f"{uuid4().hex}@example.se")
+    [application] = ok(system.call("GET", "membership", f"/applications?unit={BRANCH}"))["items"]
+
+    ok(system.call("POST", "membership", f"/applications/{application['id']}/decline", {}))
+    system.settle_mail()
+
+    assert kinds_sent_as_visitors(system) == {"joining", "joining_declined"}

@@ -23,7 +23,7 @@ from services.mail.automatic.storing import (
     queue_with_deliveries,
 )
 from services.mail.messages.models import Message, automatic_id
-from services.mail.messages.priorities import OTHER_FORM
+from services.mail.messages.priorities import OTHER_VISITOR
 from services.mail.texts.kind_types import Kind
 
 OccasionData = ActivityData | SessionData
@@ -50,7 +50,7 @@ def notify_participant(
     # It stays so if the guest is a member, or the room in the quota would reveal that they are.
     is_guest = isinstance(data, ActivitySeatData) and data.member_id is None
     queue_with_deliveries(
-        session, {message: [addressee_id]}, priority=OTHER_FORM if is_guest else kind.priority
+        session, {message: [addressee_id]}, priority=OTHER_VISITOR if is_guest else kind.priority
     )
 
 

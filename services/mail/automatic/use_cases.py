@@ -71,7 +71,8 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
 
     Imported members get none, because an earlier system may have welcomed them.
     """
-    recipients: dict[Message, list[UUID]] = {}
+    to_confirmed: dict[Message, list[UUID]] = {}
+    to_unconfirmed: dict[Message, list[UUID]] = {}
     for event in new_events(session, events, WELCOME_PERIOD):
         join = event.data
         if not _may_need_welcome(join):
@@ -79,6 +80,7 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
         # Each of a member's memberships has its own `previous_left_on`, and so its own welcome.
         message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
         message = message_for(event, id=message_id, kind=kinds.WELCOME.name)
+        recipients = to_confirmed if join.confirmed_at else to_unconfirmed
         if not join.imported:
             recipients[message] = [join.member_id]
         elif join.is_rejoining:
@@ -86,7 +88,9 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
             # lacks `imported`, and she would be welcomed. Prevent that by storing the message now,
             # without recipients.
             recipients[message] = []
-    queue_with_deliveries(session, recipients)
+    queue_with_deliveries(session, to_confirmed)
+    # Screening would set this priority too, but only once the quota has room for mailings.
+    queue_with_deliveries(session, to_unconfirmed, priority=kinds.WELCOME.visitor_priority)
 
 
 def _may_need_welcome(join: JoinedData) -> bool:

@@ -5,8 +5,8 @@ quota of 600 messages an hour:
 
 - Mailings and reminders wait when 420 messages have been sent in the last hour.
 - Most of the visitors' mail waits at 450, or when 100 of the messages are its own.
-- The code and the welcome of somebody who joins online wait at 480, or when 200 of the messages
-  are visitors' mail of any kind.
+- Urgent visitors' mail, such as a code for joining or a meeting's cancellation, waits at 480, or
+  when 200 of the messages are visitors' mail of any kind.
 - Security notices, invitations to a role and confirmations wait at 540.
 
 Visitors' mail is the mail that anybody can cause: that of the public forms, and all automatic mail
@@ -31,11 +31,11 @@ from infra.localisation import clock
 from services.mail.messages.priorities import (
     BULK,
     CODE,
-    JOINING,
-    OTHER_FORM,
     OTHER_SECRET,
+    OTHER_VISITOR,
     TIMELY,
     URGENT,
+    URGENT_VISITOR,
     VISITOR_PRIORITIES,
 )
 
@@ -44,18 +44,18 @@ class Limit(NamedTuple):
     """A limit is reached when mail of the `counted` priorities has used `share` of the quota."""
 
     share: Fraction
-    counted: tuple[int, ...] = (OTHER_SECRET, URGENT, JOINING, OTHER_FORM, TIMELY, BULK)
+    counted: tuple[int, ...] = (OTHER_SECRET, URGENT, URGENT_VISITOR, OTHER_VISITOR, TIMELY, BULK)
 
 
 VISITORS_LIMIT = Limit(Fraction(1, 3), counted=VISITOR_PRIORITIES)
-OTHER_FORMS_LIMIT = Limit(Fraction(1, 6), counted=(OTHER_FORM,))
+OTHER_VISITORS_LIMIT = Limit(Fraction(1, 6), counted=(OTHER_VISITOR,))
 
 LIMITS: dict[int, list[Limit]] = {
     CODE: [],
     OTHER_SECRET: [Limit(Fraction(90, 100))],
     URGENT: [Limit(Fraction(90, 100))],
-    JOINING: [Limit(Fraction(80, 100)), VISITORS_LIMIT],
-    OTHER_FORM: [Limit(Fraction(75, 100)), VISITORS_LIMIT, OTHER_FORMS_LIMIT],
+    URGENT_VISITOR: [Limit(Fraction(80, 100)), VISITORS_LIMIT],
+    OTHER_VISITOR: [Limit(Fraction(75, 100)), VISITORS_LIMIT, OTHER_VISITORS_LIMIT],
     TIMELY: [Limit(Fraction(70, 100))],
     BULK: [Limit(Fraction(70, 100))],
 }

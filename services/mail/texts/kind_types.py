@@ -28,7 +28,7 @@ from infra.localisation import clock
 from infra.validation.schema import not_none
 from services.mail.lookups import Lookups
 from services.mail.messages.models import Message
-from services.mail.messages.priorities import OTHER_FORM
+from services.mail.messages.priorities import OTHER_VISITOR
 from services.mail.texts.contents import Content, ContentReader, Contents
 from services.mail.texts.occasions import Occasions, Recipients, skip_cancelled_date
 from services.mail.texts.record_mail import Fetch
@@ -86,7 +86,7 @@ class Kind:
     name: str
     """The key of its templates in `data/`, and of its label in a person's export."""
     priority: int
-    visitor_priority: int = OTHER_FORM
+    visitor_priority: int = OTHER_VISITOR
     """Replaces `priority` in automatic mail to a prospect or an unconfirmed member."""
     choice: str | None = None
     """The setting with which a recipient opts out, or None if nobody can."""

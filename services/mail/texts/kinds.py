@@ -20,11 +20,11 @@ from services.mail.messages.models import Message
 from services.mail.messages.priorities import (
     BULK,
     CODE,
-    JOINING,
-    OTHER_FORM,
     OTHER_SECRET,
+    OTHER_VISITOR,
     TIMELY,
     URGENT,
+    URGENT_VISITOR,
 )
 from services.mail.preferences.reminder_limit import FEE_REMINDER_CHOICE
 from services.mail.texts import monday_mail, occasions, plain_mail, record_mail, signup_mail
@@ -67,7 +67,7 @@ WELCOME = BatchKind(
     name="welcome",
     priority=TIMELY,
     # There is only one for each joining form, and a flood of sign-ups must not hold it back.
-    visitor_priority=JOINING,
+    visitor_priority=URGENT_VISITOR,
     is_outdated=never,
     read=occasions.read_welcomes,
     own_template_variables=(*_OCCASION_VARIABLES, "introduction_link", "fee_text", "payment_link"),
@@ -101,6 +101,8 @@ SEAT = OccasionKind(
 MOVED = OccasionKind(
     name="moved",
     priority=URGENT,
+    # Only an organiser can cause this or a cancellation, and a guest who misses it comes in vain.
+    visitor_priority=URGENT_VISITOR,
     is_outdated=occasions.is_over_or_cancelled,
     read=signup_mail.read_move,
     own_template_variables=_SEAT_VARIABLES,
@@ -108,6 +110,7 @@ MOVED = OccasionKind(
 CANCELLED = OccasionKind(
     name="cancelled",
     priority=URGENT,
+    visitor_priority=URGENT_VISITOR,
     is_outdated=lambda occasion: occasion.is_over or not occasion.is_cancelled,
     read=signup_mail.read_cancellation,
     own_template_variables=(*_OCCASION_VARIABLES, "dates"),
@@ -295,7 +298,7 @@ ADDRESS_CODE = RecordMailKind(
 
 APPLICATION = RecordMailKind(
     name="joining",
-    priority=JOINING,
+    priority=URGENT_VISITOR,
     requested_by="membership",
     fetch=record_mail.fetch_from("application"),
     # An applicant who has joined gets the welcome instead.
@@ -305,7 +308,8 @@ APPLICATION = RecordMailKind(
 )
 DECLINED_APPLICATION = RecordMailKind(
     name="joining_declined",
-    priority=URGENT,
+    # Declining a robot's applications must not use the room that security notices need.
+    priority=OTHER_VISITOR,
     requested_by="membership",
     fetch=record_mail.fetch_from("application"),
     is_outdated=lambda mail: mail.has_joined,
@@ -313,7 +317,7 @@ DECLINED_APPLICATION = RecordMailKind(
 )
 SUBSCRIPTION = PlainKind(
     name="subscription",
-    priority=OTHER_FORM,
+    priority=OTHER_VISITOR,
     requested_by="membership",
     is_outdated=never,
     read=plain_mail.read_subscription,
@@ -322,7 +326,7 @@ SUBSCRIPTION = PlainKind(
 )
 SIGNATURE_CODE = RecordMailKind(
     name="signature_code",
-    priority=OTHER_FORM,
+    priority=OTHER_VISITOR,
     requested_by="membership",
     fetch=record_mail.fetch_from("signature"),
     is_outdated=never,

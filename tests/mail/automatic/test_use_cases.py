@@ -17,7 +17,7 @@ from services.mail.automatic.schemas import (
 )
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
-from services.mail.messages.priorities import OTHER_FORM, URGENT
+from services.mail.messages.priorities import OTHER_VISITOR, URGENT
 from services.mail.texts.kinds import CONFIRMATION, RELEASED, SEAT
 from tests.mail.factories import membership_event
 
@@ -63,7 +63,7 @@ def test_redelivered_event_creates_one_delivery(session: Session) -> None:
 
 
 @pytest.mark.parametrize(
-    ("id_field", "priority"), [("member_id", URGENT), ("prospect_id", OTHER_FORM)]
+    ("id_field", "priority"), [("member_id", URGENT), ("prospect_id", OTHER_VISITOR)]
 )
 def test_only_a_guests_confirmation_uses_the_public_forms_share(
     session: Session, id_field: str, priority: int

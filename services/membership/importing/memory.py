@@ -16,6 +16,7 @@ ASKED_EACH_TIME = (
     "union", "exemption", "corrected_fee",
     "remark", "namesakes", "subscribers", "unpaid_period", "date_order", "short_date_order",
     "protection_wording", "protection_column", "protection_heading", "protection_namesake",
+    "protection_other_sense",
 )  # fmt: skip
 """Questions to the uploader that are never remembered, as they grant roles or concern one file."""
 

@@ -70,6 +70,7 @@ ASKED = {
     "section with a count": f"{HEADER}\n{BO}\nSkyddade;1 st;;\n{SARA}",
     "no header": with_column("", "HEMLIG ADRESS"),
     "abbreviation": with_column("Övrigt", "sekr.mark."),
+    "typing error": with_column("Övrigt", "har sekertess, ring bara"),
     "no diacritics": with_column("Övrigt", "far ej lamnas ut"),
     "English": with_column("Notes", "Address is confidential"),
     "section": f"{HEADER}\nSkyddade;;;\n{SARA}\nÖvriga;;;\n{BO}",
@@ -151,7 +152,7 @@ def test_harmless_notes_share_a_question_that_is_not_remembered(
     upload.preview({protected.key: "protected", harmless.key: "not_protected"}).apply().stored()
 
     assert count_members(database) == 31
-    assert upload.table.answers == {}
+    assert list(upload.table.answers) == [harmless.key]  # The other key quotes the file.
     with upload.open() as (session, stored):
         assert recall(session, vault, stored.memory_key)["answers"] == {}
 
@@ -197,3 +198,20 @@ def test_comment_in_an_open_document_is_asked_about(
     (question,) = open_questions(preview(database, vault, file.getvalue()))
 
     assert "Row numbers: 2." in question.about
+
+
+@pytest.mark.parametrize("answer", ["protected", None])
+def test_another_sheet_and_other_columns_do_not_let_her_in(
+    database: Database, vault: Vault, answer: str | None
+) -> None:
+    sheets = {"Lista": with_column("Info", "hemlig adress"), "Kopia": f"{HEADER}\n{SARA}\n{BO}"}
+    upload = Upload(database, vault, content=workbook(sheets)).read(sheet="Lista").preview()
+    (question,) = open_questions(upload)
+    upload.preview({question.key: answer} if answer else {})
+
+    upload.read(sheet="Kopia").preview(fields=[None, "name", "unit", "street"])
+
+    if answer:
+        check_only_bo_is_imported(upload)
+    else:
+        assert [finding.key for finding in open_questions(upload)] == [question.key]

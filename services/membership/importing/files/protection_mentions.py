@@ -5,15 +5,17 @@ A *mention* is any text that matches `protection` in `words.toml`. Its place dec
     where it is                          its rows
     a person's cell, or a comment on it  that row
     a header, or a cell above a column   the rows that have anything but a no in that column
-    a line of its own                    the section below it, and any people whom it names
+    a line of its own                    the section below it, or the row above (asked apart)
     a sheet's name, or the file's        all rows
 
-A mention that would have no rows, such as the footnote "* = protected", gets all rows of its sheet.
+A mention is also about the people whom it names. If it has nobody, or is a *legend* such as
+"* = protected", it gets all rows, because a yes would otherwise remove only the mention itself.
 Only two things are understood without a question: a yes under a header such as "Protected", and
 such a phrase in place of a name or a postal address.
 
 Mentions with the same *wording* share a question. The wording is the matching word and not the
 whole cell, so "Skyddsombud på Volvo" and "skyddsombud sedan 2019" both have "skyddsombud".
+All the wordings that are usually about something else, as that one is, share a single question.
 """
 
 import re
@@ -23,7 +25,7 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import NamedTuple
 
-from services.membership.importing.files.sheet_rows import RowId, SheetRow, read_rows
+from services.membership.importing.files.sheet_rows import RowId, SheetRow, all_rows, read_rows
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.findings import MAX_DETAIL_CHARACTERS
 from services.membership.importing.spreadsheets.cells import clean
@@ -52,6 +54,9 @@ class Question(NamedTuple):
 UNDERSTOOD = Question("protected", "")
 """Stands in for the question about the rows that need none."""
 
+OTHER_SENSE = Question("protection_other_sense", "")
+"""The one question about all wordings such as "skyddsombud" and "djurskydd"."""
+
 
 @dataclass
 class Mentions:
@@ -61,6 +66,7 @@ class Mentions:
     examples: Counter[str] = field(default_factory=Counter)
     headings: set[tuple[RowId, int]] = field(default_factory=set)
     """The row and column of each title or note. They go with the rows, as they may name people."""
+    has_legend: bool = False
 
     def add(self, row: RowId, example: str) -> None:
         self.rows.add(row)
@@ -76,7 +82,22 @@ def find_mentions(sheets: list[Sheet], file_name: str) -> dict[Question, Mention
         names = [name for name in (file_name, sheet.name) if find_wordings(name)]
         if names or _has_mention(sheet):
             _SheetSearch(sheets, index, found).search(names)
-    return {question: mentions for question, mentions in found.items() if mentions.rows}
+    questions = {question: mentions for question, mentions in found.items() if mentions.rows}
+    _widen_to_whole_file(sheets, [questions[asked] for asked in questions.keys() - {UNDERSTOOD}])
+    return questions
+
+
+def _widen_to_whole_file(sheets: list[Sheet], asked: list[Mentions]) -> None:
+    """Give all the file's rows to each question that has a legend, or has nobody in its rows."""
+    if not asked:
+        return
+    asked_rows = {row for mentions in asked for row in mentions.rows}
+    people = {
+        row.id for row in all_rows(sheets) if row.id in asked_rows and row.identifies_somebody
+    }
+    for mentions in asked:
+        if mentions.has_legend or mentions.rows.isdisjoint(people):
+            mentions.rows.update(row.id for row in all_rows(sheets))
 
 
 def _has_mention(sheet: Sheet) -> bool:
@@ -132,6 +153,15 @@ class _Heading:
     text: str
     has_rows: bool = False
     has_subheadings: bool = False
+    person_above: RowId | None = None
+
+
+class _Note(NamedTuple):
+    """A mention that may name people. `heading` is None in a header or a person's row."""
+
+    text: str
+    words: set[str]
+    heading: _Heading | None = None
 
 
 class _SheetSearch:
@@ -145,6 +175,8 @@ class _SheetSearch:
         self._headings: list[_Heading] = []
         self._sections: list[_Heading] = []  # The headings whose sections have not ended.
         self._texts_above: list[str] = []
+        self._last_person: RowId | None = None
+        self._cell_texts: set[str] = set()  # The mentions in headers and people's rows.
 
     def search(self, names: list[str]) -> None:
         """`names` are the file's name and the sheet's, as far as they mention protection."""
@@ -155,9 +187,11 @@ class _SheetSearch:
             self._add_to_sections(row)
             if row.kind == "person":
                 self._read_person(row)
+                self._last_person = row.id
             else:
                 self._read_headings(row)
         self._add_people_above_header()
+        self._add_people_above_headings()
         self._add_named_people()
         unplaced = [heading for heading in self._headings if not self._has_rows(heading)]
         for heading in unplaced:
@@ -182,6 +216,7 @@ class _SheetSearch:
             is_understood = bool(WORDS["protected_person"].fullmatch(text))
             column = _Column(_column_question(text), text, row.id.number, is_understood)
             self._columns[position].append(column)
+            self._cell_texts.add(text)
 
     def _read_person(self, row: SheetRow) -> None:
         self._read_marks(row)
@@ -193,15 +228,25 @@ class _SheetSearch:
         # A row without digits may be a header that was not recognised, such as "Who;Protected".
         may_be_header = not re.search(r"\d", "".join(texts))
         for position, text in _mentioning_cells(row, texts):
+            if WORDS["legend"].search(text):
+                self._add_legend(row, text)
+                continue
             replaces_details = row.fields.get(position) in REPLACED_FIELDS and text in texts
             if replaces_details and not may_be_header and WORDS["protected_person"].fullmatch(text):
                 self._found[UNDERSTOOD].rows.add(row.id)
-            for wording in find_wordings(text):
-                question = Question("protection_wording", wording)
+            questions = _wording_questions(text)
+            if questions != [OTHER_SENSE]:
+                self._cell_texts.add(text)
+            for question in questions:
                 self._found[question].add(row.id, text)
                 columns = self._columns[position]
                 if may_be_header and all(column.question != question for column in columns):
                     columns.append(_Column(question, text, row.id.number, needs_yes=True))
+
+    def _add_legend(self, row: SheetRow, text: str) -> None:
+        mentions = self._found[_heading_question(text)]
+        mentions.add(row.id, text)
+        mentions.has_legend = True
 
     def _read_marks(self, row: SheetRow) -> None:
         for position, columns in self._columns.items():
@@ -218,6 +263,10 @@ class _SheetSearch:
     def _read_headings(self, row: SheetRow) -> None:
         for position, text in _mentioning_cells(row, row.texts):
             heading = _Heading(row, position, text)
+            if WORDS["legend"].search(text):
+                self._add_legend(row, text)
+            elif len(row.filled) == 1 and self._last_person == (self._index, row.id.number - 1):
+                heading.person_above = self._last_person
             self._headings.append(heading)
             is_section = position == 0 and (row.is_below_header or len(row.filled) <= 1)
             if is_section:
@@ -248,20 +297,38 @@ class _SheetSearch:
             if row.kind == "person" and not row.is_below_header:
                 self._read_marks(row)
 
+    def _add_people_above_headings(self) -> None:
+        """Ask about the person just above a section, since its heading may be a note on them."""
+        for heading in self._headings:
+            if heading.person_above and self._has_rows(heading):
+                self._add_person(heading.person_above, heading.text, heading)
+
     def _add_named_people(self) -> None:
-        """Ask about the people whom a heading names, as in "Note: Ada Ek is protected"."""
-        if not self._headings:
+        """Ask about the people whom a mention names, as in "Note: Ada Ek is protected"."""
+        notes = [_Note(text, typed_words(text)) for text in sorted(self._cell_texts)]
+        notes += [_Note(line.text, typed_words(line.text), line) for line in self._headings]
+        notes_by_word = defaultdict[str, list[_Note]](list)
+        for note in notes:
+            for word in note.words:
+                notes_by_word[word].append(note)
+        if not notes_by_word:
             return
-        headings = [(heading, typed_words(heading.text)) for heading in self._headings]
-        for index, sheet in enumerate(self._sheets):
-            for row in read_rows(sheet, index):
-                name = row.name_words if row.kind == "person" else frozenset()
-                for heading, words in headings:
-                    if len(name) > 1 and name <= words:
-                        question = Question("protection_wording", find_wordings(heading.text)[0])
-                        self._found[question].rows.add(row.id)
-                        self._note_heading(question, heading)
-                        heading.has_rows = True
+        for row in all_rows(self._sheets):
+            name = row.name_words if row.kind == "person" else frozenset()
+            if len(name) <= 1:
+                continue
+            for note in min((notes_by_word.get(word, []) for word in name), key=len):
+                if name <= note.words:
+                    self._add_person(row.id, note.text, note.heading)
+
+    def _add_person(self, row: RowId, text: str, heading: _Heading | None) -> None:
+        for question in _wording_questions(text):
+            self._found[question].rows.add(row)
+            if not self._found[question].examples:
+                self._found[question].add(row, text)
+            if heading:
+                self._note_heading(question, heading)
+                heading.has_rows = True
 
     def _has_rows(self, heading: _Heading) -> bool:
         column = self._found[_column_question(heading.text)]
@@ -276,8 +343,20 @@ class _SheetSearch:
 def _mentioning_cells(row: SheetRow, texts: list[str]) -> Iterator[tuple[int, str]]:
     """Yield the column and text of each of the row's cells and comments that has a mention."""
     for position, text in (*enumerate(texts), *row.comments):
-        if PROTECTION.search(text.lower()) and not OWN_ADVICE.fullmatch(text):
+        is_role = row.kind == "person" and row.fields.get(position) == "roles"
+        searched = WORDS["short_secretary"].sub("", text) if is_role else text
+        if PROTECTION.search(searched.lower()) and not OWN_ADVICE.fullmatch(text):
             yield position, text
+
+
+def _wording_questions(text: str) -> list[Question]:
+    questions = (
+        OTHER_SENSE
+        if WORDS["other_protection"].search(wording)
+        else Question("protection_wording", wording)
+        for wording in find_wordings(text)
+    )
+    return list(dict.fromkeys(questions))
 
 
 def _column_question(title: str) -> Question:

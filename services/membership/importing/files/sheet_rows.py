@@ -40,6 +40,7 @@ MIN_PERSON_CELLS = 3
 PERSONAL_NUMBER = re.compile(r"(?:19|20)?(\d{6})[-+ ]?(?!0000)(\d{4})")
 FULL_NAME = re.compile(r"[^\W\d]+(?:[-, ]+[^\W\d]+)+")
 COUNT = re.compile(r"\(?\d{1,3} [^\W\d]+\W?|\(?\d\)?")
+NUMBER_OR_EMAIL = re.compile(r"\d+|\d{6,8}-\d{4}|\S+@\S+")
 NUMBER_FIELDS = ("personal_number", "member_number", "id")
 MAX_NAME_WORDS = 6
 PHONE_DIGITS = 8
@@ -73,6 +74,15 @@ class SheetRow:
         return [text for text in texts if not WORDS["nothing"].fullmatch(text)]
 
     @property
+    def identifies_somebody(self) -> bool:
+        """Whether the row has a name, number or e-mail address. A note in two cells has none."""
+        details = self.cells_of("name", *NAME_PARTS, *NUMBER_FIELDS, "phone")
+        if self.kind == "person" and any(map(_begins_like_detail, details)):
+            return True
+        texts = (text for text in self.filled if not WORDS["protection"].search(text))
+        return any(_looks_like_name(text) or NUMBER_OR_EMAIL.fullmatch(text) for text in texts)
+
+    @property
     def name_words(self) -> frozenset[str]:
         """The words of the person's name. Without a column of names, the first likely cell's."""
         names = self.cells_of("name", *NAME_PARTS)
@@ -81,6 +91,18 @@ class SheetRow:
         # Leave out a remark, as in "Ada Ek (protected)".
         name = re.sub(r"\(.*\)", "", " ".join(names))
         return frozenset(word for word in typed_words(name) if not WORDS["protection"].search(word))
+
+
+def _begins_like_detail(text: str) -> bool:
+    """Accept "Ada", "17" and "Ada Ek (protected)", but not "S" or "Ada is protected"."""
+    if WORDS["protection"].search(text):
+        beginning = " ".join(text.split()[:2]).rstrip(",")
+        return _looks_like_name(beginning) and not WORDS["protection"].search(beginning)
+    return len(text) > 1
+
+
+def _looks_like_name(text: str) -> bool:
+    return bool(FULL_NAME.fullmatch(text)) and all(word[0].isupper() for word in text.split())
 
 
 def _filled(texts: list[str]) -> list[str]:
@@ -127,9 +149,11 @@ def read_rows(sheet: Sheet, index: int) -> Iterator[SheetRow]:
 
 
 def _may_be_header(header: Header, sheet: Sheet) -> bool:
-    """Return False if the first row is rather a person, as in a plain list of protected people."""
+    """Return False if the first row is rather a note or a person, as in a plain list of names."""
     if header.known_columns:
         return True
+    if not any(map(any, islice(sheet.read_rows(), header.row, None))):
+        return False
     has_details = re.search(r"\d|@", "".join(header.texts))
     is_special_list = WORDS["protection"].search(sheet.name)
     return len(_filled(header.texts)) > 1 and not (has_details or is_special_list)
@@ -218,13 +242,13 @@ def find_other_rows(sheets: list[Sheet], marked: Collection[RowId]) -> OtherRows
     # A row that is found by its name may have a number, by which a third row is found.
     while latest:
         by_value = defaultdict[tuple[str, str], list[tuple[RowId, Identity]]](list)
-        for row in _all_rows(sheets):
+        for row in all_rows(sheets):
             if row.id in latest:
                 identity = _identity_of(row)
                 for value in _values_of(identity):
                     by_value[value].append((row.id, identity))
         latest = {}
-        for row in _all_rows(sheets):
+        for row in all_rows(sheets):
             identity = {} if row.id in origins else _identity_of(row)
             for value in _values_of(identity):
                 for marked_row, marked_identity in by_value.get(value, ()):
@@ -247,6 +271,7 @@ def _values_of(identity: Identity) -> list[tuple[str, str]]:
     return values + [("name", " ".join(pair)) for pair in pairs]
 
 
-def _all_rows(sheets: list[Sheet]) -> Iterator[SheetRow]:
+def all_rows(sheets: list[Sheet]) -> Iterator[SheetRow]:
+    """Yield the rows of all sheets, except the headers."""
     for index, sheet in enumerate(sheets):
         yield from (row for row in read_rows(sheet, index) if row.kind != "header")

@@ -24,8 +24,11 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
     check_accessibility(page)
     page.get_by_role("link", name="Åre").click()
     holder = page.get_by_role("listitem").filter(has_text="Robin <b>Ås</b>")
-    expect(holder.get_by_role("link")).to_have_attribute("href", "tel:+46701740612")
-    expect(page.get_by_role("listitem").filter(has_text="Facklig ledare")).to_contain_text("Vakant")
+    name = holder.get_by_role("link", name="Robin <b>Ås</b>")
+    expect(name).to_have_attribute("href", f"/members/{officer}")
+    expect(holder.get_by_role("link", name="070")).to_have_attribute("href", "tel:+46701740612")
+    vacancy = page.get_by_role("listitem").filter(has_text="Facklig ledare")
+    expect(vacancy.get_by_role("link", name="Vakant")).to_have_attribute("href", "/roles?unit=2321")
     check_accessibility(page)
 
     def agree(text: str) -> None:

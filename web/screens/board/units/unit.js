@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../../types.js" */
 import { get, getAll } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { getUnit } from "../../../api/session.js";
+import { getUnit, holdsScope } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, deadEnd, empty, facts, page, phoneLink, rows, tag } from "../../../parts/layout.js";
@@ -11,6 +11,7 @@ import { load, part } from "../../../parts/loading.js";
 import { isMeasured, notMeasured } from "../../../subjects/goals/goal_card.js";
 import { mainGoals } from "../../../subjects/goals/main_goals.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
+import { personLink } from "../../../subjects/roles/cells.js";
 import { formatNumber } from "../../../texts/formats.js";
 import { FIRST_LEADER, ROLES, roleTitle } from "../../../texts/roles.js";
 import { storedText } from "../../../texts/stored/index.js";
@@ -30,17 +31,28 @@ async function getOfficers(unit) {
 }
 
 /**
+ * Returns the tag of a vacant role. For a reader who may appoint, it opens the unit's board.
+ * @param {string} unit
+ */
+function vacantTag(unit) {
+  const text = t("units.vacant");
+  const boardLink = html`<a href=${addressOf("/roles", { unit })}>${text}</a>`;
+  return tag(holdsScope("membership:appoint") ? boardLink : text, "warning");
+}
+
+/**
+ * @param {string} unit
  * @param {Awaited<ReturnType<typeof getOfficers>>} officers
  * @param {string[]} vacancies
  */
-function roles(officers, vacancies) {
+function roles(unit, officers, vacancies) {
   const entries = [
-    ...officers.map(({ role, contact }) => ({
-      title: contact?.name ?? "–",
+    ...officers.map(({ member_id, role, contact }) => ({
+      title: personLink(member_id, contact?.name),
       about: roleTitle(role),
       end: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
     })),
-    ...vacancies.map((role) => ({ title: roleTitle(role), end: tag(t("units.vacant"), "warning") })),
+    ...vacancies.map((role) => ({ title: roleTitle(role), end: vacantTag(unit) })),
   ];
   return entries.length ? rows(entries) : empty(t("units.no_officers"));
 }
@@ -102,7 +114,7 @@ function details(code, session) {
   const officerCard = () =>
     card(
       { title: t("units.officers") },
-      part(officers, (all) => roles(all, need.value ? vacantRoles(need.value) : [])),
+      part(officers, (all) => roles(code, all, need.value ? vacantRoles(need.value) : [])),
     );
   const agreementCard = () => card({ title: t("units.list.agreements") }, agreements());
   /** @param {Access["PlacedUnit"]} shown */

@@ -122,9 +122,10 @@ def _area(
     visits = [
         {
             "id": plan.id("visit", area_id, door),
+            "unit": branch.code,
             "area_id": area_id,
             "door": _door_reference(door),
-            "visited_at": clock.rfc3339(start + (door + 1) * TIME_PER_DOOR),
+            "made_at": clock.rfc3339(start + (door + 1) * TIME_PER_DOOR),
             "outcome": outcome,
             "topics": draw_topics(rng) if outcome == "conversation" else [],
         }
@@ -133,7 +134,7 @@ def _area(
     steps = [Request("campaign", "/areas", body)]
     if visits:
         steps.append(Request("campaign", f"/areas/{area_id}/assignments", assignment))
-        steps.append(Request("campaign", "/visits/batch", {"items": visits}))
+        steps.append(Request("campaign", "/phone-reports", {"items": visits}))
     if visited == entrances * FLOORS * DOORS_PER_FLOOR:
         steps.append(Request("campaign", f"/areas/{area_id}/release", {"reason": "done"}))
     counts = count_conversations(day, branch.path, "door", outcomes.count("conversation"))

@@ -52,10 +52,7 @@ NOT_STORED = {
     "/membership/* proof": "it is only checked",
     "/membership/* via": "only the id of the personal link's owner is stored",
     "/campaign/*conversations* *topics": UNKNOWN_TOPIC,
-    "/campaign/areas/tallies topics": UNKNOWN_TOPIC,
     "/campaign/phone-reports items.topics": UNKNOWN_TOPIC,
-    "/campaign/phone-reports items.unit": "a door gets its unit from the area's assignment",
-    "/campaign/visits/batch items.topics": UNKNOWN_TOPIC,
 }
 """The fields that accept a marker without storing it, each with the reason."""
 

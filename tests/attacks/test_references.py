@@ -43,6 +43,7 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "prospect_ids": lambda seeded: seeded.membership.prospect(),
     "prospects": lambda seeded: seeded.membership.prospect(),
     "recruited_by": lambda seeded: seeded.membership.member(),
+    "repeats": lambda seeded: seeded.campaign.visit(),
     "required": lambda seeded: seeded.training.course(),
     "second": lambda seeded: seeded.membership.member(),
     "series_id": lambda seeded: seeded.campaign.activity(),
@@ -50,8 +51,12 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "to_unit": lambda seeded: seeded.home,
     "unit": lambda seeded: seeded.home,
     "units": lambda seeded: seeded.home,
+    "voids": lambda seeded: seeded.campaign.visit(),
 }
 """Maps each field or parameter name to a function that returns the victim's resource."""
+
+REPLACES = {"repeats": ["outcome"], "voids": ["area_id", "assignment_id", "door", "outcome"]}
+"""For a reference, the fields that a valid request cannot have together with it."""
 
 NO_REFERENCES = {
     "id": "the caller makes it up",
@@ -187,15 +192,17 @@ def with_attack(good: Request, op: Operation, attack: Attack) -> Request:
     if attack.part == "query":
         return replace(good, query={**good.query, attack.name: attack.value})
     body = deepcopy(good.body)
-    target = body["items"][0] if op.path.endswith("/batch") else body
+    target = body["items"][0] if op.is_batch else body
     target[attack.name] = [attack.value] if attack.is_list else attack.value
+    for name in REPLACES.get(attack.name, []):
+        del target[name]
     return replace(good, body=body)
 
 
 def fields(op: Operation) -> dict[str, Any]:
     """Return the field schemas of the request body, or of one item for a batch route."""
     body = op.resolved(op.body or {})
-    if op.path.endswith("/batch"):
+    if op.is_batch:
         body = op.resolved(body["properties"]["items"]["items"])
     return dict(body.get("properties", {}))
 

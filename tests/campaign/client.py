@@ -55,8 +55,8 @@ class Client:
     def events(self) -> list[Any]:
         return list(self.read("/events?limit=5000", token=self.token())["items"])
 
-    def log_visit(self, visit: Any, **caller: Any) -> Any:
-        """Send a batch of one visit, and return its result."""
-        status, body = self.post("/visits/batch", {"items": [visit]}, **caller)
+    def report(self, item: Any, **caller: Any) -> Any:
+        """Send a batch of one phone report, and return its result."""
+        status, body = self.post("/phone-reports", {"items": [item]}, **caller)
         assert status == 200, body
         return body["results"][0]

@@ -72,6 +72,13 @@ class Operation:
         has_items = "items" in answer.get("properties", {})
         return self.method == "GET" and has_items and self.path != "/events"
 
+    @property
+    def is_batch(self) -> bool:
+        """Whether the request has `items`, and the response has `results` for them."""
+        body = self.resolved(self.body or {})
+        answer = self.resolved(self.answers.get(200) or {})
+        return "items" in body.get("properties", {}) and "results" in answer.get("properties", {})
+
     def resolved(self, schema: Schema) -> Schema:
         """Resolve a `$ref` schema. If the reference is nullable, add `null` to its type."""
         choices = schema.get("anyOf", ())

@@ -22,8 +22,6 @@ INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
 CONFLICTS = {name: example.conflict for name, example in EXAMPLES.items() if example.conflict}
 
 NOT_COMPARED = {
-    # Otherwise a caller could find out the stored topics by guessing.
-    "campaign POST /areas/{area_id}/tallies": {"topics"},
     # These are conditions for merging, and don't change what a merge does.
     "membership POST /members/{member_id}/merge": {"revision", "into_revision", "rejoins"},
     # This is ignored, because the example lacks the scope `events:read`.
@@ -231,7 +229,7 @@ def test_repeating_idempotent_request_changes_nothing(
 ) -> None:
     sent_requests = []
     for op in reversed(api.of(service)):
-        if example_of(op).replay == "harmless" and "batch" not in op.path:
+        if example_of(op).replay == "harmless" and not op.is_batch:
             body = None if op.body is None else seeded.body(op)
             sent_requests.append((op, seeded.path_values(op), body, seeded.query(op)))
             assert api.send(*sent_requests[-1]).status_code == 200, str(op)

@@ -23,13 +23,21 @@ LONG_AGO = TODAY - timedelta(days=40)
 OTHER: dict[str, dict[str, Any]] = {
     "membership /members": {"name": "Någon annan"},
     "campaign /conversations": {"count": 4},
-    "campaign /visits": {"outcome": "declined"},
+    "campaign /phone-reports": {"outcome": "declined"},
     "training /offers": {"via": "letter"},
 }
 """For each batch route, field values that cause a conflict when an item is resent."""
 
+NEEDS_ID = {"campaign /phone-reports"}
+"""The routes whose items require an id, because their callers always resend."""
+
 TESTED_ELSEWHERE = {"training /completions"}
 """Course completions are tested separately, in tests/training/completions."""
+
+
+def name_of(op: Operation) -> str:
+    """Return the name that a batch route shares with its single-item route."""
+    return f"{op.service} {op.path.removesuffix('/batch')}"
 
 
 class Batch:
@@ -37,13 +45,12 @@ class Batch:
 
     def __init__(self, seeded: SeededData, name: str) -> None:
         self.name = name
-        self.service, path = name.split(" ")
+        self.service = name.split(" ", maxsplit=1)[0]
         self.seeded = seeded
         self.api = seeded.api
-        self.many = self.api.operation(f"{self.service} POST {path}/batch")
-        self.one = next(
-            (op for op in self.api.operations if str(op) == f"{self.service} POST {path}"), None
-        )
+        named = [op for op in self.api.operations if op.method == "POST" and name_of(op) == name]
+        self.many = next(op for op in named if op.is_batch)
+        self.one = next((op for op in named if not op.is_batch), None)
 
     def item_operation(self) -> Operation:
         """Return an operation whose body has the schema of one item."""
@@ -99,11 +106,7 @@ def batch(seeded: SeededData, request: pytest.FixtureRequest) -> Batch:
 
 
 def test_every_batch_route_is_tested(api: Api) -> None:
-    found = {
-        f"{op.service} {op.path.removesuffix('/batch')}"
-        for op in api.operations
-        if op.path.endswith("/batch")
-    }
+    found = {name_of(op) for op in api.operations if op.is_batch}
     assert found == {*OTHER, *TESTED_ELSEWHERE}
 
 
@@ -196,6 +199,7 @@ def test_invalid_id_is_not_echoed_in_result(batch: Batch) -> None:
     assert [result["id"] for result in results] == [None] * len(ids)
 
 
+@pytest.mark.parametrize("batch", [name for name in OTHER if name not in NEEDS_ID], indirect=True)
 def test_item_without_id_gets_generated_id(batch: Batch) -> None:
     items = [{k: v for k, v in batch.item().items() if k != "id"} for _ in range(2)]
     first, second = batch.results(items)

@@ -71,15 +71,15 @@ EXCEPTIONS: dict[Guards, str] = {
         "set_nobody_completed skip_step "
         "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
         "upload_import_part void_attendance void_completion void_conversation void_dismissal "
-        "void_fulfilment void_member_call void_prospect_ask void_support_agreement void_tally "
-        "void_visit withdraw_enrolment withdraw_member_offers withdraw_offer withdraw_task "
+        "void_fulfilment void_member_call void_prospect_ask void_support_agreement "
+        "withdraw_enrolment withdraw_member_offers withdraw_offer withdraw_task "
     ),
     UNGUARDED: (
         # These change nothing.
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
         # New reports of conversations and doors, and the monitor's periodic report.
-        "log_conversation log_conversations log_phone_reports log_tally log_visits report_status "
+        "log_conversation log_conversations log_phone_reports report_status "
         # An entry would tie the officer or the member to union work, a nomination or a proposal.
         "add_workplace delete_workplace discard_nominee match_nominee rename_workplace "
         "set_union_contact set_willingness submit_meeting_proposal "

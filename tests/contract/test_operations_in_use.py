@@ -38,8 +38,6 @@ REASONS = {
     "A page or command builds the path.": [
         "POST /dead-letters/discard",
         "POST /dead-letters/retry",
-        "campaign POST /tallies/{}/void",
-        "campaign POST /visits/{}/void",
         "membership POST /applications/{}/approve",
         "membership POST /applications/{}/decline",
     ],

@@ -21,6 +21,7 @@ MAY_BE_FUTURE = {
     "ends_on",
     "from",
     "last_day",
+    "made_at",
     "mandate_until",
     "opens_at",
     "opens_on",

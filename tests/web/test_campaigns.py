@@ -9,6 +9,7 @@ from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import name_of, unused_branch
+from tests.support.door_reports import tallied_doors
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import press, submit_form
 from tests.web.menus import choose_more
@@ -21,8 +22,8 @@ def knock(system: System, area_id: str) -> None:
     until = rfc3339(now() + timedelta(hours=1))
     assignment = {"assignee": str(uuid4()), "until": until}
     ok(system.call("POST", "campaign", f"/areas/{area_id}/assignments", assignment))
-    tally = {"no_answer": 9, "declined": 3, "return_later": 2, "conversation": 10}
-    ok(system.call("POST", "campaign", f"/areas/{area_id}/tallies", {"on": str(today()), **tally}))
+    doors = tallied_doors(BRANCH, area_id, no_answer=9, declined=3, return_later=2, conversation=10)
+    ok(system.call("POST", "campaign", "/phone-reports", doors))
 
 
 def create_campaign(page: Page) -> None:

@@ -2,8 +2,8 @@
 
 from playwright.sync_api import Browser, Page, expect
 
-from infra.localisation.clock import today
 from tests.conftest import System
+from tests.support.door_reports import tallied_doors
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more
@@ -63,7 +63,8 @@ def test_canvass_hands_out_areas_that_the_officer_follows(
     unit = "0761"
     dialog = page.get_by_role("dialog")
     area = {"unit": unit, "name": "Byn", "door_count": 40}
-    path = f"/areas/{embedded.call('POST', 'campaign', '/areas', area).json()['id']}"
+    area_id = embedded.call("POST", "campaign", "/areas", area).json()["id"]
+    path = f"/areas/{area_id}"
     sign_in(page, embedded, unit=unit)
     page.goto("/doors")
     address = start_canvass(page)
@@ -83,14 +84,8 @@ def test_canvass_hands_out_areas_that_the_officer_follows(
 
     link_token = address.partition("#k=")[2]
     token = take_area(embedded, link_token)["token"]
-    tally = {
-        "on": str(today()),
-        "no_answer": 8,
-        "declined": 0,
-        "return_later": 0,
-        "conversation": 0,
-    }
-    assert embedded.call("POST", "campaign", f"{path}/tallies", tally, token).ok
+    doors = tallied_doors(unit, area_id, no_answer=8)
+    assert embedded.call("POST", "campaign", "/phone-reports", doors, token).json()["created"] == 8
     assert embedded.call("POST", "campaign", f"{path}/release", {"reason": "done"}, token).ok
     choose_list(page, "Klara")
     expect(page.get_by_text("Inget område är ledigt")).to_be_visible()

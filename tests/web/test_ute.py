@@ -20,6 +20,7 @@ from tests.access.client import ok
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.support.browser import OPTIONS, browser_path
+from tests.support.door_reports import phone_report
 from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, join_canvass, new_page
 from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
@@ -395,9 +396,8 @@ def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     phone.page.get_by_role("button", name="Samtal", exact=True).click()
     expect(phone.page.locator("h1")).to_have_text("1 samtal i dag")
     visit = {"area_id": area["id"], "door": "1.1.1", "outcome": "conversation"}
-    visited_at = clock.rfc3339(clock.now())
-    batch = {"items": [{**visit, "visited_at": visited_at}]}
-    assert phone.system.call("POST", "campaign", "/visits/batch", batch).json()["created"] == 1
+    batch = {"items": [phone_report(UNIT, **visit)]}
+    assert phone.system.call("POST", "campaign", "/phone-reports", batch).json()["created"] == 1
     phone.proxy.heal()
     phone.wait_until_sent()
     expect(phone.page.get_by_text("Den räknas en gång")).to_be_visible()
@@ -432,9 +432,8 @@ def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     assignment = {"assignee": device["subject"], "until": device["until"]}
     assert phone.system.call("POST", "campaign", f"/areas/{area['id']}/assignments", assignment).ok
     visit = {"area_id": area["id"], "door": "Portvakten", "outcome": "return_later"}
-    visit["visited_at"] = clock.rfc3339(clock.now())
-    batch = {"items": [visit]}
-    assert phone.system.call("POST", "campaign", "/visits/batch", batch).json()["created"] == 1
+    batch = {"items": [phone_report(UNIT, **visit)]}
+    assert phone.system.call("POST", "campaign", "/phone-reports", batch).json()["created"] == 1
     phone.page.get_by_role("button", name="Hämta område").click()
     expect(phone.page.locator(".area")).to_contain_text("0 av 210 dörrar")
 

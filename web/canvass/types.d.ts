@@ -1,6 +1,6 @@
 // What the phone stores, in terms of the services' types.
 
-export type Outcome = Campaign["VisitRequest"]["outcome"];
+export type Outcome = NonNullable<Campaign["PhoneReport"]["outcome"]>;
 export type Arena = Campaign["ConversationRequest"]["arena"];
 
 /** A report of conversations or of a door, or the void of a report, as the server gets it. */

@@ -18,6 +18,9 @@ from services.campaign.conversations.refusals import ReportRefused
 from services.campaign.conversations.schemas import DoorConversations
 from services.campaign.conversations.use_cases import log_conversations
 
+VISIT_SEED = "conversation"
+"""Together with a visit's id, this gives the id of the visit's conversation report."""
+
 
 def check_campaign_day(
     tree: Tree, assignment: AreaAssignment, campaign: Campaign | None, field: str, day: date
@@ -44,7 +47,7 @@ def conversation_report(
     *,
     count: int,
     topics: list[str],
-    id_seed: str = "conversation",
+    id_seed: str = VISIT_SEED,
 ) -> DoorConversations:
     """Build the report of the conversations in the visit or tally with the id `door_report_id`.
 

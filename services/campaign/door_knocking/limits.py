@@ -7,8 +7,7 @@ which its link is valid, and all that it sends for a day counts towards two limi
     what is sent                                        conversations   reports
     a conversation report of 12 conversations           12              1
     a visit that ended in a conversation                1               1
-    a tally of 30 unanswered doors and 8 conversations  8               38
-    a tally with only zeros                             0               1
+    a tally of one unanswered door                      0               1
 """
 
 from collections.abc import Iterable
@@ -116,9 +115,8 @@ class DailyLimits:
             return
         check_day(self._caller, "on", tally.on)
         doors = sum(getattr(tally, outcome) for outcome in OUTCOMES)
-        # An empty tally counts as one report. Otherwise a phone could store any number of them.
-        usage = _Usage(conversations=tally.conversation, reports=max(1, doors))
-        self._count(tally.id, tally.on, usage, error_field=_error_field_of(tally))
+        usage = _Usage(conversations=tally.conversation, reports=doors)
+        self._count(tally.id, tally.on, usage, error_field="outcome")
 
     def _count(self, request_id: UUID, day: date, added: _Usage, *, error_field: str) -> None:
         if day not in self._usage_by_day:
@@ -146,13 +144,6 @@ def _over_limit(field: str, limit: str, left: int) -> Problem:
     )
 
 
-def _error_field_of(tally: TallyRequest) -> str:
-    """Return the field to name if the tally is refused: its conversations or its largest number."""
-    if tally.conversation:
-        return "conversation"
-    return max(OUTCOMES, key=lambda outcome: getattr(tally, outcome))
-
-
 def _read_usage(session: Session, subject: str, day: date) -> _Usage:
     """Return how many conversations and reports a phone has already stored for a day."""
     counted_condition = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
@@ -176,7 +167,7 @@ def instants_of_day(day: date) -> tuple[datetime, datetime]:
 
 
 def _count_doors(session: Session, subject: str, day: date) -> int:
-    """Count the doors in a phone's visits and tallies for a day. An empty tally counts as one."""
+    """Count the doors in a phone's visits and tallies for a day."""
     assignments = select(AreaAssignment.id).where(AreaAssignment.assignee == subject)
     # Use the earlier time, because a fast phone clock can put a visit on the next day.
     instant = case((Visit.visited_at < Visit.logged_at, Visit.visited_at), else_=Visit.logged_at)
@@ -184,7 +175,5 @@ def _count_doors(session: Session, subject: str, day: date) -> int:
         Visit.assignment_id.in_(assignments), instant.between(*instants_of_day(day))
     )
     doors = Tally.no_answer + Tally.declined + Tally.return_later + Tally.conversation
-    tallies = select(func.sum(case((doors > 0, doors), else_=1))).where(
-        Tally.assignment_id.in_(assignments), Tally.on == day
-    )
+    tallies = select(func.sum(doors)).where(Tally.assignment_id.in_(assignments), Tally.on == day)
     return (session.scalar(visits) or 0) + (session.scalar(tallies) or 0)

@@ -12,20 +12,21 @@ still on its way. Each result says how many conversations the item has added or 
 replay, because the phone does not keep the outcomes of its doors.
 
 If a door is refused, its conversation is logged without an area, under the same id. The exception
-is a door that has had a conversation in this round already.
+is a door that has had a conversation in this round already. An id can thus belong to a visit, a
+tally or a conversation report, so every item's id is looked up among all three.
 """
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from typing import Annotated, Any, TypeVar, get_args
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from marshmallow import ValidationError, validate
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Forbidden, Problem
-from infra.database.idempotent_create import CreateResult
+from infra.core.errors import Conflict, Forbidden, Problem
+from infra.database.idempotent_create import ID_IN_USE, CreateResult
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import ARENAS
@@ -35,6 +36,7 @@ from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import ChoiceField, IsoDateTime, StrictInt, UnitCode
 from infra.validation.schema import UNSET, not_none
+from services.campaign.areas.doors import door_id
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.schemas import MAX_REFERENCE_LENGTH
 from services.campaign.areas.summaries import AreaSummary, area_summaries
@@ -50,11 +52,18 @@ from services.campaign.conversations.refusals import Cause, ReportRefused
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.door_knocking import void
+from services.campaign.door_knocking.door_conversations import VISIT_SEED
 from services.campaign.door_knocking.limits import DailyLimits
-from services.campaign.door_knocking.schemas import LAST_INSTANT, TallyRequest, VisitRequest
+from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
 from services.campaign.door_knocking.tallies import Tally, log_tally
 from services.campaign.door_knocking.visits import log_visits
 from services.campaign.fields import FIRST_INSTANT, ImpersonalText, Topics
+
+# Timestamps close to `datetime.max` cannot be converted to UTC.
+LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)
+
+FIELD_IN_ITEM = {"held_on": "made_at", "on": "made_at", "visited_at": "made_at"}
+"""For a field of a conversation report, tally or visit, the item's field that an error names."""
 
 StoredReport = Visit | Tally | Conversation
 Value = TypeVar("Value")
@@ -92,7 +101,11 @@ class PhoneReport:
 
     def __post_init__(self) -> None:
         if self.area_id is None:
+            if self.assignment_id or self.door or self.outcome or self.repeats:
+                raise ValidationError("A door needs its area. Add `area_id`.", "area_id")
             return
+        if self.voids is not None:
+            raise ValidationError("A void reports no door. Send two items.", "voids")
         if (self.outcome is None) == (self.repeats is None):
             raise ValidationError("A door needs either `outcome` or `repeats`.", "outcome")
         if self.count != 1:
@@ -140,39 +153,44 @@ class PhoneQueue:
     def __init__(self, service: Service) -> None:
         self._service = service
         self._caller = service.caller
-        # By item id, the fields that its result has besides those of any batch.
-        self._details: dict[UUID | None, dict[str, Any]] = {}
+        # For each item so far, the fields that its result has besides those of any batch.
+        self._details: list[dict[str, Any]] = []
 
     def store(self, items: Sequence[Any]) -> PhoneReportsResponse:
         response = batch.store_items(PhoneReport, items, self._store_part, self._service.event_wait)
         results = [
-            PhoneReportResult(**vars(result), **self._details.get(result.id, {}))
-            for result in response.results
+            PhoneReportResult(**vars(result), **details)
+            for result, details in zip(response.results, self._details, strict=True)
         ]
         return PhoneReportsResponse(**{**vars(response), "results": results})
 
     def _store_part(self, part: LoadedItems[PhoneReport]) -> list[CreateResult[_Effect]]:
-        return [self._store_item(report) for report in part.valid_items]
+        details: list[dict[str, Any]] = [{} for _ in part.items]
+        self._details += details
+        return [self._store_item(report, details[index]) for index, report in part.valid.items()]
 
-    def _store_item(self, report: PhoneReport) -> CreateResult[_Effect]:
+    def _store_item(self, report: PhoneReport, details: dict[str, Any]) -> CreateResult[_Effect]:
+        """Store or refuse an item, and write the further fields of its result to `details`."""
         report = replace(report, made_at=min(report.made_at, clock.now()))
-        details = self._details[report.id] = {}
         try:
             if report.voids is not None:
                 effect = self._run(self._void, report)
             elif report.area_id is None:
                 effect = self._run(self._log_conversations, report)
             else:
-                effect = self._store_door(report)
+                effect = self._store_door(report, details)
         except Problem as problem:
             if problem.status >= 500:
                 raise  # This is no refusal, so the phone must send the item again.
             details["cause"] = self._cause_of(problem, report)
+            problem.errors = {
+                FIELD_IN_ITEM.get(name, name): messages for name, messages in problem.errors.items()
+            }
             return CreateResult(report.id, problem=problem)
         details.update(conversations=effect.conversations, day=effect.day)
         return CreateResult(report.id, effect, created=effect.is_new)
 
-    def _store_door(self, report: PhoneReport) -> _Effect:
+    def _store_door(self, report: PhoneReport, details: dict[str, Any]) -> _Effect:
         """Store a door, or else its conversation alone. Raises a Problem if neither counts."""
         if report.repeats is not None:
             outcome = self._run(self._find_repeated_outcome, report)
@@ -185,7 +203,7 @@ class PhoneQueue:
             cause = self._cause_of(problem, report)
             if cause == "door_counted" and not self._run(self._is_stored, report):
                 raise
-        self._details[report.id]["cause"] = cause
+        details["cause"] = cause
         return self._run(self._log_conversations, replace(report, arena="door", topics=[]))
 
     def _run(
@@ -206,7 +224,7 @@ class PhoneQueue:
             raise
 
     def _log_conversations(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
-        if stored := self._find_own(session, report.id):
+        if stored := self._find_earlier_arrival(session, tree, report):
             return _effect_of(stored, is_new=False)
         self._caller.require_access(tree, report.unit)
         request = ConversationRequest(
@@ -224,9 +242,11 @@ class PhoneQueue:
         return _effect_of(result.result().value, is_new=result.created)
 
     def _log_door(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
-        stored = self._find_own(session, report.id)
-        if isinstance(stored, Visit | Tally):
+        stored = self._find_earlier_arrival(session, tree, report)
+        if stored is not None and not _is_without_door(stored):
             return _effect_of(stored, is_new=False)
+        self._caller.require_access(tree, report.unit)
+        tree.check_active_on(report.unit, clock.day_of(report.made_at))
         log = self._log_tally if report.door is None else self._log_visit
         effect = log(session, tree, report)
         if stored is not None:
@@ -274,10 +294,12 @@ class PhoneQueue:
         return area
 
     def _void(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:
-        stored = self._find_own(session, not_none(report.voids))
+        stored = _find_report(session, not_none(report.voids))
         if stored is None:
             # The report was refused, so it does not count, as the volunteer wants.
             return _Effect(0, clock.day_of(report.made_at), is_new=False)
+        if not self._is_own(session, stored):
+            raise ReportRefused("other", "voids", "The report is not yours. Void only your own.")
         effect = _effect_of(stored, is_new=stored.voided_at is None)
         if effect.is_new:
             self._caller.require_access(tree, stored.unit)
@@ -286,26 +308,35 @@ class PhoneQueue:
         return replace(effect, conversations=-effect.conversations)
 
     def _find_repeated_outcome(self, session: Session, _tree: Tree, report: PhoneReport) -> str:
-        stored = self._find_own(session, not_none(report.repeats))
-        if isinstance(stored, Visit):
-            return stored.outcome
-        if isinstance(stored, Conversation):
-            return "conversation"  # It was stored without its door.
-        raise ReportRefused("other", "repeats", "You have no such visit. Send an `outcome`.")
+        stored = _find_report(session, not_none(report.repeats))
+        if stored is None or isinstance(stored, Tally) or not self._is_own(session, stored):
+            raise ReportRefused("other", "repeats", "You have no such visit. Send an `outcome`.")
+        # A conversation may have been stored without its door.
+        return stored.outcome if isinstance(stored, Visit) else "conversation"
 
     def _is_stored(self, session: Session, _tree: Tree, report: PhoneReport) -> bool:
-        return self._find_own(session, report.id) is not None
+        return _find_report(session, report.id) is not None
 
-    def _find_own(self, session: Session, report_id: UUID) -> StoredReport | None:
-        """Return the caller's report with this id, whichever kind it has become."""
-        stored = (
-            session.get(Visit, report_id)
-            or session.get(Tally, report_id)
-            or session.get(Conversation, report_id)
-        )
-        if stored is None or _owner_of(session, stored) != self._caller.subject:
+    def _find_earlier_arrival(
+        self, session: Session, tree: Tree, report: PhoneReport
+    ) -> StoredReport | None:
+        """Return what the item became when it first arrived, or None if its id is new.
+
+        Raises Conflict if the id belongs to a different report.
+        """
+        stored = _find_report(session, report.id)
+        if stored is None:
             return None
+        # A door that an officer reports belongs to the volunteer who had the area.
+        is_for_volunteer = not is_volunteer(self._caller) and self._caller.can_access(
+            tree, stored.unit
+        )
+        if not (is_for_volunteer or self._is_own(session, stored)) or _differs(stored, report):
+            raise Conflict("id_in_use", ID_IN_USE)
         return stored
+
+    def _is_own(self, session: Session, stored: StoredReport) -> bool:
+        return _owner_of(session, stored) == self._caller.subject
 
     def _cause_of(self, problem: Problem, report: PhoneReport) -> Cause:
         if problem.code == "door_counted":
@@ -318,6 +349,39 @@ class PhoneQueue:
         if isinstance(problem, ReportRefused):
             return problem.cause
         return "outside_link" if isinstance(problem, Forbidden) else "other"
+
+
+def _find_report(session: Session, report_id: UUID) -> StoredReport | None:
+    """Return the report with this id, whichever kind it has become."""
+    return (
+        session.get(Visit, report_id)
+        or session.get(Tally, report_id)
+        or session.get(Conversation, report_id)
+        # A visit is deleted at the end of its retention period, but its conversation still counts.
+        or session.get(Conversation, uuid5(report_id, VISIT_SEED))
+    )
+
+
+def _is_without_door(stored: StoredReport) -> bool:
+    return isinstance(stored, Conversation) and stored.door_report_id is None
+
+
+def _differs(stored: StoredReport, report: PhoneReport) -> bool:
+    """Return whether the item has another place or number of conversations than the stored report.
+
+    Topics and the other outcomes are not compared, so that whoever finds a phone cannot learn them
+    by guessing. Nor is the time, because an instant in the future was stored as that of arrival.
+    """
+    conversations = report.count if report.outcome in (None, "conversation") else 0
+    if conversations != _effect_of(stored, is_new=False).conversations:
+        return True
+    if isinstance(stored, Conversation):
+        return report.area_id is None and report.arena != stored.arena
+    if isinstance(stored, Tally):
+        return report.door is not None or report.area_id != stored.area_id
+    if report.area_id is None or report.door is None:
+        return True
+    return door_id(report.area_id, report.door) != stored.door_id
 
 
 def _owner_of(session: Session, stored: StoredReport) -> str | None:

@@ -7,6 +7,7 @@ from uuid import uuid4
 from infra.localisation.clock import today
 from tests.access.client import Device
 from tests.conftest import System
+from tests.support.door_reports import tallied_doors
 
 NewLink = Callable[..., dict[str, Any]]
 
@@ -106,12 +107,10 @@ def test_volunteer_can_report_only_on_own_areas(
     assert send("/areas/hand-out", {**others, "unit": "1280"}).status_code == 422
     own = {"until": until, "unit": "1280", "assignee": session["subject"]}
     assignment = send("/areas/hand-out", own).json()
-    counts = {"no_answer": 1, "declined": 0, "return_later": 0, "conversation": 0}
-    tally = {"on": str(today()), **counts}
-    for area_id, statuses in ((areas[0]["id"], [403, 403]), (assignment["area_id"], [201, 200])):
-        path = f"/areas/{area_id}"
-        responses = [send(f"{path}/tallies", tally), send(f"{path}/release", {})]
-        assert [response.status_code for response in responses] == statuses
+    for area_id, created, status in ((areas[0]["id"], 0, 403), (assignment["area_id"], 1, 200)):
+        reported = send("/phone-reports", tallied_doors("1280", area_id, no_answer=1))
+        assert reported.json()["created"] == created
+        assert send(f"/areas/{area_id}/release", {}).status_code == status
 
 
 def test_pairing_codes_add_at_most_two_browsers(

@@ -17,6 +17,7 @@ from infra.transport.http import MAX_BODY
 from tests.campaign.client import Client
 from tests.campaign.factories.areas import Row, square
 from tests.campaign.factories.organisation import add_sample_units, unit_registered
+from tests.support.door_reports import phone_report, tallied_doors
 
 COLUMNS = count()
 CROWD = 200
@@ -101,8 +102,8 @@ def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
         return [totals[name] for name in ("free", "assigned", "done", "doors_left")]
 
     first = hand_out()[1]
-    tally = {"no_answer": 5, "declined": 0, "return_later": 0, "conversation": 3}
-    assert campaign.post(f"{path}/tallies", {"on": str(clock.today()), **tally})[0] == 201
+    doors = tallied_doors("1270", first["area_id"], no_answer=5, conversation=3)
+    assert campaign.post("/phone-reports", doors)[1]["created"] == 8
     assert count_areas() == [0, 1, 0, 32]
     campaign.post(f"{path}/release", {"reason": "done"})
 
@@ -119,7 +120,7 @@ def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
     history = campaign.read(f"{path}/assignments")["items"]
     reasons = [(assignment["id"], assignment["release_reason"]) for assignment in history]
     assert reasons == [(second["id"], None), (first["id"], "unfinished")]
-    campaign.post(f"{path}/tallies", {"on": str(clock.today()), **tally, "no_answer": 35})
+    campaign.post("/phone-reports", tallied_doors("1270", first["area_id"], no_answer=33))
     assert count_areas() == [0, 1, 0, 0]
 
 
@@ -182,17 +183,17 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Client) -> None:
     token = campaign.token(READ_AND_WRITE, "1280")
     elsewhere = campaign.read("/areas/held?assignee=v-12", token=token)["items"]
     visits = [
-        {
-            "area_id": held["area_id"],
-            "assignment_id": held["assignment_id"],
-            "door": door["door"],
-            "visited_at": clock.rfc3339(clock.now()),
-            "outcome": "conversation",
-            "topics": held["topics"][:1],
-        }
+        phone_report(
+            "1262",
+            area_id=held["area_id"],
+            assignment_id=held["assignment_id"],
+            door=door["door"],
+            outcome="conversation",
+            topics=held["topics"][:1],
+        )
         for door in held["doors"]
     ]
-    sent = campaign.post("/visits/batch", {"items": visits}, token=volunteer)[1]
+    sent = campaign.post("/phone-reports", {"items": visits}, token=volunteer)[1]
     released = campaign.post(f"/areas/{area_id}/release", {"reason": "done"}, token=volunteer)
 
     assert held["name"] == "Kvarnen"

@@ -13,7 +13,6 @@ from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.campaign_progress import campaign_progress
 from services.campaign.conversations.inactive_branches import list_inactive_branches
 from services.campaign.conversations.models import TopicCount
-from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from tests.campaign.factories.campaigns import make_campaign
 from tests.campaign.factories.visits import (
     DAY,
@@ -84,13 +83,11 @@ def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID)
         True,
     ]
     assert log_batch(database, sent) == [False]
-    tallied = tally_request(topics=topics)
-    stored = submit_tally(database, counted, tallied).value
+    submit_tally(database, counted, tally_request(topics=topics))
 
     with database.read_only() as session:
         counts = session.execute(select(TopicCount.topic, TopicCount.conversations))
         assert [tuple(row) for row in counts] == [("skola", 1), ("skola", 1)]
-        assert find_dropped_topics(session, [(tallied, stored)]) == {stored.id: topics[1:]}
 
 
 def test_reports_dated_after_campaign_end_are_rejected(

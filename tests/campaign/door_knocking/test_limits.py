@@ -11,8 +11,8 @@ import requests
 from infra.localisation import clock
 from infra.security.caller import LinkSession
 from tests.conftest import System
+from tests.support.door_reports import phone_report
 
-NO_DOORS = {"no_answer": 0, "declined": 0, "return_later": 0, "conversation": 0}
 Body = dict[str, Any]
 
 
@@ -70,27 +70,28 @@ class Phone:
         self.add_area(mode)
         return str(self.hand_out().json()["area_id"])
 
-    def tally(self, area_id: str, **changes: object) -> requests.Response:
-        body = {"on": str(clock.today()), **NO_DOORS, **changes}
-        return self.post(f"/areas/{area_id}/tallies", body)
+    def door(
+        self, area_id: str, number: int | None, outcome: str = "conversation", **changes: object
+    ) -> Body:
+        """Return an item that reports a door. Without a `number`, it is a tally of one door."""
+        door = None if number is None else f"1.1.{number}"
+        return phone_report(self.unit, area_id=area_id, door=door, outcome=outcome, **changes)
 
-    def visit_errors(self, body: Body) -> list[str]:
-        """Log one visit, and return the fields for which it was refused."""
-        (result,) = self.post("/visits/batch", {"items": [body]}).json()["results"]
-        return list(result.get("errors", {}))
+    def send(self, *items: Body) -> list[Body]:
+        """Send a queue, and return its results."""
+        response = self.post("/phone-reports", {"items": items})
+        assert response.ok, response.text
+        return list(response.json()["results"])
+
+    def causes(self, *items: Body) -> list[str | None]:
+        """Send a queue, and return why each item was refused, or None if it was not."""
+        return [result.get("cause") for result in self.send(*items)]
 
     def conversations(self) -> int:
         """Return the conversation count that the metrics service has for the phone's unit."""
         self.system.settle()
         path = f"/goals/conversations?unit={self.unit}"
         return int(self.system.call("GET", "metrics", path).json()["value"])
-
-
-def visit(
-    area_id: str, door: int, outcome: str = "conversation", at: datetime | None = None
-) -> Body:
-    body = {"id": str(uuid4()), "area_id": area_id, "door": f"1.1.{door}", "outcome": outcome}
-    return {**body, "visited_at": (at or clock.now()).isoformat()}
 
 
 def assert_refused(response: requests.Response, status: int, field: str) -> None:
@@ -113,19 +114,18 @@ def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) 
     tallied = phone.take_area()
     visited = phone.take_area("visits")
     assert phone.post("/conversations", phone.report(200)).ok
-    assert phone.tally(tallied, conversation=97).ok
-    assert phone.visit_errors(visit(visited, 1)) == []
+    queue = [phone_report(phone.unit, count=96), phone.door(tallied, None), phone.door(visited, 1)]
+    assert phone.causes(*queue) == [None] * 3
     batch = {"items": [phone.report(count) for count in (500, 1, 2)]}
     assert statuses(phone.post("/conversations/batch", batch)) == [
         "rejected",
         "created",
         "rejected",
     ]
-    batch = {"items": [visit(visited, 2), visit(visited, 3), visit(visited, 4, "no_answer")]}
-    assert statuses(phone.post("/visits/batch", batch)) == ["created", "rejected", "created"]
+    queue = [phone.door(visited, 2), phone.door(visited, 3), phone.door(visited, 4, "no_answer")]
+    assert phone.causes(*queue) == [None, "daily_limit", None]
     assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
-    assert phone.visit_errors(visit(visited, 5)) == ["outcome"]
-    assert_refused(phone.tally(tallied, conversation=1), 422, "conversation")
+    assert phone.causes(phone.door(tallied, None), phone_report(phone.unit)) == ["daily_limit"] * 2
     assert phone.conversations() == 300
 
 
@@ -141,15 +141,14 @@ def test_concurrent_requests_cannot_exceed_limits(system: System) -> None:
 
 
 def test_replays_do_not_count_towards_the_limit(phone: Phone) -> None:
-    first = phone.report(200)
-    area_id = phone.take_area()
-    tally_id = str(uuid4())
-    assert phone.tally(area_id, id=tally_id, conversation=50).status_code == 201
+    first = phone.report(249)
+    tally = phone.door(phone.take_area(), None)
+    assert phone.causes(tally) == [None]
     batch = {"items": [first, first, phone.report(25)]}
     assert statuses(phone.post("/conversations/batch", batch)) == ["created", "exists", "created"]
     batch = {"items": [first, phone.report(25)]}
     assert statuses(phone.post("/conversations/batch", batch)) == ["exists", "created"]
-    assert phone.tally(area_id, id=tally_id, conversation=50).status_code == 200
+    assert phone.causes(tally) == [None]
     assert phone.conversations() == 300
 
 
@@ -168,23 +167,25 @@ def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) 
     assert phone.conversations() == 0
 
 
-def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> None:
+@pytest.mark.slow
+def test_voided_reports_still_count_towards_daily_report_limit(phone: Phone) -> None:
     tallied = phone.take_area()
     visited = phone.take_area("visits")
-    tally = phone.tally(tallied, no_answer=400, declined=400, return_later=197).json()
-    assert phone.post(f"/tallies/{tally['id']}/void", {"reason": "mistake"}).ok
-    assert phone.tally(tallied).ok
-    assert phone.visit_errors(visit(visited, 1, "no_answer")) == []
-    assert phone.post("/conversations", phone.report(1)).ok
-    assert_refused(phone.tally(tallied, declined=1), 422, "declined")
-    assert phone.visit_errors(visit(visited, 2, "no_answer")) == ["outcome"]
+    tally = phone.door(tallied, None, "declined")
+    visit = phone.door(visited, 1)
+    voids = [phone_report(phone.unit, voids=report["id"]) for report in (tally, visit)]
+    repeat = phone_report(phone.unit, area_id=visited, door="1.1.1", repeats=visit["id"])
+    assert phone.causes(tally, visit, *voids, repeat) == [None] * 5
+    # A batch is the quickest way to the limit, but must stay within the limit on conversations.
+    for size in (250, 250, 250, 246):
+        reports = [phone.report(1) for _ in range(size)]
+        assert phone.post("/conversations/batch", {"items": reports}).json()["created"] == size
+        day = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": str(clock.today())}
+        phone.as_officer("/conversations/void", {**day, "reason": "mistake"})
+    assert phone.causes(phone.door(tallied, None, "declined")) == [None]
+    queue = [phone.door(tallied, None, "declined"), {**repeat, "id": str(uuid4())}]
+    assert phone.causes(*queue) == ["daily_limit"] * 2
     assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
-
-
-def test_empty_tally_is_refused_at_daily_report_limit(phone: Phone) -> None:
-    tallied = phone.take_area()
-    assert phone.tally(tallied, no_answer=400, declined=400, return_later=200).ok
-    assert_refused(phone.tally(tallied), 422, "no_answer")
 
 
 def test_clock_tolerance_after_end_of_link_reaches_past_midnight(phone: Phone) -> None:
@@ -194,7 +195,8 @@ def test_clock_tolerance_after_end_of_link_reaches_past_midnight(phone: Phone) -
     period = {"assigned_at": opened_at.isoformat(), "until": phone.until.isoformat()}
     phone.as_officer(f"/areas/{visited}/assignments", {"assignee": phone.subject, **period})
     phone.open_link(opened_at, midnight - timedelta(minutes=5))
-    assert phone.visit_errors(visit(visited, 1, at=midnight + timedelta(minutes=2))) == []
+    made_at = (midnight + timedelta(minutes=2)).isoformat()
+    assert phone.causes(phone.door(visited, 1, made_at=made_at)) == [None]
 
 
 def test_expired_link_accepts_only_reports_dated_while_it_was_valid(phone: Phone) -> None:
@@ -218,26 +220,32 @@ def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None
         since = {"assigned_at": earlier.isoformat(), "until": phone.until.isoformat()}
         phone.as_officer(f"/areas/{area_id}/assignments", {"assignee": phone.subject, **since})
         phone.as_officer(f"/areas/{area_id}/release", {})
-    day = str(clock.day_of(earlier))
-    assert_refused(phone.tally(tallied, on=day, declined=1), 422, "on")
-    assert phone.visit_errors(visit(visited, 1, at=earlier)) == ["visited_at"]
+    queue = [
+        phone.door(tallied, None, made_at=earlier.isoformat()),
+        phone.door(visited, 1, made_at=earlier.isoformat()),
+    ]
+    assert [list(result["errors"]) for result in phone.send(*queue)] == [["made_at"]] * 2
     phone.open_link(earlier, earlier + timedelta(hours=1))
-    assert phone.tally(tallied, on=day, declined=1).ok
-    assert phone.visit_errors(visit(visited, 1, at=earlier)) == []
-    late = visit(visited, 2, at=earlier + timedelta(hours=2))
-    assert phone.visit_errors(late) == ["visited_at"]
+    assert phone.causes(*queue) == [None] * 2
+    late = phone.door(visited, 2, "declined", made_at=(earlier + timedelta(hours=2)).isoformat())
+    assert phone.causes(late) == ["outside_link"]
 
 
-def test_phone_cannot_log_visit_in_area_of_another_volunteer(phone: Phone) -> None:
-    visited = phone.add_area("visits")
+@pytest.mark.parametrize(("mode", "number"), [("tally", None), ("visits", 1)])
+def test_phone_cannot_report_door_in_area_of_another_volunteer(
+    phone: Phone, mode: str, number: int | None
+) -> None:
+    area_id = phone.add_area(mode)
     assignment = {"assignee": str(uuid4()), "until": phone.until.isoformat()}
-    phone.as_officer(f"/areas/{visited}/assignments", assignment)
-    assert phone.visit_errors(visit(visited, 1)) == ["visited_at"]
+    phone.as_officer(f"/areas/{area_id}/assignments", assignment)
+    (result,) = phone.send(phone.door(area_id, number, "declined"))
+    assert result["status"] == "rejected"
 
 
 def test_phone_cannot_void_reports_older_than_its_link(phone: Phone) -> None:
     report = phone.as_officer("/conversations", {**phone.report(5, 2), "logged_by": phone.subject})
     assert_refused(phone.post(f"/conversations/{report['id']}/void", {}), 422, "id")
+    assert phone.causes(phone_report(phone.unit, voids=report["id"])) == ["outside_link"]
 
 
 def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
@@ -275,7 +283,7 @@ def test_phone_gets_at_most_ten_areas_per_day(phone: Phone) -> None:
 def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None:
     area_id = phone.take_area()
     assert_refused(phone.post(f"/areas/{area_id}/release", {"reason": "done"}), 422, "reason")
-    assert phone.tally(area_id, no_answer=1).ok
+    assert phone.causes(phone.door(area_id, None, "no_answer")) == [None]
     assert phone.post(f"/areas/{area_id}/release", {"reason": "done"}).ok
 
 
@@ -287,7 +295,7 @@ def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
     others = phone.add_area()
     assignment = {"assignee": "99", "until": phone.until.isoformat()}
     phone.as_officer(f"/areas/{others}/assignments", assignment)
-    assert phone.tally(finished, no_answer=1).ok
+    assert phone.causes(phone.door(finished, None, "no_answer")) == [None]
     assert phone.post(f"/areas/{finished}/release", {"reason": "done"}).ok
     request = {"unit": phone.unit, "assignee": phone.subject}
     assert phone.as_officer("/areas/take-back", request) == {"released": 1, "reopened": 0}

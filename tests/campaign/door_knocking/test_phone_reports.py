@@ -1,5 +1,6 @@
 """Tests for the route that stores a phone's whole queue, in order."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from uuid import uuid4
 
@@ -8,6 +9,7 @@ import pytest
 from infra.localisation import clock
 from tests.campaign.door_knocking.test_limits import Body, Phone
 from tests.conftest import System
+from tests.support.door_reports import phone_report
 
 
 @pytest.fixture
@@ -16,15 +18,12 @@ def phone(embedded: System) -> Phone:
 
 
 def item(phone: Phone, **fields: object) -> Body:
-    return {"id": str(uuid4()), "unit": phone.unit, "made_at": clock.now().isoformat(), **fields}
+    return phone_report(phone.unit, **fields)
 
 
 def send(phone: Phone, *items: Body) -> list[tuple[int, str | None]]:
     """Send a queue, and return each item's conversations and cause."""
-    response = phone.post("/phone-reports", {"items": items})
-    assert response.ok, response.text
-    results = response.json()["results"]
-    return [(result["conversations"], result.get("cause")) for result in results]
+    return [(result["conversations"], result.get("cause")) for result in phone.send(*items)]
 
 
 def test_queue_is_stored_in_order_and_a_replay_gets_the_same_results(phone: Phone) -> None:
@@ -118,5 +117,48 @@ def test_phone_can_neither_void_nor_repeat_the_report_of_another(phone: Phone) -
     phone.subject = str(uuid4())
     phone.open_link(clock.now(), phone.until)
     repeat = item(phone, area_id=phone.take_area("visits"), door="1.1.1", repeats=report["id"])
-    assert send(phone, item(phone, voids=report["id"]), repeat) == [(0, None), (0, "other")]
+    assert send(phone, item(phone, voids=report["id"]), repeat) == [(0, "other")] * 2
     assert phone.conversations() == 1
+
+
+def test_id_of_another_phone_is_refused_for_every_kind_of_report(phone: Phone) -> None:
+    reports = [phone.door(phone.take_area(), None), phone.door(phone.take_area("visits"), 1)]
+    send(phone, *reports)
+    phone.subject = str(uuid4())
+    phone.open_link(clock.now(), phone.until)
+    without_doors = [item(phone, id=report["id"]) for report in reports]
+    assert send(phone, *reports, *without_doors) == [(0, "other")] * 4
+    assert phone.conversations() == 2
+
+
+def test_door_that_an_officer_sends_again_with_a_fast_clock_counts_once(phone: Phone) -> None:
+    made_at = (clock.now() + timedelta(minutes=5)).isoformat()
+    queue = {"items": [phone.door(phone.take_area("visits"), 1, made_at=made_at)]}
+    assert phone.as_officer("/phone-reports", queue)["created"] == 1
+    assert phone.as_officer("/phone-reports", queue)["exists"] == 1
+    assert phone.conversations() == 1
+
+
+def test_items_with_one_id_have_results_of_their_own(phone: Phone) -> None:
+    report = item(phone, count=2)
+    queue = [report, {**report, "count": 0}, {**report, "count": 3}]
+    assert send(phone, *queue) == [(2, None), (0, None), (0, "other")]
+
+
+def test_concurrent_replays_of_a_queue_count_once(system: System) -> None:
+    phone = Phone(system)
+    visited = phone.take_area("visits")
+    mistake = phone.door(visited, 1)
+    queue = [
+        mistake,
+        item(phone, voids=mistake["id"]),
+        item(phone, area_id=visited, door="1.1.1", repeats=mistake["id"]),
+        phone.door(phone.take_area(), None),
+        phone.door(str(uuid4()), 1),
+        item(phone, count=3),
+    ]
+    with ThreadPoolExecutor(6) as pool:
+        responses = list(pool.map(lambda _: send(phone, *queue), range(6)))
+    results = [(1, None), (-1, None), (1, None), (1, None), (1, "area_changed"), (3, None)]
+    assert responses == [results] * 6
+    assert phone.conversations() == 6

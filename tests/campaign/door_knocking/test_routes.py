@@ -1,6 +1,6 @@
 """Tests for the door, visit and tally routes."""
 
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -8,8 +8,10 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from services.campaign.areas.doors import append_doors
 from services.campaign.areas.summaries import get_area_summary
+from services.campaign.door_knocking.retention import delete_outcomes
 from tests.campaign.client import Client
 from tests.campaign.factories.databases import Sample
 from tests.campaign.factories.organisation import add_sample_units
@@ -21,15 +23,15 @@ from tests.campaign.factories.visits import (
     submit_visits,
     visit_request,
 )
+from tests.support.door_reports import phone_report
 from tests.support.process import eventually
 
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 AT = "2026-03-02T17:00:00+01:00"
 ON = "2026-03-02"
-TOMORROW = (clock.today() + timedelta(days=1)).isoformat()
-NUMBERS = {"no_answer": 2, "declined": 1, "return_later": 0, "conversation": 3}
-
-REPORTED = {"dropped_topics": [], "voided_at": None}
+EXPIRED_ID = uuid4()
+"""A visit that has been deleted at the end of its retention period."""
+REPORT = "campaign:report"
 
 Row = dict[str, Any]
 
@@ -63,31 +65,36 @@ def sample(areas: dict[str, str]) -> Sample:
             make_past_assignment(
                 session, UUID(assigned_id), clock.now() - 10 * DAY, assignee="recent"
             )
+        expired = make_area_with_doors(session, 10, unit="0180")
+        make_past_assignment(session, expired)
+        areas["expired"] = str(expired)
         with pytest.MonkeyPatch.context() as earlier:
             earlier.setattr(clock, "now", lambda: START + DAY)
+            submit_visits(session, [visit_request(expired, "a", "conversation", id=EXPIRED_ID)])
             submit_visits(
                 session,
                 [visit_request(in_stockholm, "earlier", "conversation", topics=["skola"])],
             )
+        delete_outcomes(session, START + 2 * DAY + RETENTION.door_outcomes, limit=1)
 
     return fill
 
 
 def visit(area_id: str, /, **changes: Any) -> Row:
-    """Build a valid request body for a visit."""
-    body = {"area_id": area_id, "door": "hus 3 lgh 1201", "visited_at": AT}
-    return {"id": str(uuid4()), **body, "outcome": "return_later", **changes}
+    """Build a valid item that reports a visit."""
+    fields = {"area_id": area_id, "door": "hus 3 lgh 1201", "outcome": "return_later"}
+    return {**phone_report("1280", made_at=AT, **fields), **changes}
 
 
 def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['visits']}"
     body = visit(areas["visits"])
-    first, again = (campaign.log_visit(body) for _ in range(2))
-    other = campaign.log_visit({**body, "outcome": "declined"})
+    first, again = (campaign.report(body) for _ in range(2))
+    other = campaign.report({**body, "door": "hus 3 lgh 1202"})
     at = "2026-03-02T18:00:00Z"
-    more = visit(areas["visits"], door="hus 9", outcome="conversation", visited_at=at)
-    spoken = campaign.log_visit(more)
-    twice = campaign.log_visit({**more, "id": str(uuid4())})
+    more = visit(areas["visits"], door="hus 9", outcome="conversation", made_at=at)
+    spoken = campaign.report(more)
+    twice = campaign.report({**more, "id": str(uuid4())})
     _, doors = campaign.get(f"{path}/next?limit=2")
     _, read = campaign.get(path)
     _, conversations = campaign.get("/conversations?unit=1280")
@@ -117,11 +124,11 @@ def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, 
         visit(areas["batch"], door=f"hus {number}", outcome="conversation") for number in range(2)
     ]
     north = visit(areas["north"])
-    late = visit(areas["batch"], visited_at="2026-03-09T12:00:00Z")
+    late = visit(areas["batch"], made_at="2026-03-09T12:00:00Z")
     again = {**good[0], "id": str(uuid4())}
     body = {"items": [good[0], late, good[0], again, north, {"outcome": 7}, good[1]]}
 
-    status, answer = campaign.post("/visits/batch", body, unit="1280")
+    status, answer = campaign.post("/phone-reports", body, unit="1280")
 
     results = answer["results"]
     assert status == 200
@@ -130,11 +137,11 @@ def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, 
     assert answer["rejected"] == 4
     assert [set(result.get("errors", {})) for result in results] == [
         set(),
-        {"visited_at"},
+        {"made_at"},
         set(),
         {"door"},
         {"unit"},
-        {"area_id", "door", "visited_at", "outcome"},
+        {"id", "unit", "made_at", "outcome"},
         set(),
     ]
     assert [results[index]["id"] for index in (0, 2, 6)] == [
@@ -147,48 +154,49 @@ def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, 
 def test_visits_can_be_voided_individually_or_by_device(
     campaign: Client, areas: dict[str, str]
 ) -> None:
-    undo = {"reason": "mistake"}
     one, other = (visit(areas["undone"], door=name, outcome="conversation") for name in ("a", "b"))
     for body in (one, other):
-        assert campaign.log_visit(body)["status"] == "created"
-    voided = [campaign.post(f"/visits/{one['id']}/void", undo) for _ in range(2)]
+        assert campaign.report(body)["status"] == "created"
+    undo = phone_report("1280", voids=one["id"])
+    by_officer = campaign.report(undo)
+    elsewhere = campaign.report(undo, token=campaign.token(REPORT, "0180", subject="undone"))
+    volunteer = campaign.token(REPORT, "1280", subject="undone")
+    voided = [campaign.report(undo, token=volunteer) for _ in range(2)]
     _, doors = campaign.get(f"/areas/{areas['undone']}/next")
     device = {"unit": "1280", "logged_by": "undone", "reported_on": clock.today().isoformat()}
     rest = [campaign.post("/conversations/void", device) for _ in range(2)]
     _, progress = campaign.get(f"/areas/{areas['undone']}")
 
-    assert [status for status, _ in voided] == [200, 200]
-    assert voided[0][1] == voided[1][1]
-    assert voided[0][1]["door"] == "a"
-    assert voided[0][1]["voided_at"] is not None
+    assert set(by_officer["errors"]) == {"voids"}
+    assert elsewhere["type"] == "forbidden"
+    assert [result["status"] for result in voided] == ["created", "exists"]
     assert [door["door"] for door in doors["doors"]] == ["a"]
     counts = {"tallies": 0, "conversations": 0}
     assert rest == [(200, {"visits": 1, **counts}), (200, {"visits": 0, **counts})]
     assert [round_total["doors"] for round_total in progress["rounds"]] == [0]
-    assert campaign.post(f"/visits/{NOBODY}/void", undo)[0] == 404
-    assert campaign.post(f"/tallies/{NOBODY}/void", undo)[0] == 404
-    for path, body in ((f"/visits/{one['id']}/void", undo), ("/conversations/void", device)):
-        assert campaign.post(path, body, unit="0180")[0] == 403
+    assert campaign.post("/conversations/void", device, unit="0180")[0] == 403
 
 
 def test_posting_tally_is_idempotent(campaign: Client, areas: dict[str, str]) -> None:
-    path = f"/areas/{areas['tally']}/tallies"
-    body = {"id": str(uuid4()), "on": ON, **NUMBERS}
+    body = visit(areas["tally"], door=None, outcome="conversation")
 
-    first, again = (campaign.post(path, body) for _ in range(2))
-    other = campaign.post(path, {**body, "declined": 2})
-    status, sums = campaign.get("/areas/progress?unit=1280", unit="1280")
+    results = [campaign.report(item) for item in (body, body, {**body, "outcome": "declined"})]
+    sums = campaign.read("/areas/progress?unit=1280", unit="1280")
 
-    assert first[0] == 201
-    assert again[0] == 200
-    assert other[0] == 409
-    assert status == 200
-    known = {"area_id": areas["tally"], "round": 1, **REPORTED}
-    assert first[1] == {**body, **known, "assignment_id": again[1]["assignment_id"]}
-    assert again[1] == first[1]
+    assert [result["status"] for result in results] == ["created", "exists", "rejected"]
+    (totals,) = campaign.read(f"/areas/{areas['tally']}")["rounds"]
+    assert totals["doors"] == 1
+    assert totals["conversations"] == 1
     assert sums["unit"] == "1280"
     assert sums["areas"] == 5
     assert sums["door_count"] == 50
+
+
+def test_replay_of_a_deleted_visit_adds_no_conversation(
+    campaign: Client, areas: dict[str, str]
+) -> None:
+    replay = visit(areas["expired"], id=str(EXPIRED_ID), door="a", outcome="conversation")
+    assert campaign.report({**replay, "unit": "0180"})["status"] == "exists"
 
 
 BAD_VISITS: list[tuple[Row, set[str]]] = [
@@ -202,26 +210,21 @@ BAD_VISITS: list[tuple[Row, set[str]]] = [
     ({"door": "19900101-0017"}, {"door"}),
     ({"door": 7}, {"door"}),
     ({"door": "hus\u0000"}, {"door"}),
-    ({"visited_at": "2026-03-02T15:49:59Z"}, {"visited_at"}),
-    ({"visited_at": "2026-03-03T16:10:00Z"}, {"visited_at"}),
-    ({"visited_at": "2026-03-02"}, {"visited_at"}),
-    ({"visited_at": f"{TOMORROW}T23:30:00Z"}, {"visited_at"}),
-    ({"visited_at": "2014-12-31T22:59:59Z"}, {"visited_at"}),
-    ({"visited_at": "0001-01-01T00:00:00+14:00"}, {"visited_at"}),
-    ({"visited_at": "9999-12-31T23:59:59-14:00"}, {"visited_at"}),
+    ({"made_at": "2026-03-02T15:49:59Z"}, {"made_at"}),
+    ({"made_at": "2026-03-03T16:10:00Z"}, {"made_at"}),
+    ({"made_at": "2026-03-02"}, {"made_at"}),
+    ({"made_at": "2014-12-31T22:59:59Z"}, {"made_at"}),
+    ({"made_at": "0001-01-01T00:00:00+14:00"}, {"made_at"}),
+    ({"made_at": "9999-12-31T23:59:59-14:00"}, {"made_at"}),
     ({"outcome": "moved"}, {"outcome"}),
     ({"outcome": None}, {"outcome"}),
     ({"count": 2}, {"count"}),
+    ({"repeats": NOBODY}, {"outcome"}),
+    ({"voids": NOBODY}, {"voids"}),
+    ({"area_id": None}, {"area_id"}),
 ]
 BAD_TALLIES: list[tuple[Row, set[str]]] = [
-    ({"on": "2026-03-05"}, {"on"}),
-    ({"on": TOMORROW}, {"on"}),
-    ({"on": "2014-12-31"}, {"on"}),
-    ({"no_answer": -1}, {"no_answer"}),
-    ({"declined": 11}, {"declined"}),
-    ({"return_later": 1.5}, {"return_later"}),
-    ({"conversation": 10**30}, {"conversation"}),
-    ({"conversation": None}, {"conversation"}),
+    ({"made_at": "2026-03-05T12:00:00Z"}, {"made_at"}),
     ({"assignment_id": NOBODY}, {"assignment_id"}),
 ]
 
@@ -231,16 +234,12 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(
 ) -> None:
     bad = f"/areas/{areas['bad']}"
     for changes, fields in BAD_VISITS:
-        result = campaign.log_visit(visit(areas["bad"], **changes))
+        result = campaign.report(visit(areas["bad"], **changes))
         assert set(result["errors"]) == fields, changes
     for changes, fields in BAD_TALLIES:
-        body = {"on": ON, **NUMBERS, **changes}
-        status, problem = campaign.post(f"/areas/{areas['tally']}/tallies", body)
-        assert status == 422, changes
-        assert set(problem["errors"]) == fields
-    status, problem = campaign.post(f"{bad}/tallies", {"on": ON, **NUMBERS})
-    assert status == 422
-    assert set(problem["errors"]) == {"on"}
+        result = campaign.report(visit(areas["tally"], door=None, **changes))
+        assert set(result["errors"]) == fields, changes
+    assert set(campaign.report(visit(areas["bad"], door=None))["errors"]) == {"made_at"}
     for limit in ("0", "1001", "x"):
         status, problem = campaign.get(f"{bad}/next?limit={limit}")
         assert status == 422
@@ -249,19 +248,15 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(
     assert campaign.get(bad)[1]["rounds"] == []
 
 
-ROUTES = [
-    ("GET", "/areas/{}/next", None),
-    ("POST", "/areas/{}/tallies", {"on": ON, **NUMBERS}),
-]
-
-
 def test_area_is_refused_if_unknown_or_in_another_unit(
     campaign: Client, areas: dict[str, str]
 ) -> None:
-    for method, path, body in ROUTES:
-        assert campaign.call(method, path.format(NOBODY), body)[0] == 404
-        assert campaign.call(method, path.format(areas["north"]), body, unit="skane")[0] == 403
-    assert campaign.log_visit(visit(areas["north"]), unit="skane")["errors"].keys() == {"unit"}
+    assert campaign.get(f"/areas/{NOBODY}/next")[0] == 404
+    assert campaign.get(f"/areas/{areas['north']}/next", unit="skane")[0] == 403
+    for door in ("a", None):
+        assert campaign.report(visit(NOBODY, door=door))["errors"].keys() == {"area_id"}
+        result = campaign.report(visit(areas["north"], door=door), unit="skane")
+        assert result["type"] == "forbidden"
     assert campaign.get("/areas/progress?unit=SE", unit="skane")[0] == 403
     assert campaign.get("/areas/progress?unit=nowhere")[0] == 422
 
@@ -269,12 +264,11 @@ def test_area_is_refused_if_unknown_or_in_another_unit(
 def test_visit_topics_are_never_shown_in_responses_or_events(
     campaign: Client, areas: dict[str, str]
 ) -> None:
-    door = {"area_id": areas["topics"], "door": "a", "visited_at": AT}
-    sent = {**door, "id": str(uuid4()), "outcome": "conversation", "topics": ["klimat", "okänt"]}
-    logged, again = (campaign.log_visit(sent) for _ in range(2))
+    sent = visit(areas["topics"], unit="0180", outcome="conversation", topics=["klimat", "okänt"])
+    logged, again = (campaign.report(sent) for _ in range(2))
     declined = {**sent, "id": str(uuid4()), "door": "b", "outcome": "declined"}
-    _, batch = campaign.post("/visits/batch", {"items": [sent, declined]})
-    voided = campaign.post(f"/visits/{sent['id']}/void", {})
+    queue = {"items": [declined, phone_report("0180", voids=sent["id"])]}
+    _, voided = campaign.post("/phone-reports", queue, token=campaign.token(REPORT, subject="7"))
 
     def read(path: str) -> str:
         response = campaign.send("GET", path)
@@ -291,7 +285,5 @@ def test_visit_topics_are_never_shown_in_responses_or_events(
     assert months["items"] == [{"month": "2026-03-01", "topic": "skola", "conversations": 1}]
     assert logged["status"] == "created"
     assert again["status"] == "exists"
-    assert voided[0] == 200
+    assert voided["created"] == 2
     assert [text for text in shown if "klimat" in text] == []
-    assert logged["dropped_topics"] == ["okänt"]
-    assert [result["dropped_topics"] for result in batch["results"]] == [["okänt"], sent["topics"]]

@@ -6,11 +6,12 @@ from datetime import timedelta
 from random import choices
 from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
-from uuid import UUID, uuid4
+from uuid import UUID, uuid4, uuid5
 
 from infra.localisation import clock
 from infra.security.caller import Person
 from infra.security.encryption import Cipher
+from services.campaign.door_knocking.door_conversations import VISIT_SEED
 from tests.contract.seeded_data.base import Example, Factory, PathValues, empty
 from tests.contract.seeded_data.values import (
     EARLIER,
@@ -50,23 +51,23 @@ class CampaignFactory(Factory):
         self.write("POST", f"/annual-plans/{self.plan_id}/publish", {})
         self.calendar()
         self.area()
-        self.visited = self.large_area("visits")
-        self.tallied = self.large_area("tally")
+        self.visited = self.large_area()
 
     def conversation(self) -> str:
         """Log a new conversation report."""
         return str(self.write("POST", "/conversations", _conversation(self.seeded))["id"])
 
     def visit(self) -> str:
-        """Create a visit and return its id."""
-        (result,) = self.write("POST", "/visits/batch", {"items": [_visit(self.seeded)]})["results"]
+        """Create a visit that ended in a conversation, and return its id."""
+        batch = {"items": [_phone_report(self.seeded)]}
+        (result,) = self.write("POST", "/phone-reports", batch)["results"]
         assert result["status"] == "created", result
         return str(result["id"])
 
-    def tally(self) -> str:
-        """Create a tally and return its id."""
-        path = f"/areas/{self.tallied['area_id']}/tallies"
-        return str(self.write("POST", path, _tally(self.seeded))["id"])
+    def voided_visit(self) -> None:
+        """Create a visit, and void it through its conversation report."""
+        conversation_id = uuid5(UUID(self.visit()), VISIT_SEED)
+        self.write("POST", f"/conversations/{conversation_id}/void", {"reason": "mistake"})
 
     def conference(self) -> str:
         """Return the id of the year's conference, creating the conference if needed."""
@@ -203,11 +204,11 @@ class CampaignFactory(Factory):
         self.write("POST", f"/areas/{area_id}/assignments", _area_assignment(self.seeded))
         return area_id
 
-    def large_area(self, mode: str) -> Body:
+    def large_area(self) -> Body:
         """Create and assign an area of 100,000 doors, and return the assignment."""
         area = {**_area(self.seeded), "door_count": 100_000}
         path = f"/areas/{self.write('POST', '/areas', area)['id']}/assignments"
-        return self.write("POST", path, {**_area_assignment(self.seeded), "mode": mode})
+        return self.write("POST", path, _area_assignment(self.seeded))
 
     def own_workplace(self) -> str:
         return str(self.write("POST", "/workplaces", _workplace(self.seeded))["id"])
@@ -412,27 +413,19 @@ def _hand_out(seeded: SeededData) -> Body:
     return {**_area_assignment(seeded), "unit": seeded.home}
 
 
-def _visit(seeded: SeededData) -> Body:
+def _phone_report(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
+        "unit": seeded.campaign.visited["unit"],
         "area_id": seeded.campaign.visited["area_id"],
         "assignment_id": seeded.campaign.visited["id"],
+        "arena": "door",
+        "count": 1,
         "door": str(uuid4()),
-        "visited_at": clock.rfc3339(clock.now()),
+        "made_at": clock.rfc3339(clock.now()),
         "outcome": "conversation",
         "topics": ["skola"],
     }
-
-
-def _phone_report(seeded: SeededData) -> Body:
-    report = _visit(seeded)
-    report["made_at"] = report.pop("visited_at")
-    return {**report, "unit": seeded.campaign.visited["unit"]}
-
-
-def _tally(_: SeededData) -> Body:
-    numbers = {"no_answer": 4, "declined": 3, "return_later": 2, "conversation": 1}
-    return {"id": str(uuid4()), "on": str(TODAY), **numbers, "topics": ["skola"]}
 
 
 def _campaign(seeded: SeededData) -> Body:
@@ -469,9 +462,7 @@ IN_PATHS: PathValues = {
     "proposal_id": lambda seeded: seeded.campaign.own_proposal(),
     "signup_id": lambda seeded: seeded.campaign.signup(),
     "statement_id": lambda seeded: seeded.campaign.statement_id,
-    "tally_id": lambda seeded: seeded.campaign.tally(),
     "template_id": lambda seeded: seeded.campaign.template(),
-    "visit_id": lambda seeded: seeded.campaign.visit(),
     "plan_id": lambda seeded: seeded.campaign.plan_id,
     "workplace_id": lambda seeded: seeded.campaign.own_workplace(),
 }
@@ -549,11 +540,6 @@ EXAMPLES = {
     ),
     "campaign POST /areas/{area_id}/reopen": Example(empty, replay="harmless"),
     "campaign POST /areas/{area_id}/rounds": Example(lambda _: {"round": 2}, conflict={"round": 5}),
-    "campaign POST /areas/{area_id}/tallies": Example(
-        _tally,
-        path={"area_id": lambda seeded: seeded.campaign.tallied["area_id"]},
-        conflict={"declined": 2},
-    ),
     "campaign POST /calendars/{calendar_id}/revoke": Example(empty, replay="harmless"),
     "campaign POST /campaigns": Example(_campaign, conflict={"method": "listen"}),
     "campaign DELETE /campaigns/{campaign_id}": Example(replay="differs"),
@@ -727,9 +713,6 @@ EXAMPLES = {
     "campaign POST /proposals/pass": Example(
         lambda seeded: {**_selection(seeded), "to_unit": seeded.branch}, replay="harmless"
     ),
-    "campaign POST /tallies/{tally_id}/void": Example(
-        lambda _: {"reason": "mistake"}, replay="harmless"
-    ),
     "campaign POST /templates": Example(_template, conflict={"title": "En annan"}),
     "campaign POST /templates/{template_id}/reviews": Example(_review, replay="harmless"),
     "campaign POST /templates/{template_id}/share": Example(empty, replay="harmless"),
@@ -750,12 +733,6 @@ EXAMPLES = {
     "campaign GET /units/{code}/calendar.ics": Example(path={"code": lambda seeded: seeded.home}),
     "campaign POST /phone-reports": Example(
         lambda seeded: {"items": [_phone_report(seeded)]}, replay="harmless"
-    ),
-    "campaign POST /visits/batch": Example(
-        lambda seeded: {"items": [_visit(seeded)]}, replay="harmless"
-    ),
-    "campaign POST /visits/{visit_id}/void": Example(
-        lambda _: {"reason": "mistake"}, replay="harmless"
     ),
     "campaign POST /annual-plans": Example(_annual_plan, conflict={"title": "Ett annat"}),
     "campaign POST /annual-plans/{plan_id}/entries": Example(

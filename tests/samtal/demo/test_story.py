@@ -150,8 +150,8 @@ def test_canvass_and_evenings_are_at_plausible_times(today: date) -> None:
     def local(instant: str) -> datetime:
         return datetime.fromisoformat(instant).astimezone(clock.TIME_ZONE)
 
-    batches = bodies(today, "/visits/batch")
-    visits = [local(visit["visited_at"]) for batch in batches for visit in batch["items"]]
+    batches = bodies(today, "/phone-reports")
+    visits = [local(visit["made_at"]) for batch in batches for visit in batch["items"]]
     assert all(
         time(17) < visited_at.time() < time(20) and visited_at.date() < today
         for visited_at in visits
@@ -169,7 +169,7 @@ def test_canvasses_are_in_the_calendar_and_cover_half_the_map(today: date) -> No
         activity["starts_at"][:10] for activity in own if activity["kind"] == "door_knocking"
     }
     assert {
-        batch["items"][0]["visited_at"][:10] for batch in bodies(today, "/visits/batch")
+        batch["items"][0]["made_at"][:10] for batch in bodies(today, "/phone-reports")
     } <= planned
     (borders,) = bodies(today, "/election-districts")
     worked = {area["district"] for area in bodies(today, "/areas") if "district" in area}

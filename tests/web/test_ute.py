@@ -669,13 +669,13 @@ def test_tap_after_the_database_was_lost_is_stored_by_a_reload(phone: Phone) -> 
     other = phone.new_tab()
     other.goto(f"{phone.address}/ute")
     expect(other.locator("h1")).to_have_text("2 samtal i dag")
-    # A second loss so soon causes no reload, and the page admits that the tap is not stored.
+    # After a second loss, an undo that stayed in memory would let the other tab send the report.
     page.evaluate(LOSE_DATABASE)
-    phone.tap()
-    expect(page.get_by_text("Inte sparat än: 1 × Dörr")).to_be_visible()
+    page.get_by_role("button", name="Ångra").click()
+    expect(other.locator("h1")).to_have_text("1 samtal i dag")
     phone.proxy.heal()
     phone.wait_until_sent()
-    assert phone.moved() == 3
+    assert phone.moved() == 1
 
 
 def test_browser_without_database_can_sign_in_and_is_told_why_it_cannot_report(
@@ -688,3 +688,52 @@ def test_browser_without_database_can_sign_in_and_is_told_why_it_cannot_report(
         page.goto(f"/start?again#k={new_link()['token']}")
         page.get_by_role("button", name="Börja").click()
         expect(page.get_by_role("alert")).to_contain_text("låter inte sidan spara rapporter")
+
+
+def test_undone_correction_of_a_refused_door_is_refused_for_the_real_cause(phone: Phone) -> None:
+    page = phone.page
+    area_id = get_stairwell(phone)
+    visit = {"area_id": area_id, "door": "1.1.1", "outcome": "conversation"}
+    batch = {"items": [{**visit, "visited_at": clock.rfc3339(clock.now())}]}
+    ok(phone.system.call("POST", "campaign", "/visits/batch", batch))
+    phone.proxy.cut()
+    phone.tap()
+    page.get_by_label("Våning 1, dörr 1").click()
+    press(page, "Ingen öppnade")
+    expect(page.locator("h1")).to_have_text("0 samtal i dag")
+    phone.proxy.heal()
+    phone.wait_until_sent()
+
+    press(page, "Ångra")
+
+    expect(page.locator(".refused")).to_contain_text("Någon hade redan varit vid dörren")
+    phone.wait_until_sent()
+    assert phone.moved() == 1
+
+
+def test_withdrawn_phone_that_opens_a_new_link_is_told_of_its_loss(
+    phone: Phone, new_link: NewLink
+) -> None:
+    phone.proxy.cut()
+    phone.tap()
+    phone.page.goto("about:blank")
+    ok(phone.system.call("POST", "access", f"/canvass-links/{phone.link['id']}/revoke", {}))
+    phone.proxy.heal()
+
+    phone.begin(new_link(unit=UNIT))
+
+    expect(phone.page.get_by_text("Rapporter som inte hade skickats räknas inte")).to_be_visible()
+
+
+def test_nothing_can_be_tapped_while_the_phone_signs_out(phone: Phone) -> None:
+    page = phone.page
+    waiting: list[Route] = []
+    page.route("**/access/leave", waiting.append)
+    save = page.get_by_role("button", name="Spara 1 samtal")
+    page.get_by_role("button", name="Meny").click()
+    with page.expect_request("**/access/leave"):
+        page.get_by_role("button", name="Logga ut").click()
+
+    expect(save).to_have_count(0)
+    waiting[0].abort()
+    expect(save).to_be_visible()

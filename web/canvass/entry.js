@@ -2,8 +2,8 @@
 
 import { addresses } from "../texts/programme.js";
 import { t } from "../texts/start/index.js";
-import { deviceId } from "./link.js";
-import { readState, saveState, updateState } from "./storage.js";
+import { deviceId, wasWithdrawn } from "./link.js";
+import { readState, reopenDatabase, saveState, updateState } from "./storage.js";
 
 /**
  * Opens a session on this device, and goes to the volunteer's page, in which case it never resolves.
@@ -15,6 +15,7 @@ import { readState, saveState, updateState } from "./storage.js";
 export async function enterCanvass(open, previous) {
   const count = previous ? await sendFirst() : 0;
   if (count) return { text: t("problem.send_first", { count, unit: previous?.unit_name ?? "" }) };
+  if (wasWithdrawn) await noteWithdrawal();
   const id = await deviceId;
   await saveState("device", id);
   const storedSession = await readState("session");
@@ -24,6 +25,12 @@ export async function enterCanvass(open, previous) {
   if (storedSession && storedSession.unit !== session.unit) await forgetPreviousUnit();
   location.replace(addresses.volunteer);
   return new Promise(() => {});
+}
+
+/** Has the volunteer's page say that any unsent reports were lost, since it may not have been open when they were. */
+async function noteWithdrawal() {
+  await reopenDatabase();
+  await saveState("log", { remarks: [{ id: "withdrawn", cause: "withdrawn", effect: "unsent_lost", count: 1 }] });
 }
 
 /** Forgets the day's count and the area. What the volunteer has yet to send, or to be told, stays. */

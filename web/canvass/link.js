@@ -1,6 +1,6 @@
 /** The link with which this page was opened. The services are asked about it while the rest of the page loads. */
 
-import { ApiError, newId, renewToken, send } from "../api/requests.js";
+import { ApiError, hasCode, newId, renewToken, send } from "../api/requests.js";
 import { readState } from "./storage.js";
 
 // Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
@@ -11,6 +11,9 @@ export const token = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
  * this module at once, and Safari lets the second one run on before a top-level `await` has finished.
  */
 export const deviceId = readState("device").then((stored) => stored ?? newId());
+
+/** Whether this device's access was withdrawn. The server has then had the browser delete its database. */
+export let wasWithdrawn = false;
 
 /**
  * What the link gives, if there is one, and the session of this device.
@@ -27,6 +30,7 @@ export const readLink = () =>
  * @param {unknown} error
  */
 function noSession(error) {
+  if (hasCode(error, "access_ended")) wasWithdrawn = true;
   if (error instanceof ApiError) return null;
   throw error;
 }

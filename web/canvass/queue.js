@@ -125,12 +125,22 @@ function carryOverReload() {
   }
 }
 
+/** Whether the volunteer has used the page or come back to it. A reload that follows that cannot be part of a loop. */
+let hasBeenUsed = false;
+function noteUse() {
+  hasBeenUsed = true;
+}
+for (const type of ["click", "change", "visibilitychange"]) {
+  document.addEventListener(type, noteUse, { capture: true });
+}
+
 /** Reloads the page if it has lost its database, because WebKit gives the same page no new connection. */
 export function reloadIfDatabaseIsLost() {
   if (storage !== "lost") return;
   carryOverReload();
   const reloadedAt = Number(sessionStorage.getItem(RELOADED_AT_KEY));
-  if (!survivesReload || Date.now() - reloadedAt < MIN_MS_BETWEEN_RELOADS) return;
+  const mayBeLoop = !hasBeenUsed && Date.now() - reloadedAt < MIN_MS_BETWEEN_RELOADS;
+  if (!survivesReload || mayBeLoop) return;
   sessionStorage.setItem(RELOADED_AT_KEY, String(Date.now()));
   location.reload();
 }

@@ -25,9 +25,16 @@ async function openDatabase() {
   });
 }
 
-const database = openDatabase();
+let database = openDatabase();
 // Whoever uses the database gets the error.
 database.catch(() => {});
+
+/** Connects to a new database, after the browser has deleted the old one. */
+export async function reopenDatabase() {
+  (await database.catch(() => null))?.close();
+  database = openDatabase();
+  await database.catch(() => {});
+}
 
 /**
  * @template Result

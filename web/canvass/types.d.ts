@@ -48,15 +48,20 @@ export type Last = {
   isSent?: boolean;
   /** Only a tap at a door has an assignment. */
   assignment_id?: string;
-  /** Its doors as they were before. */
-  doors: { door: string; state: DoorState; reportId?: string }[];
+  /** Its doors as they were before. `restores` has the fields with which a report gives the door that outcome again. */
+  doors: { door: string; state: DoorState; reportId?: string; restores?: Pick<Item, "outcome" | "repeats"> }[];
 };
 
 /** Conversations that the server refused. */
 export type Refused = { id: string; arena: Arena; count: number; day: string; cause: Cause };
 
 /** Any other refusal, of `count` items. */
-export type Remark = { id: string; effect: "door_lost" | "without_door" | "not_undone"; cause: Cause; count: number };
+export type Remark = {
+  id: string;
+  effect: "door_lost" | "without_door" | "not_undone" | "unsent_lost";
+  cause: Cause | "withdrawn";
+  count: number;
+};
 
 export type Log = {
   queue: Entry[];

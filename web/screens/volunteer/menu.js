@@ -11,7 +11,7 @@ import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { addresses } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 import { isProposing, proposalButton } from "./proposal.js";
-import { sendAll, status } from "./sender.js";
+import { redraw, sendAll, status } from "./sender.js";
 
 /** @import { Session } from "../../canvass/types.js" */
 
@@ -19,7 +19,14 @@ async function signOut() {
   await sendAll();
   const count = log.queue.length;
   if (count && !confirm(t("menu.sign_out_anyway", { count }))) return;
-  await send("/access/leave", {});
+  status.isSigningOut = true;
+  redraw();
+  try {
+    await send("/access/leave", {});
+  } catch (error) {
+    status.isSigningOut = false;
+    throw error;
+  }
   await deleteAll();
   location.replace("/start");
 }

@@ -140,7 +140,7 @@ function page() {
       ${notices(queue, isEnded)}
       ${remarkNotices(remarks, dismiss)}
       ${refusedReports(refused, hasForm ? correct : null, dismiss)}
-      ${access === "closed" ? nothing : [boardAnswer(unfoldsBoardAnswer), workspace(session)]}
+      ${access === "closed" || status.isSigningOut ? nothing : [boardAnswer(unfoldsBoardAnswer), workspace(session)]}
     </main>`;
 }
 

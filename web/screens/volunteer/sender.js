@@ -19,12 +19,13 @@ const TOKEN_CHECK_MS = 60_000;
  * @property {"unknown" | "open" | "closed" | "withdrawn"} access unknown until the server has answered
  * @property {boolean} isOnline
  * @property {boolean} isWaiting whether a button waits for the server's response
+ * @property {boolean} isSigningOut whether the phone is about to be emptied, which would delete a new tap
  */
 
 /** @type {Status} */
-export const status = { session: null, access: "unknown", isOnline: true, isWaiting: false };
+export const status = { session: null, access: "unknown", isOnline: true, isWaiting: false, isSigningOut: false };
 
-let onChange = () => {};
+export let redraw = () => {};
 let retryTimer = 0;
 let failures = 0;
 
@@ -33,10 +34,10 @@ const waitsForTopics = (last) => Date.now() < (last.topicsUntil ?? 0);
 
 /**
  * Sends now, and again when the volunteer leaves the page or comes back, and when coverage returns.
- * @param {() => void} redraw
+ * @param {() => void} onChange
  */
-export function startSending(redraw) {
-  onChange = redraw;
+export function startSending(onChange) {
+  redraw = onChange;
   addEventListener("online", sendDue);
   addEventListener("pagehide", leave);
   addEventListener("click", ({ target }) => target instanceof Element && target.closest("a[href]") && leave());
@@ -79,7 +80,7 @@ async function catchUp() {
   if (stored && !isSameSession && status.access !== "withdrawn") {
     await renewToken().then(keepSession).catch(noteFailure);
   }
-  onChange();
+  redraw();
 }
 
 /** @param {(last: Last) => boolean} mustWait */
@@ -99,7 +100,7 @@ async function trySending(mustWait) {
   }
   clearTimeout(retryTimer);
   if (log.queue.length) retryTimer = setTimeout(sendDue, retrySeconds * 1000);
-  onChange();
+  redraw();
 }
 
 /**

@@ -56,12 +56,29 @@ function voidOf(reportId) {
 /**
  * The entry that gives a door the outcome of the report that a correction voided.
  * @param {Area} area
- * @param {string} door
- * @param {string} reportId
+ * @param {Last["doors"][number]} before the door before the correction
  */
-function repeatOf(area, door, reportId) {
+function repeatOf(area, { door, reportId, restores }) {
+  const fields = { ...placeOf(area), door, ...restores };
+  if (restores?.outcome) return newEntry(fields, restores.outcome === "conversation" ? 1 : 0);
   const removed = log.queue.find(({ body }) => body.voids === reportId)?.conversations ?? null;
-  return newEntry({ ...placeOf(area), door, repeats: reportId }, removed === null ? null : -removed);
+  return newEntry(fields, removed === null ? null : -removed);
+}
+
+/**
+ * What undoing a tap at the door must restore. The server knows the outcome of a report that it has accepted, but a
+ * report that still waits may yet be refused, so its outcome is copied.
+ * @param {Area} area
+ * @param {string} door
+ * @returns {Last["doors"][number]}
+ */
+function doorBeforeTap(area, door) {
+  const state = stateOf(area, door);
+  const reportId = area.reports[door];
+  if (!reportId) return { door, state };
+  const waiting = log.queue.find(({ body }) => body.id === reportId)?.body;
+  const restores = waiting ? { outcome: waiting.outcome, repeats: waiting.repeats } : { repeats: reportId };
+  return { door, state, reportId, restores };
 }
 
 /**
@@ -116,7 +133,7 @@ export async function saveDoors(doors, outcome) {
   const report = (door) => newEntry({ ...placeOf(area), door, outcome }, conversations);
   return save(doors.length ? doors.map(report) : [report()], {
     what: [t(`outcome.${outcome}`), ...doors.slice(-1).map(describeDoor)],
-    doors: doors.map((door) => ({ door, state: stateOf(area, door), reportId: area.reports[door] })),
+    doors: doors.map((door) => doorBeforeTap(area, door)),
     assignment_id: area.assignment_id,
     topicsUntil: conversations ? Date.now() + TOPICS_WAIT_MS : undefined,
   });
@@ -126,9 +143,7 @@ export async function undo() {
   const { last, area } = log;
   if (!last) return "";
   const voids = last.ids.map(voidOf);
-  const repeats = last.doors.flatMap(({ door, reportId }) =>
-    area && reportId ? [repeatOf(area, door, reportId)] : [],
-  );
+  const repeats = last.doors.flatMap((before) => (area && before.reportId ? [repeatOf(area, before)] : []));
   await change({ type: "undo", tapId: last.ids[0], isOwnTap: isOwnTap(log), voids, repeats });
   if (log.ignoredId === voids[0].body.id) return t("page.changed_elsewhere");
   sendDue();

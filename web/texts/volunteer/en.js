@@ -63,12 +63,14 @@ export default {
   "cause.outside_link": "Your link is not for that time or place.",
   "cause.daily_limit":
     "A phone can report at most 300 conversations a day, and make 1,000 reports. Ask whoever leads the canvass for help.",
+  "cause.withdrawn": "This phone's previous access was withdrawn.",
   "cause.other": "The server did not accept the report.",
   "effect.door_lost": { one: "{count} door was not recorded.", other: "{count} doors were not recorded." },
   "effect.without_door": {
     one: "{count} conversation counts all the same, but without its door.",
     other: "{count} conversations count all the same, but without their doors.",
   },
+  "effect.unsent_lost": "Reports that had not been sent do not count.",
   "effect.not_undone": {
     one: "{count} report could not be undone, and still counts.",
     other: "{count} reports could not be undone, and still count.",

@@ -63,12 +63,14 @@ export default {
   "cause.outside_link": "Din länk gäller inte den tiden eller platsen.",
   "cause.daily_limit":
     "En telefon kan rapportera högst 300 samtal om dagen och göra 1 000 rapporter. Be den som leder dörrknackningen om hjälp.",
+  "cause.withdrawn": "Telefonens förra åtkomst stängdes av.",
   "cause.other": "Servern tog inte emot rapporten.",
   "effect.door_lost": { one: "{count} dörr registrerades inte.", other: "{count} dörrar registrerades inte." },
   "effect.without_door": {
     one: "{count} samtal räknas ändå, men utan dörr.",
     other: "{count} samtal räknas ändå, men utan dörr.",
   },
+  "effect.unsent_lost": "Rapporter som inte hade skickats räknas inte.",
   "effect.not_undone": {
     one: "{count} rapport gick inte att ångra och räknas fortfarande.",
     other: "{count} rapporter gick inte att ångra och räknas fortfarande.",

@@ -1,6 +1,6 @@
-"""Lets a test run the background jobs of a forked Samtal, so that it need not wait for a timer.
+"""Lets a test run the background jobs of a forked Samtal and advance its clock, instead of waiting.
 
-This module runs in the service's process, and `ServiceProcess.run_jobs` is its client.
+This module runs in the service's process. `ServiceProcess.run_jobs` and `advance_clock` call it.
 
 In an installation that tests share, a timer would change data in the middle of whichever test
 happens to be running. There, a job therefore runs only at startup and when a test asks. The
@@ -10,11 +10,13 @@ nothing to do.
 """
 
 import os
+import time
 from collections.abc import Callable
 from typing import Any
 
 import eventlet
 import eventlet.wsgi
+import time_machine
 from eventlet.semaphore import Semaphore
 
 from infra.service.timers import Timer
@@ -43,7 +45,7 @@ def install() -> None:
     Timer.handle_timer_tick = _run_in_turn
     if port := os.getenv(JOBS_PORT_VARIABLE):
         listener = eventlet.listen(("127.0.0.1", int(port)))
-        eventlet.spawn(eventlet.wsgi.server, listener, _run_named_jobs, log_output=False)
+        eventlet.spawn(eventlet.wsgi.server, listener, _answer, log_output=False)
 
 
 def _start(job: Timer) -> None:
@@ -62,6 +64,16 @@ def _run_in_turn(job: Timer) -> None:
     """Run the job after any run that is under way, so that all its work is done on return."""
     with _locks[job]:
         _run_job(job)
+
+
+def _answer(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]:
+    if request["PATH_INFO"] != "/clock":
+        return _run_named_jobs(request, respond)
+    unix_time = float(request["wsgi.input"].read())
+    if unix_time > time.time():
+        time_machine.travel(unix_time).start()
+    respond("200 OK", [])
+    return []
 
 
 def _run_named_jobs(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]:

@@ -117,8 +117,8 @@ def is_extended(item: pytest.Item) -> bool:
     if item.nodeid.startswith(EXTENDED_FILES):
         return True
     if folder_of(item) == "web":
-        is_required = item.get_closest_marker("story") or "webkit" in programs_of(item)
-        return not is_required
+        is_marked = item.get_closest_marker("story") or item.get_closest_marker("required")
+        return not (is_marked or "webkit" in programs_of(item))
     return "rabbitmq" in programs_of(item) and not item.nodeid.startswith(REQUIRED_ON_RABBITMQ)
 
 

@@ -7,6 +7,7 @@ import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -34,6 +35,10 @@ SHARED = {SHARED_VARIABLE: "1"}
 - Membership reads uploaded files itself, which saves starting two processes for each file. The
   reader then has no memory limit. tests/membership/importing/test_routes.py has the real one.
 """
+
+CACHED_FILES_VARIABLE = "TEST_CACHED_FILES"
+CACHED_FILES = {CACHED_FILES_VARIABLE: "1"}
+"""The environment in which browsers need not revalidate a page's files, for tests of many loads."""
 
 
 def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) -> dict[str, str]:
@@ -136,6 +141,12 @@ class ServiceProcess:
             url = f"http://127.0.0.1:{self.jobs_port}"
             response = self.http.post(url, " ".join(names), timeout=TIMEOUT_SECONDS)
             assert response.ok, response.text
+
+    def advance_clock(self, instant: datetime) -> None:
+        """Move the clock of a process from `fork_server` to an instant, unless that has passed."""
+        url = f"http://127.0.0.1:{self.jobs_port}/clock"
+        response = self.http.post(url, str(instant.timestamp()), timeout=TIMEOUT_SECONDS)
+        assert response.ok, response.text
 
     def wait_for_events(self, service: str, token: str | None = None) -> None:
         """Wait until the service has handled every event that has been published.

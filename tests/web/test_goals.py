@@ -70,7 +70,7 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     expect_notice(page, "Målen är sparade.")
     follow(page, "Alla mål")
     expect(conversations).to_contain_text("Eget mål: 50")
-    expect(page.locator("[data-goal=courses_completed]")).to_contain_text("Eget mål: 20")
+    expect(page.locator("[data-goal=courses_completed] .figure")).to_have_text("0 av 20")
 
 
 @pytest.mark.parametrize("locale", ["sv-SE", "en-GB"])

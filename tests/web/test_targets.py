@@ -153,7 +153,9 @@ def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) 
     expect(row_of(page, "Ändringar", "Väljarsamtal").first).to_contain_text("Eget mål: 750")
     follow(page, "Satta mål")
     follow(page, "Alla mål")
-    expect(page.locator("[data-goal=conversations]")).to_contain_text("Eget mål: 750")
+    conversations = page.locator("[data-goal=conversations]")
+    expect(conversations.locator(".figure")).to_contain_text("0 av 750")
+    expect(conversations).to_contain_text("Eget mål")
 
 
 def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded: System) -> None:

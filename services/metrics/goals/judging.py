@@ -40,14 +40,14 @@ class GoalJudge:
         goal: Goal,
         unit: str,
         value: float | None,
-        target: float | None,
         measures: Mapping[str, int],
         targets: EffectiveTargets,
     ) -> Pace:
         """Return the goal's pace, with the status of the first special case that applies."""
-        pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
-        if target and self.tree.is_closed_on(unit, self.period.as_of):
+        if self.tree.is_closed_on(unit, self.period.as_of):
             return Pace("closed")
+        target, origin = targets.judged_target(goal, unit) or (None, None)
+        pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
         if goal.kind is Kind.PANEL:
             return self._judge_survey(goal, unit, measures, targets, pace)
         if self._is_not_started(goal, unit, value, target, measures):
@@ -57,7 +57,6 @@ class GoalJudge:
         # A goal must not look good only because nobody has ended the lapsed memberships, so it is
         # judged again as if they had been ended.
         if target and pace.status in ("met", "on_pace") and lapses.count_lapsed(goal, measures):
-            origin = targets.target_origin(goal, unit)
             status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
             return replace(pace, status=status)
         return pace

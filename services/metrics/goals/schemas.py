@@ -12,7 +12,7 @@ from infra.programme.tree import ROOT
 from infra.validation.fields import ChoiceField, IsoDate, QueryInt, UnitCode
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS
-from services.metrics.goals.targets.models import ORIGINS
+from services.metrics.goals.targets.models import LOCAL_ORIGIN, ORIGINS
 
 FIRST_YEAR = 2000
 LAST_YEAR = 2100
@@ -27,6 +27,7 @@ class Figure(fields.Float):
 
 Number = Annotated[float | None, Figure()]
 Status = Annotated[str, ChoiceField(*STATUSES)]
+TargetOrigin = Annotated[str | None, ChoiceField(*ORIGINS, LOCAL_ORIGIN)]
 CountsByName = Annotated[dict[str, int], fields.Dict(fields.String(), fields.Integer())]
 
 
@@ -70,8 +71,11 @@ class GoalResponse:
     """Whether 1 means yes and 0 means no, as for a branch's own officer or attendance."""
     target: Number
     """The year's target, if any, which is met when it is reached. A `ceiling` has a limit."""
-    target_from: Annotated[str | None, ChoiceField(*ORIGINS)]
-    """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
+    target_from: TargetOrigin
+    """`set` or `carried_over` if the target was assigned, or else the basis of its default.
+
+    It is `local` if the unit has neither, and is therefore judged by its `local_target`.
+    """
     carried_from: int | None
     """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number
@@ -85,8 +89,8 @@ class GoalResponse:
     In the year's first four weeks, `too_early` replaces `behind`. A count of zero is also
     `too_early` while nothing is due. A survey goal is `not_measured` in a year without a wave. If
     chance can explain its distance from the target, it is `no_clear_change` (the target is the
-    baseline) or `too_close` (any other target). From the day on which a unit closes, its goals
-    with a target are `closed`. Nobody is `behind` on the conference before it has been held.
+    baseline) or `too_close` (any other target). From the day on which a unit closes, all its
+    goals are `closed`. Nobody is `behind` on the conference before it has been held.
     """
     expected: Number
     """How much of the target should be reached by now."""
@@ -185,6 +189,8 @@ class ChildResponse(MemberCount):
     """The goal's value before the programme began."""
     target: Number
     """The year's target, if any."""
+    target_from: TargetOrigin
+    """Where `target` comes from. A `local` target is no part of the target of the unit above."""
     carried_from: int | None
     """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number
@@ -204,7 +210,10 @@ class RemainderResponse:
     value: Number
     """The unit's value for the goal, excluding the sub-units in the breakdown."""
     target: Number
-    """The unit's target minus the sub-units' targets. Null for a ratio or without a target."""
+    """The unit's target minus the sub-units' targets. Null for a ratio or without a target.
+
+    Targets that units have set for themselves are left out.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -26,6 +26,7 @@ from services.metrics.goals.judging import GoalJudge, is_yes_or_no
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, MEMBERS, Goal, goals_of
 from services.metrics.goals.targets.effective import EffectiveTargets, effective_targets
+from services.metrics.goals.targets.models import LOCAL_ORIGIN
 
 
 @dataclass(frozen=True)
@@ -156,8 +157,9 @@ class GoalReader:
         self, goal: Goal, unit: str, measures: Mapping[str, int], targets: EffectiveTargets
     ) -> schemas.GoalResponse:
         value = goal.value(measures)
-        target = targets.target(goal, unit)
-        pace = self._judge.judge(goal, unit, value, target, measures, targets)
+        target, origin = targets.judged_target(goal, unit) or (None, None)
+        pace = self._judge.judge(goal, unit, value, measures, targets)
+        carried_from = targets.carried_from(goal, unit, local=origin == LOCAL_ORIGIN)
         # Setting a target of 0 is the way to say that a unit has no target.
         target = target or None
         local_target = targets.local_target(goal, unit) or None
@@ -172,8 +174,8 @@ class GoalReader:
             value=value,
             yes_or_no=is_yes_or_no(self.tree, goal, unit),
             target=target,
-            target_from=targets.target_origin(goal, unit) if target else None,
-            carried_from=targets.carried_from(goal, unit) if target else None,
+            target_from=origin if target else None,
+            carried_from=carried_from if target else None,
             local_target=local_target,
             local_carried_from=local_carried_from if local_target else None,
             baseline=targets.baseline(goal, unit),

@@ -14,6 +14,7 @@ from services.metrics.goals.schemas import (
     CountsByName,
     GoalsQuery,
     Number,
+    TargetOrigin,
     UnitResponse,
 )
 from services.metrics.trends.schemas import WaveResponse
@@ -34,7 +35,7 @@ class AnnualReportGoal:
     `part_names` has the display names of the categories in `split`. For a survey goal, `wave` is
     the latest survey's result. `parts_exceed_target` is true if the child units' targets add up to
     more than `target`. `carried_from` is the earlier year for which the target was set, if any.
-    `yes_or_no`, `lapsed` and `provisional` are as on the goal board.
+    `target_from`, `yes_or_no`, `lapsed` and `provisional` are as on the goal board.
     """
 
     key: str
@@ -48,6 +49,7 @@ class AnnualReportGoal:
     value: Number
     yes_or_no: bool = False
     target: Number
+    target_from: TargetOrigin = None
     carried_from: int | None = None
     local_target: Number
     local_carried_from: int | None = None

@@ -43,7 +43,8 @@ def goal_series(
     targets = {}
     for year in range(first.year, last.year + 1):
         of_year = effective_targets(session, tree, [unit], Period(year, today), [goal])
-        targets[year] = of_year.target(goal, unit)
+        judged = of_year.judged_target(goal, unit)
+        targets[year] = judged.value if judged else None
     values_of_steps = StepReader(session, unit, steps, today).values(goal)
     points = []
     for step, values in zip(steps, values_of_steps, strict=True):

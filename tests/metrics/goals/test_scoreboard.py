@@ -100,7 +100,7 @@ def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     assert sum(c["value"] for c in result["children"]) + result["own_part"]["value"] == total
     assert result["own_part"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
-    expected_fields |= {"carried_from", "lapsed", "provisional"}
+    expected_fields |= {"target_from", "carried_from", "lapsed", "provisional"}
     assert set(result["children"][0]) == {*expected_fields, "members", "baseline", "yes_or_no"}
 
 

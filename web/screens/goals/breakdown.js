@@ -14,6 +14,7 @@ import {
   figure,
   goalBar,
   isShare,
+  ownTargetNote,
   statusTag,
   valueLink,
   withMembers,
@@ -40,7 +41,8 @@ function unitTable(goal) {
       { label: t("goals.unit"), cell: (row) => unitLink(goal, row), sortBy: (row) => row.name },
       {
         label: t("goals.value"),
-        cell: (row) => html`${figure({ ...row, kind: goal.kind })}${carriedNote(row.carried_from)}`,
+        cell: (row) =>
+          html`${figure({ ...row, kind: goal.kind })}${ownTargetNote(row)}${carriedNote(row.carried_from)}`,
         sortBy: (row) => row.value,
       },
       {

@@ -5,7 +5,15 @@
 import { addressOf } from "../../parts/address.js";
 import { html, nothing, repeat, svg } from "../../parts/html.js";
 import { bar } from "../../parts/layout.js";
-import { figureText, isBehind, nameOf, STATES, stateOf, withoutLapsed } from "../../subjects/goals/goal_card.js";
+import {
+  figureText,
+  isBehind,
+  isJudgedByOwnTarget,
+  nameOf,
+  STATES,
+  stateOf,
+  withoutLapsed,
+} from "../../subjects/goals/goal_card.js";
 import { boundsOf, readMap } from "../../subjects/goals/map_shapes.js";
 import { t } from "./texts/index.js";
 
@@ -26,7 +34,7 @@ ALL_STATES.splice(STATES.indexOf("behind") + 1, 0, "far_behind");
 
 /**
  * Returns the units with their states, the best first. `share` is the length of a unit's bar: its value as a share of
- * its target, or of the highest value if no unit has a target.
+ * its target, or of the highest value if no unit has been given a target.
  * @param {Pick<Scoreboard, "year" | "as_of">} period
  * @param {Goal} goal
  * @param {Metrics["ChildResponse"][]} results
@@ -36,12 +44,14 @@ export function rank({ year, as_of }, { kind }, results) {
   const endOfYear = Date.UTC(year, 11, 31);
   const elapsed = Math.min(1, (Date.parse(as_of) - endOfLastYear) / (endOfYear - endOfLastYear));
   const most = Math.max(1, ...results.map(({ value }) => value ?? 0));
-  const hasTargets = results.some(({ target }) => target);
+  const hasTargets = results.some((result) => result.target && !isJudgedByOwnTarget(result));
   /** @type {Ranked[]} */
   const ranked = results.map((result) => {
     const scale = hasTargets ? result.target : most;
-    const share = scale ? withoutLapsed({ ...result, kind }) / scale : 0;
-    const isFar = kind === "flow" && isBehind(result) && share < FAR_BEHIND_SHARE * elapsed;
+    const value = withoutLapsed({ ...result, kind });
+    const share = scale ? value / scale : 0;
+    const expected = (result.target ?? 0) * elapsed;
+    const isFar = kind === "flow" && isBehind(result) && value < FAR_BEHIND_SHARE * expected;
     const farState = result.status === "missed" ? "far_missed" : "far_behind";
     return { ...result, share, state: isFar ? farState : stateOf(result) };
   });

@@ -71,11 +71,12 @@ const UNIT_COUNTERS = ["roles", "conference", "commitments"];
 /**
  * Whether a goal is relevant to the unit whose result this is. A goal that counts branches is irrelevant to an
  * association, for example, which shows in that the association has neither a value nor a target for it.
+ * Nor is it relevant to a closed unit, which needs no officers.
  * @type {(goal: Goal, result?: Result) => boolean}
  */
 export function appliesTo(goal, { value, status } = goal) {
   if (!UNIT_COUNTERS.includes(counterOf(goal) ?? "")) return true;
-  return Boolean(value) || status !== "no_target";
+  return Boolean(value) || (status !== "no_target" && status !== "closed");
 }
 
 /** Whether a goal has a result that is worth a row on the goal board. @param {Goal} goal */
@@ -164,11 +165,19 @@ export function formatValue(goal, value) {
 export const carriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
-/** A unit's own target, if it has set one. @param {Goal} goal */
-export const ownTarget = (goal) =>
-  goal.local_target
-    ? html`<small class="nowrap">${t("goals.local_target")}: <b>${formatValue(goal, goal.local_target)}</b></small>`
-    : nothing;
+/** Whether a result is compared with the unit's own target, because it has no other. @param {Partial<Pick<Goal, "target_from">>} goal */
+export const isJudgedByOwnTarget = ({ target_from }) => target_from === "local";
+
+/** Marks a figure such as "0 of 12", if the 12 is the unit's own target. @param {Partial<Pick<Goal, "target_from">>} goal */
+export const ownTargetNote = (goal) =>
+  isJudgedByOwnTarget(goal) ? html`<small class="detail">${t("goals.local_target")}</small>` : nothing;
+
+/** A unit's own target, if it has set one. Its number is left out where the figure already has it. @param {Goal} goal */
+export function ownTarget(goal) {
+  if (!goal.local_target) return nothing;
+  const number = isJudgedByOwnTarget(goal) ? nothing : html`: <b>${formatValue(goal, goal.local_target)}</b>`;
+  return html`<small class="nowrap">${t("goals.local_target")}${number}</small>`;
+}
 
 /** @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure What it takes to word a result with its target. */
 

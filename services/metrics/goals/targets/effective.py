@@ -8,6 +8,10 @@ The target is the first of these that exists, and the name is its "origin":
     baseline        It follows from the baseline, such as 800 departures after 1,000.
     units           It follows from the number of units, such as one chair per branch.
     year_before     It is last year's result plus one, for a goal that must grow.
+
+A unit can also set a target for itself, which has the origin "local". The unit is judged by its
+local target only if it has none of the targets above. A local target is never divided, and is no
+part of the target of the unit above.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -39,7 +43,7 @@ from services.metrics.goals.targets.carry_over import (
     StoredTargets,
     targets_in_force,
 )
-from services.metrics.goals.targets.models import Baseline
+from services.metrics.goals.targets.models import LOCAL_ORIGIN, Baseline
 from services.metrics.goals.targets.year_before import results_to_exceed
 
 FIRST_WAVE = "first_wave"
@@ -105,6 +109,17 @@ class EffectiveTargets:
         """Return the target's origin, or None if there is no target."""
         resolved = self._resolve(goal, unit)
         return resolved.origin if resolved else None
+
+    def judged_target(self, goal: Goal, unit: str) -> TargetWithOrigin | None:
+        """Return the target that the unit's result is compared with.
+
+        A target of 0 means that somebody has chosen to have none, so a local target replaces it.
+        """
+        resolved = self._resolve(goal, unit)
+        if resolved and resolved.value:
+            return resolved
+        local_target = self.local_target(goal, unit)
+        return TargetWithOrigin(local_target, LOCAL_ORIGIN) if local_target else resolved
 
     def _resolve(self, goal: Goal, unit: str) -> TargetWithOrigin | None:
         if not goal.applies_in(self.year):
@@ -178,7 +193,7 @@ class EffectiveTargets:
         `good` is the number of positive answers. If the target is the first survey's result, that
         result's own margin of error is allowed for too.
         """
-        target = self._resolve(goal, unit)
+        target = self.judged_target(goal, unit)
         if target is None:
             return False
         result = share_interval(good, answers)

@@ -58,3 +58,6 @@ class TargetChange(Base):
 
 ORIGINS = ("set", "carried_over", "programme", "baseline", "units", "year_before")
 """Where a unit's target can come from. The module `effective` explains each origin."""
+
+LOCAL_ORIGIN = "local"
+"""The origin of the target by which a unit is judged if it has only the one that it set itself."""

@@ -92,7 +92,8 @@ def test_target_carries_over_until_a_new_one_is_set(
 def test_local_target_carries_over_by_itself(metrics: Metrics) -> None:
     give(metrics, RECRUITED, 2026, "1001", 30, local=True)
     goal = scoreboard(metrics, "1001", 2027, NEW_YEAR)[RECRUITED]
-    assert goal.target is None
+    assert goal.target == 30
+    assert goal.carried_from == 2026
     assert goal.local_target == 30
     assert goal.local_carried_from == 2026
 
@@ -167,6 +168,13 @@ def test_closed_unit_is_judged_only_for_the_time_before_it_closed(
     assert scoreboard(metrics, "1002", year, seen_on)["local_activities"].status == status
 
 
+def test_all_goals_of_a_merged_unit_are_closed(metrics: Metrics) -> None:
+    count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
+    merge(metrics, "1002", "1001", 5)
+    goals = scoreboard(metrics, "1002", 2027, SUMMER).values()
+    assert {goal.status for goal in goals} == {"closed"}
+
+
 def test_merge_does_not_lower_an_earlier_years_number_of_officers_needed(metrics: Metrics) -> None:
     count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
     merge(metrics, "1002", "1001", 5)
@@ -210,7 +218,7 @@ def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> No
     assert new.value == 15
     assert new.target == 16
     assert closed.target is None
-    assert closed.status == "no_target"
+    assert closed.status == "closed"
 
 
 def test_branch_that_changes_district_is_not_growth(metrics: Metrics) -> None:

@@ -11,9 +11,11 @@ import {
   carriedNote,
   figure,
   formatValue,
+  isJudgedByOwnTarget,
   isOffer,
   labelOf,
   lapseNote,
+  ownTargetNote,
   statusTag,
   waitingLabel,
 } from "../../../subjects/goals/goal_card.js";
@@ -39,10 +41,10 @@ function loneTarget(goal) {
 
 /** A goal's result and target. @param {Goal} goal */
 export function resultOf(goal) {
-  const carried = carriedNote(goal.carried_from);
-  if (hasResult(goal)) return html`${figure(goal)}${carried}`;
+  const notes = html`${ownTargetNote(goal)}${carriedNote(goal.carried_from)}`;
+  if (hasResult(goal)) return html`${figure(goal)}${notes}`;
   const hasTarget = goal.target && !goal.yes_or_no;
-  const target = hasTarget ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${carried}` : nothing;
+  const target = hasTarget ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${notes}` : nothing;
   return html`${soft(missingResult(goal))}${target}`;
 }
 
@@ -73,9 +75,9 @@ function deadlineDetails({ counts, value, split }) {
 export const statusOf = ({ status, value, target, provisional }) =>
   status === "not_reported" || value === null ? "" : statusTag({ status, value, target, provisional });
 
-/** @param {Goal} goal */
+/** The unit's own target, if the result is compared with another. @param {Goal} goal */
 const ownTarget = (goal) =>
-  goal.local_target
+  goal.local_target && !isJudgedByOwnTarget(goal)
     ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${carriedNote(goal.local_carried_from)}`
     : nothing;
 

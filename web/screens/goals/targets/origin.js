@@ -4,8 +4,9 @@ import { html, nothing } from "../../../parts/html.js";
 import { carriedNote } from "../../../subjects/goals/goal_card.js";
 import { t } from "../texts/index.js";
 
-/** Marks a target that nobody has set for this year. @param {Pick<Metrics["ListedTarget"], "target_from" | "carried_from">} goal */
+/** Marks a target that nobody has set for this year. @param {Pick<Metrics["GoalResponse"], "target_from" | "carried_from">} goal */
 export function originNote({ target_from: origin, carried_from }) {
   if (origin === "carried_over") return carriedNote(carried_from);
-  return origin && origin !== "set" ? html`<small class="detail">${t(`targets.from.${origin}`)}</small>` : nothing;
+  if (!origin || origin === "set" || origin === "local") return nothing;
+  return html`<small class="detail">${t(`targets.from.${origin}`)}</small>`;
 }

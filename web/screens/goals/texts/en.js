@@ -136,7 +136,7 @@ export default {
   "annual_report.year_so_far": "{year} so far",
 
   "targets.about_local":
-    "Your results are compared with the given target, which is set from above. If you aim for another number, enter it as your own target, and both are shown.",
+    "Your results are compared with the given target, which is set from above. If you aim for another number, enter it as your own target, and both are shown. Without a given target, your own applies.",
   "targets.about_party": "Save the targets, and then divide them among the {district.other}.",
   "targets.assigned": "Given target",
   "targets.background": "Baselines and earlier changes",

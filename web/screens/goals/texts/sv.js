@@ -135,7 +135,7 @@ export default {
   "annual_report.year_so_far": "{year} hittills",
 
   "targets.about_local":
-    "Ert utfall jämförs med det tilldelade målet, som bestäms högre upp. Siktar ni på något annat skriver ni in ett eget mål, så visas båda.",
+    "Ert utfall jämförs med det tilldelade målet, som bestäms högre upp. Siktar ni på något annat skriver ni in ett eget mål, så visas båda. Saknas ett tilldelat mål gäller ert eget.",
   "targets.about_party": "Spara målen, och fördela dem sedan på {district.other}.",
   "targets.assigned": "Tilldelat mål",
   "targets.background": "Utgångslägen och tidigare ändringar",

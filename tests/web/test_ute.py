@@ -694,8 +694,8 @@ def test_undone_correction_of_a_refused_door_is_refused_for_the_real_cause(phone
     page = phone.page
     area_id = get_stairwell(phone)
     visit = {"area_id": area_id, "door": "1.1.1", "outcome": "conversation"}
-    batch = {"items": [{**visit, "visited_at": clock.rfc3339(clock.now())}]}
-    ok(phone.system.call("POST", "campaign", "/visits/batch", batch))
+    batch = {"items": [phone_report(UNIT, **visit)]}
+    ok(phone.system.call("POST", "campaign", "/phone-reports", batch))
     phone.proxy.cut()
     phone.tap()
     page.get_by_label("Våning 1, dörr 1").click()

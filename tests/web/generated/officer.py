@@ -5,9 +5,10 @@ from collections.abc import Callable
 from datetime import date, datetime, timedelta
 from random import Random
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4, uuid5
 
 from infra.localisation import clock
+from services.campaign.door_knocking.door_conversations import VISIT_SEED
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.generated.model import Model, Report
@@ -118,14 +119,15 @@ class Officer:
             report.is_voided_by_officer = True
 
     def void_report(self) -> None:
-        if not self._stored_reports():
+        reports = [report for report in self._stored_reports() if report.conversations]
+        if not reports:
             return
-        report = self._random.choice(self._stored_reports())
-        if not report.area or report.verdict == "stored_without_door":
-            kind = "conversations"
-        else:
-            kind = "visits" if report.door else "tallies"
-        self.call("POST", "campaign", f"/{kind}/{report.id}/void", {"reason": "mistake"})
+        report = self._random.choice(reports)
+        report_id = UUID(report.id)
+        if report.area and report.verdict == "stored":
+            # A door's conversation has a report of its own, whose id is derived from the door's.
+            report_id = uuid5(report_id, VISIT_SEED if report.door else "conversation 0")
+        self.call("POST", "campaign", f"/conversations/{report_id}/void", {"reason": "mistake"})
         report.is_voided_by_officer = True
 
     def correct_report(self) -> None:
@@ -192,11 +194,23 @@ class Officer:
         report = self._new_report(
             int(outcome == "conversation"), outcome=outcome, area=name, door=door
         )
-        report.subject = assignment["assignee"]
-        visit = {"id": report.id, "area_id": self.area_ids[name], "door": door, "outcome": outcome}
-        visit |= {"assignment_id": assignment["id"], "visited_at": clock.rfc3339(self._now())}
-        if self.call("POST", "campaign", "/visits/batch", {"items": [visit]})["created"]:
-            self._model.reports.append(report)
+        visit = {
+            "id": report.id,
+            "unit": assignment["unit"],
+            "made_at": clock.rfc3339(self._now()),
+            "area_id": self.area_ids[name],
+            "assignment_id": assignment["id"],
+            "door": door,
+            "outcome": outcome,
+        }
+        [result] = self.call("POST", "campaign", "/phone-reports", {"items": [visit]})["results"]
+        if result["status"] == "rejected":
+            return
+        if "cause" in result:
+            report.verdict = "stored_without_door"
+        else:
+            report.subject = assignment["assignee"]
+        self._model.reports.append(report)
 
     def _new_report(self, conversations: int, **details: Any) -> Report:
         report = Report("Officer", 0, self._now(), conversations, id=str(uuid4()), **details)

@@ -50,6 +50,7 @@ def units(plan: Plan) -> Iterator[StoryEvent]:
             _review_notice,
             partial(_set_contact_addresses, plan),
             partial(_show_members, plan),
+            *map(_end_first_day, plan.demo.path),
         ],
     )
 
@@ -65,6 +66,12 @@ def _set_branches(plan: Plan, client: Client) -> None:
         elif unit.kind == "branch" and unit.code not in codes and is_open.get(unit.code):
             closing = {"on": plan.started_on, "open": False}
             client.call("membership", "PATCH", f"/units/{unit.code}", closing)
+
+
+def _end_first_day(unit: str) -> Request:
+    """Let the unit's chair see the goals, and not the checklist of a new installation."""
+    choice = {"unit": unit, "step": "first_day", "is_skipped": True}
+    return Request("mail", "/week/steps", choice, "PUT")
 
 
 def _name_party(client: Client) -> None:

@@ -168,13 +168,30 @@ def share_cookies(page: Page, simulated: Device) -> None:
         )
 
 
+def end_first_day(system: System, unit: str) -> None:
+    """Let the unit's chairs see the goals on their overview, and not the first day's checklist."""
+    choice = {"unit": unit, "step": "first_day", "is_skipped": True}
+    ok(system.call("PUT", "mail", "/week/steps", choice))
+
+
 def sign_in(
-    page: Page, system: System, role: str = "chair", unit: str = "1280", **details: Any
+    page: Page,
+    system: System,
+    role: str = "chair",
+    unit: str = "1280",
+    *,
+    is_first_day: bool = False,
+    **details: Any,
 ) -> Member:
-    """Sign the browser in as a new member with a role, without the start page. See `signed_in`."""
+    """Sign the browser in as a new member with a role, without the start page. See `signed_in`.
+
+    A chair's unit is past its first day, unless `is_first_day` is set.
+    """
     branches = {unit.parent: unit.code for unit in PROGRAMME.units if unit.kind == "branch"}
     home = details.pop("home", {**branches, "SE": "1280", "skane": "1280"}.get(unit))
     person = signed_in(system, role, unit, home, **details)
+    if role == "chair" and not is_first_day:
+        end_first_day(system, unit)
     share_cookies(page, person)
     return person
 

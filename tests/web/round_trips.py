@@ -60,7 +60,5 @@ def _list_late_calls(page: Page, url: str) -> set[str]:
 
 
 def _tap(page: Page, url: str) -> None:
-    # The overview would otherwise remember its checklist, and make fewer calls the second time.
-    page.evaluate("localStorage.clear()")
     with page.expect_navigation(wait_until="networkidle"):
         page.locator(f".side .menu a[href='{url}']").click()

@@ -1,21 +1,26 @@
-"""The checklists of a new party and a new branch follow the data."""
+"""The first day's checklist follows the data, and stays in front of the goals until it is over."""
 
 from datetime import timedelta
 
 from playwright.sync_api import Browser, Page, expect
 
-from infra.config import SERVICES
 from infra.localisation.clock import today
 from tests.access.client import Member, signed_in
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, follow
 from tests.web.steps.activities import call, create_activity
-from tests.web.steps.first_day import FIRST_STEPS, expect_steps_done, set_contact_address
+from tests.web.steps.first_day import (
+    CHECKLIST,
+    expect_goals_and_no_checklist,
+    expect_steps_done,
+    set_contact_address,
+)
 from tests.web.steps.roles import click_and_choose_member
 from tests.web.steps.sign_in import new_device
 
 BRANCH = "1781"
+NEIGHBOUR = "1780"
 
 
 def plan_ready_course(page: Page) -> None:
@@ -28,16 +33,9 @@ def plan_ready_course(page: Page) -> None:
     page.wait_for_url("/courses/sessions/*")
 
 
-def expect_no_checklist(page: Page) -> None:
-    page.goto("/")
-    page.wait_for_load_state("networkidle")
-    expect(page.locator(".main-goals")).to_be_visible()
-    expect(page.locator(FIRST_STEPS)).to_have_count(0)
-
-
 def test_branch_checklist_leads_to_each_step(browser: Browser, empty_installation: System) -> None:
     with new_device(browser, empty_installation) as page:
-        sign_in(page, empty_installation, "chair", BRANCH)
+        sign_in(page, empty_installation, "chair", BRANCH, is_first_day=True)
         expect_steps_done(page, empty_installation, 0)
         check_accessibility(page)
         member = Member(empty_installation, BRANCH, name="Mona Van")
@@ -66,7 +64,7 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty_installatio
         page.get_by_label("Beskrivning").fill("Före varje möte.")
         click(page, "Spara")
         expect(page.get_by_role("dialog")).to_have_count(0)
-        expect_no_checklist(page)
+        expect_goals_and_no_checklist(page)
 
 
 def test_branch_is_new_until_90_days_after_an_activity(
@@ -79,67 +77,63 @@ def test_branch_is_new_until_90_days_after_an_activity(
         call(empty_installation, f"{path}/attendance", {})
 
     with new_device(browser, empty_installation) as page:
-        sign_in(page, empty_installation, "chair", BRANCH)
+        sign_in(page, empty_installation, "chair", BRANCH, is_first_day=True)
         hold_activity(89)
         expect_steps_done(page, empty_installation, 1)
         hold_activity(90)
-        expect_no_checklist(page)
+        expect_goals_and_no_checklist(page)
 
 
 def test_register_step_needs_an_imported_member(
     browser: Browser, empty_installation: System
 ) -> None:
     with new_device(browser, empty_installation) as page:
-        sign_in(page, empty_installation, "chair", "SE", source="import")
+        sign_in(page, empty_installation, "chair", "SE", source="import", is_first_day=True)
         Member(empty_installation, source="digital")
         signed_in(empty_installation, "chair", "SE", "1280", source="import")
         expect_steps_done(page, empty_installation, 0)
         Member(empty_installation, source="import")
         expect_steps_done(page, empty_installation, 1)
-        page.goto("/")
-        expect(page.locator(FIRST_STEPS)).to_be_visible()
-        expect(page.locator(".main-goals")).to_be_visible()
 
 
-def test_established_party_is_not_asked_for_chairs(
+def test_party_keeps_its_checklist_despite_old_activities(
     browser: Browser, empty_installation: System
 ) -> None:
     path = create_activity(empty_installation, BRANCH, "Fika", str(today() - timedelta(days=90)))
     call(empty_installation, f"{path}/attendance", {})
     with new_device(browser, empty_installation) as page:
-        sign_in(page, empty_installation, "chair", "SE")
-        expect_steps_done(page, empty_installation, 0, total=6)
-        expect(page.locator(".all-steps a[href*=chairs]")).to_have_count(0)
+        sign_in(page, empty_installation, "chair", "SE", is_first_day=True)
+        expect_steps_done(page, empty_installation, 0)
 
 
-def test_skipped_steps_are_no_longer_read(browser: Browser, empty_installation: System) -> None:
+def test_only_the_units_own_chair_gets_the_checklist(
+    browser: Browser, empty_installation: System
+) -> None:
     with new_device(browser, empty_installation) as page:
-        sign_in(page, empty_installation, "chair", "varmland", home=BRANCH)
-        expect_steps_done(page, empty_installation, 0, total=2)
-        for title in ("Ange en kontaktadress", "Utse ordförande"):
-            click(page, f"Hoppa över: {title}")
-            expect(page.get_by_role("button", name=f"Lägg tillbaka: {title}")).to_be_visible()
-        expect_no_checklist(page)
-        read = page.evaluate(
-            "performance.getEntriesByType('resource').map((request) => request.name)"
-        )
-        assert not [url for url in read if "/contact-address" in url or "status=held" in url]
+        for role, unit in (("welcome_officer", BRANCH), ("chair", "varmland")):
+            sign_in(page, empty_installation, role, unit, home=BRANCH, is_first_day=True)
+            page.goto(f"/?unit={BRANCH}")
+            expect(page.locator(".main-goals")).to_be_visible()
+            expect(page.locator(CHECKLIST)).to_have_count(0)
 
 
-def test_later_visit_reads_only_the_next_step(browser: Browser, empty_installation: System) -> None:
-    def visit(step: int) -> list[str]:
-        page.goto("/")
-        expect(page.locator(".week")).to_contain_text(f"{step} av 7")
-        page.wait_for_load_state("networkidle")
-        read = page.evaluate(
-            "performance.getEntriesByType('resource').map((request) => request.name)"
-        )
-        return [url for url in set(read) if url.split("/")[3] in SERVICES]
-
+def test_finished_checklist_returns_by_undo_but_not_when_a_step_comes_undone(
+    browser: Browser, empty_installation: System
+) -> None:
+    signed_in(empty_installation, "chair", BRANCH)
     with new_device(browser, empty_installation) as page:
-        sign_in(page, empty_installation, "chair", BRANCH)
-        visit(step=1)
-        assert len(visit(step=1)) <= 18
-        Member(empty_installation, BRANCH)
+        sign_in(page, empty_installation, "chair", "varmland", home=BRANCH, is_first_day=True)
+        expect_steps_done(page, empty_installation, 1, total=2)
+        click(page, "Hoppa över: Ange en kontaktadress")
+        expect(page.locator(".main-goals")).to_be_visible()
+        click(page, "Ångra")
+        expect(page.locator(CHECKLIST)).to_contain_text("1 av 2 steg klara")
+        click(page, "Hoppa över: Ange en kontaktadress")
+        expect(page.locator(".main-goals")).to_be_visible()
+
+    # This branch now has a member but no chair, so the step of appointing chairs is undone.
+    Member(empty_installation, NEIGHBOUR)
+    with new_device(browser, empty_installation) as page:
+        sign_in(page, empty_installation, "chair", "varmland", home=BRANCH, is_first_day=True)
         empty_installation.settle()
-        visit(step=2)
+        expect_goals_and_no_checklist(page)

@@ -16,7 +16,7 @@ from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check_accessibility
 from tests.web.controls import click, follow, row_of
 from tests.web.menus import choose_more, open_place, open_tab
-from tests.web.steps.first_day import FIRST_STEPS, expect_steps_done, set_contact_address
+from tests.web.steps.first_day import CHECKLIST, expect_steps_done, set_contact_address
 from tests.web.steps.roles import BELOW, OWN, choose_member
 from tests.web.steps.sign_in import create_passkey, new_device
 
@@ -58,7 +58,6 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     create_passkey(page, link.strip(), "Ordförande i hela partiet")
     expect(page.locator(".all-steps li")).to_have_count(7)
     expect(page.locator("[data-goal], .others-behind")).to_have_count(0)
-    expect(page.locator("main svg:not(.icon)")).to_have_count(0)
     check_accessibility(page)
     follow(page, "Ange namn")
     page.get_by_label("Partiets namn").fill("Exempelpartiet")
@@ -155,12 +154,11 @@ def set_targets(page: Page) -> None:
     follow(page, "Fördela: Värvade medlemmar")
     expect(page.get_by_text("saknar medlemmar i 287 av 290 arbetarekommuner")).to_be_visible()
     follow(page, "Översikt")
-    page.wait_for_load_state("networkidle")
-    expect(page.locator(FIRST_STEPS)).to_have_count(0)
+    expect(page.locator(".main-goals")).to_be_visible()
+    expect(page.locator(CHECKLIST)).to_have_count(0)
 
 
 def appoint_officers(chair: Page) -> None:
-    chair.locator(FIRST_STEPS).click()
     expect(chair.locator(".all-steps")).to_contain_text("1 av 7 steg klara")
     follow(chair, "Utse funktionärer")
     fill_vacancy(chair, "Medlemsansvarig", "Maja Medlemsson", "se namn, telefon och e-post")

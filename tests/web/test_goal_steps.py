@@ -58,7 +58,6 @@ def test_chair_goes_from_a_number_to_a_person(page: Page, embedded: System) -> N
 
     page.goto("/")
     follow(page, "Ett annat mål ligger efter")
-    page.locator("[data-goal]", has_text="Ligger efter").get_by_role("link").click()
     expect(page.locator(BUTTON)).to_have_text(["Bjud in den som väntar"])
     expect(page.locator(".goal-card")).to_contain_text("0 av 1")
     expect(page.get_by_role("heading", name="Karta")).to_have_count(0)

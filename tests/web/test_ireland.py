@@ -116,7 +116,7 @@ def ireland(browser: Browser, tmp_path: Path) -> Iterator[Installation]:
 def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     def next_step(done: int, link: str) -> None:
         ireland.system.settle()
-        leader.page.goto("/?list=first_day")
+        leader.page.goto("/")
         expect(leader.page.locator(".all-steps")).to_contain_text(f"{done} of 7 steps done")
         leader.click(link, "link")
 

@@ -34,9 +34,6 @@ def set_scene(system: System) -> None:
     session["course_id"] = ok(system.call("POST", "training", "/courses", course))["id"]
     session["starts_on"] = str(today() + timedelta(days=2))
     ok(system.call("POST", "training", "/sessions", session))
-    # This step of the first day would stand in for the line about the vacant role.
-    skip = {"unit": BRANCH, "step": "officers", "is_skipped": True}
-    ok(system.call("PUT", "mail", "/week/steps", skip))
     system.settle()
 
 

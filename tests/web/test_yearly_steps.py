@@ -16,7 +16,7 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import check_accessibility, expect_on_board
+from tests.web.conftest import check_accessibility, end_first_day, expect_on_board
 from tests.web.controls import click, follow, row_of
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.steps.days import on_day, sign_in_again
@@ -59,6 +59,7 @@ def set_scene(system: System) -> Branch:
     for unit, target in {"skane": 100, BRANCH: 12}.items():
         path = f"/targets/members_recruited/{OLD_YEAR}/{unit}"
         ok(system.call("PUT", "metrics", path, {"target": target}))
+    end_first_day(system, BRANCH)
     system.settle()
     return branch
 
@@ -86,8 +87,6 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(recruited).to_contain_text(f"0 av 12 under {NEW_YEAR}Gäller vidare från {OLD_YEAR}")
     expect(recruited).to_contain_text(f"{OLD_YEAR}: 2")
     expect(page.locator(".curve")).to_have_count(0)
-    # The branch has never finished its checklist.
-    expect(page.locator(".week")).to_contain_text("Första dagen, steg 2")
     expect(page.locator(".week")).to_contain_text("Årsskiftet, steg 4 av 6")
     check_accessibility(page)
     page.locator("a[href*=yearly_steps]").click()

@@ -1,24 +1,27 @@
 """Stores the steps that a unit has skipped in its two checklists.
 
 The *first day* is the checklist for getting started with Samtal, and the *yearly steps* are the
-checklist for January to April.
+checklist for January to April. A yearly step is skipped for one year, and a step of the first day
+for good.
 """
 
 from dataclasses import dataclass
 from typing import Annotated
 
-from sqlalchemy import Text, delete, select
+from sqlalchemy import ColumnElement, Text, and_, delete, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.localisation import clock
 from infra.validation.fields import ChoiceField, UnitCode
 
-STEPS = (
+YEARLY_STEPS = (
     "report_activities", "record_completions", "end_lapses", "print_report", "set_targets",
-    "hold_meeting", "enter_board", "name", "register", "fee", "contact", "privacy", "chairs",
-    "branch_chairs", "invitations", "targets", "members", "officers", "activity", "course",
-    "mentor", "task",
+    "hold_meeting", "enter_board",
+)  # fmt: skip
+FIRST_DAY_STEPS = (
+    "name", "register", "fee", "contact", "privacy", "chairs", "branch_chairs", "invitations",
+    "targets", "members", "officers", "activity", "course", "mentor", "task", "first_day",
 )  # fmt: skip
 
 
@@ -33,18 +36,25 @@ class SkippedStep(Base):
 @dataclass(frozen=True, kw_only=True)
 class StepChoice:
     unit: UnitCode
-    step: Annotated[str, ChoiceField(*STEPS)]
+    step: Annotated[str, ChoiceField(*YEARLY_STEPS, *FIRST_DAY_STEPS)]
+    """`first_day` stands for that whole checklist, which the overview then no longer shows."""
     is_skipped: bool
 
 
+def _in_force_condition(unit: str) -> ColumnElement[bool]:
+    is_this_year = SkippedStep.year == clock.today().year
+    return and_(SkippedStep.unit == unit, or_(is_this_year, SkippedStep.step.in_(FIRST_DAY_STEPS)))
+
+
 def save_step_choice(session: Session, choice: StepChoice) -> None:
-    key = {"unit": choice.unit, "year": clock.today().year, "step": choice.step}
     if choice.is_skipped:
-        insert_ignore(session, SkippedStep, [SkippedStep(**key)], returning="step")
+        row = SkippedStep(unit=choice.unit, year=clock.today().year, step=choice.step)
+        insert_ignore(session, SkippedStep, [row], returning="step")
     else:
-        session.execute(delete(SkippedStep).filter_by(**key))
+        skips = delete(SkippedStep).where(_in_force_condition(choice.unit))
+        session.execute(skips.filter_by(step=choice.step))
 
 
 def list_skipped(session: Session, unit: str) -> list[str]:
-    query = select(SkippedStep.step).filter_by(unit=unit, year=clock.today().year)
+    query = select(SkippedStep.step).where(_in_force_condition(unit)).distinct()
     return sorted(session.scalars(query))

@@ -165,10 +165,22 @@ def test_skipping_completes_only_the_step_of_the_report() -> None:
     assert own.to_dos == []
 
 
-def test_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:
+def test_yearly_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:
     for is_skipped in (True, False, True, True):
-        save_step_choice(session, StepChoice(unit="1280", step="mentor", is_skipped=is_skipped))
-        assert list_skipped(session, "1280") == (["mentor"] if is_skipped else [])
+        choice = StepChoice(unit="1280", step="hold_meeting", is_skipped=is_skipped)
+        save_step_choice(session, choice)
+        assert list_skipped(session, "1280") == (["hold_meeting"] if is_skipped else [])
     assert list_skipped(session, "1281") == []
     travel(days=366)
     assert list_skipped(session, "1280") == []
+
+
+def test_first_day_stays_skipped_in_later_years_until_restored(session: Session, travel) -> None:
+    for step in ("first_day", "mentor"):
+        save_step_choice(session, StepChoice(unit="1280", step=step, is_skipped=True))
+    travel(days=366)
+    assert list_skipped(session, "1280") == ["first_day", "mentor"]
+
+    save_step_choice(session, StepChoice(unit="1280", step="mentor", is_skipped=False))
+
+    assert list_skipped(session, "1280") == ["first_day"]

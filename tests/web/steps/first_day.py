@@ -5,18 +5,20 @@ from playwright.sync_api import Page, expect
 from tests.conftest import System
 from tests.web.controls import click, follow
 
-FIRST_STEPS = "a[href*=first_day]"
-"""The overview's link to all steps of the first day."""
+CHECKLIST = ".all-steps"
 
 
 def expect_steps_done(page: Page, system: System, count: int, *, total: int = 7) -> None:
     system.settle()
     page.goto("/")
-    # An empty installation has the checklist on the overview itself.
-    expect(page.locator(f"{FIRST_STEPS}, .all-steps")).to_be_visible()
-    if page.locator(FIRST_STEPS).is_visible():
-        page.locator(FIRST_STEPS).click()
-    expect(page.locator(".all-steps")).to_contain_text(f"{count} av {total} steg klara")
+    expect(page.locator(CHECKLIST)).to_contain_text(f"{count} av {total} steg klara")
+    expect(page.locator(".main-goals, .others-behind")).to_have_count(0)
+
+
+def expect_goals_and_no_checklist(page: Page) -> None:
+    page.goto("/")
+    expect(page.locator(".main-goals")).to_be_visible()
+    expect(page.locator(CHECKLIST)).to_have_count(0)
 
 
 def set_contact_address(page: Page, before: str = "Kontaktadress saknas") -> None:

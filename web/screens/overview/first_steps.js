@@ -1,16 +1,15 @@
 /**
- * The checklist of the first day: what the party, and then each district and branch, needs before the work can begin.
+ * The steps of the first day: what the party, and then each district and branch, needs before the work can begin.
  * No service stores whether a step is done, so each step has a reader that finds out from the services' data.
  */
 
-/** @import { Context } from "../../types.js" */
+/** @import { Unit } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { organisation } from "../../parts/organisation.js";
 import { readNotice } from "../../parts/privacy_notice.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
-import { addDays, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { roleInSentence } from "../../texts/roles.js";
 
@@ -27,11 +26,6 @@ import { roleInSentence } from "../../texts/roles.js";
 
 /** A party with this many members has a register, also if it imported none. */
 const MIN_MEMBERS = 10;
-/** A unit that held an activity this long ago is no longer new, whatever it has left undone. */
-const NEW_UNIT_DAYS = 90;
-
-/** @param {Promise<{items: unknown[]}>} page */
-const hasAny = async (page) => (await page).items.length > 0;
 
 async function hasRegister() {
   const [{ items }, chairs] = await Promise.all([
@@ -42,12 +36,6 @@ async function hasRegister() {
   const chairIds = new Set(chairs.map((chair) => chair.member_id));
   return items.length === MIN_MEMBERS || items.some(({ id, source }) => source === "import" && !chairIds.has(id));
 }
-
-/** @param {string} unit */
-const isEstablished = (unit) =>
-  hasAny(
-    get("/campaign/activities", { query: { unit, status: "held", to: addDays(today(), -NEW_UNIT_DAYS), limit: 1 } }),
-  );
 
 /** For example, an imported officer has not been invited to sign in. @param {Access["Holder"]} holder */
 const isUninvited = ({ state }) => state === "uninvited";
@@ -152,25 +140,10 @@ function isInProgramme(key) {
   return key !== "course" || "member_education" in programme.obligations;
 }
 
-/** @type {(key: Step["key"], context: Context) => Promise<Step>} */
-export const readStep = async (key, { unit }) => ({
-  key,
-  ...(await READERS[key](unit.code)),
-});
-
-/** Returns the keys of the steps that a unit has now. @param {Context["unit"]} unit */
-async function readKeys({ code, kind }) {
+/** @type {(unit: Unit) => Promise<Step[]>} */
+export async function readSteps({ code, kind }) {
   const keys = KEYS[kind]?.filter(isInProgramme) ?? [];
-  if (!keys.length || !(await isEstablished(code))) return keys;
-  // An established district or branch has no checklist. The party keeps its own, but without "chairs": that step would
-  // reopen whenever a district loses its chair, which the card about support shows anyway.
-  return code === PARTY ? keys.filter((key) => key !== "chairs") : [];
-}
-
-/** @param {Context} context */
-export async function readSteps(context) {
-  const keys = await readKeys(context.unit);
-  const steps = await Promise.all(keys.map((key) => readStep(key, context)));
+  const steps = await Promise.all(keys.map(async (key) => ({ key, ...(await READERS[key](code)) })));
   // "invitations" is listed only while somebody lacks an invitation.
   return steps.filter(({ key, isDone }) => !(key === "invitations" && isDone));
 }

@@ -1,4 +1,4 @@
-/** The overview: the main goals, the to-dos, and a branch's people or the map of a district or the party. */
+/** The overview: the main goals or the first day's checklist, the to-dos, and a branch's people or the map of a district or the party. */
 
 /** @import { Content, Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -13,9 +13,9 @@ import { loadScoreboard } from "../../subjects/goals/live_scoreboard.js";
 import { mainGoals } from "../../subjects/goals/main_goals.js";
 import { loadWeek } from "../../subjects/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
-import { checklistPage, firstDayCard } from "./checklists.js";
+import { yearlyStepsPage } from "./checklists.js";
 import { comingCard } from "./coming.js";
-import { loadFirstSteps } from "./first_day_cache.js";
+import { firstDayCard, loadFirstDay } from "./first_day.js";
 import { pathCard, topicsCard } from "./people.js";
 import { searchButton } from "./search.js";
 import { supportCard } from "./support.js";
@@ -31,13 +31,13 @@ narrow.addEventListener("change", redraw);
 
 /**
  * The drawn cards. One that the reader may not see, or that has nothing to show, is missing or null.
- * @typedef {Partial<Record<"figures" | "toDo" | "support" | "coming" | "path" | "topics", Content>>} Cards
+ * @typedef {Partial<Record<"firstDay" | "figures" | "toDo" | "support" | "coming" | "path" | "topics", Content>>} Cards
  */
 
 /** @type {(cards: Cards, isAboveBranches: boolean) => Content} */
-function arrange({ figures, toDo, support, coming, path, topics }, isAboveBranches) {
-  if (narrow.matches) return [toDo, figures, support, coming, path, topics];
-  return html`${figures}
+function arrange({ firstDay, figures, toDo, support, coming, path, topics }, isAboveBranches) {
+  if (narrow.matches) return [firstDay, toDo, figures, support, coming, path, topics];
+  return html`${firstDay}${figures}
     <div class="overview-columns">
       <div class="stack">${isAboveBranches ? [support, path] : [toDo, path]}</div>
       <div class="stack">${isAboveBranches ? [toDo, coming] : [coming, topics]}</div>
@@ -70,13 +70,15 @@ function loadBanner(context, isWithinReach) {
 
 /**
  * Says how many of the other goals are behind, because good main goals alone would suggest that all are on pace.
+ * If there is only one, the link opens that goal.
  * @param {Metrics["ScoreboardResponse"]} scoreboard
  */
 function othersBehind(scoreboard) {
-  const count = scoreboard.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal)).length;
-  if (!count) return nothing;
-  const label = tag(t("overview.others_behind", { count }), "warning", "clock");
-  return html`<a class="others-behind" href=${goalAddress(scoreboard)}>${label}</a>`;
+  const behind = scoreboard.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal));
+  if (!behind.length) return nothing;
+  const onlyGoal = behind.length === 1 ? behind[0] : undefined;
+  const label = tag(t("overview.others_behind", { count: behind.length }), "warning", "clock");
+  return html`<a class="others-behind" href=${goalAddress(scoreboard, onlyGoal?.key)}>${label}</a>`;
 }
 
 /** @type {Screen} */
@@ -85,7 +87,7 @@ export default function overview(context) {
   const title = t("overview.title");
   if (!isMeasured(unit)) return () => page({ title }, notMeasured());
   const list = query.get("list");
-  if (list === "first_day" || list === "yearly_steps") return checklistPage(context, list);
+  if (list === "yearly_steps") return yearlyStepsPage(context);
   if (list === "unplanned") return unplannedBranches(context);
   // Everybody may read every unit's goals, but the rest only in their own units.
   const isWithinReach = unit.code === session.unit.code || isLowerUnit(unit.code);
@@ -97,25 +99,23 @@ export default function overview(context) {
   const figures = mainGoals(scoreboard);
   // The support card has the slowest request, so it starts before the first day's many small requests.
   const support = isAboveBranches ? supportCard(context, scoreboard, mayRead("membership:read")) : null;
-  const firstSteps = week ? loadFirstSteps(context) : null;
-  const toDo = week ? toDoCard(context, week, firstSteps) : null;
+  const firstDay = loadFirstDay(context);
+  const toDo = week ? toDoCard(context, week) : null;
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAboveBranches) : null;
   const path = mayRead("membership:read") ? pathCard(context) : null;
   const topics = !isAboveBranches && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
-    // Until the party has a register, the first day's checklist takes the place of the goals and the other cards.
-    const firstDay = week?.value && firstSteps?.value && firstDayCard(context, week.value, firstSteps.value);
-    if (firstDay) {
-      const toDoList = week?.value?.to_dos.length ? toDo?.() : nothing;
-      return html`${banner(null)}<div class="overview">${firstDay}${toDoList}</div>`;
-    }
-    // An empty installation's zeros must not flash by before its checklist, so the goals say "Loading" until then.
-    const isChecklistLoading = unit.kind === "party" && firstSteps && !firstSteps.value && !firstSteps.error;
-    const hidesZeros = isChecklistLoading && !scoreboard.value?.goals.some((goal) => goal.main && goal.value);
-    const goals = hidesZeros ? { ...scoreboard, value: undefined } : scoreboard;
+    const firstDayLines = firstDay?.value ?? [];
+    const isFirstDay = firstDayLines.length > 0;
+    // A new unit's goals must not flash by before its checklist, so they say "Loading" until it is known which to show.
+    const isChecklistLoading = firstDay && !firstDay.value && !firstDay.error;
+    const goals = isChecklistLoading ? { ...scoreboard, value: undefined } : scoreboard;
+    const drawFigures = () =>
+      html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`;
     const cards = {
-      figures: html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`,
-      toDo: toDo?.(),
+      firstDay: isFirstDay ? firstDayCard(firstDayLines, context) : null,
+      figures: isFirstDay ? null : drawFigures(),
+      toDo: toDo?.(firstDayLines),
       support: support?.(),
       coming: coming?.(),
       path: path?.(),

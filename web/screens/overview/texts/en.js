@@ -2,6 +2,7 @@
 
 export default {
   "first_day.title": "The first day",
+  "first_day.finished": "The checklist is finished.",
   "first_day.remaining": "Remaining: {units}",
   "first_day.name": "Name {party.the}",
   "first_day.name.about": "Visitors see the name, the colour and the logo.",
@@ -92,7 +93,7 @@ export default {
   "week.mark_done": "Mark as done",
   "week.skip": "Skip",
   "week.restore": "Put back",
-  "week.skipped": "Skipped this year.",
+  "week.skipped": "Skipped.",
   "week.unplanned": "{Branch.other} with nothing planned",
   "week.none_unplanned": "All have something planned.",
 

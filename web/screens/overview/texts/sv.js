@@ -2,6 +2,7 @@
 
 export default {
   "first_day.title": "Första dagen",
+  "first_day.finished": "Checklistan är avslutad.",
   "first_day.remaining": "Återstår: {units}",
   "first_day.name": "Ge {party.the} ett namn",
   "first_day.name.about": "Namnet, färgen och logotypen syns för besökare.",
@@ -96,7 +97,7 @@ export default {
   "week.mark_done": "Markera som klart",
   "week.skip": "Hoppa över",
   "week.restore": "Lägg tillbaka",
-  "week.skipped": "Överhoppat i år.",
+  "week.skipped": "Överhoppat.",
   "week.unplanned": "{Branch.other} utan planerade möten",
   "week.none_unplanned": "Alla har något planerat.",
 

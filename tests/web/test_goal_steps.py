@@ -101,13 +101,24 @@ def test_button_is_shown_only_to_a_reader_who_may_use_it(page: Page, embedded: S
         expect(page.locator(BUTTON)).to_have_count(count)
 
 
-def test_goal_that_is_yes_or_no_lists_no_units(page: Page, embedded: System) -> None:
+def test_goal_that_is_yes_or_no_has_no_table_or_chart(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "chair", unused_branch())
 
     page.goto("/goals?goal=welcome_officers")
 
     expect(page.locator(".goal-card .figure")).to_have_text("Nej")
-    expect(page.get_by_role("heading", name="Per enhet")).to_have_count(0)
+    expect(page.locator("main .card")).to_have_count(1)
+    expect(page.locator(BUTTON)).to_have_text(["Utse en ansvarig"])
+
+
+def test_button_appoints_only_to_the_units_own_vacancy(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", "skane")
+    # A district needs a welcome officer of its own, but only its branches need union leaders.
+    for goal, count in {"welcome_officers": 1, "union_leaders": 0}.items():
+        page.goto(f"/goals?goal={goal}")
+        wait_until_loaded(page)
+        expect(page.locator(".goal-card")).to_have_count(1)
+        expect(page.locator(BUTTON)).to_have_count(count)
 
 
 def test_page_shows_no_negative_target(page: Page, embedded: System) -> None:

@@ -13,7 +13,7 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.panel import answered_wave
-from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.controls import expect_notice, follow, press
 from tests.web.menus import choose_more
 from tests.web.own_installation import embedded
@@ -74,30 +74,23 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     expect(page.locator("[data-goal=courses_completed] .figure")).to_have_text("0 av 20")
 
 
-@pytest.mark.parametrize("locale", ["sv-SE", "en-GB"])
-def test_branch_sees_all_its_goals_without_scrolling(
-    browser: Browser, embedded: System, locale: str
+def test_board_says_what_is_met_and_names_the_margin_of_error_once(
+    page: Page, embedded: System
 ) -> None:
-    def fall_behind(route: Route) -> None:
-        """Labels and own targets take the most room."""
-        board = route.fetch().json()
-        for goal in board["goals"]:
-            is_share = goal["kind"] == "share"
-            value = 0.5 if is_share else 120
-            target = 1 if is_share else 250
-            goal |= {"value": value, "target": target, "local_target": target, "status": "behind"}
-        route.fulfill(json=board | {"current": True})
+    def change_results(route: Route) -> None:
+        scoreboard = route.fetch().json()
+        for goal in scoreboard["goals"]:
+            if goal["kind"] == "panel":
+                goal |= {"value": 0.5, "status": "no_clear_change"}
+            if goal["key"] == "members_total":
+                goal |= {"value": 247, "target": 232, "status": "met"}
+        route.fulfill(json=scoreboard)
 
-    with new_page(browser, embedded, viewport=DESK, locale=locale) as page:
-        sign_in(page, embedded, "chair", BRANCH)
-        page.route("**/metrics/goals?*", fall_behind)
-        page.goto("/goals")
-        wait_until_loaded(page)
-        goals = page.locator("[data-goal]")
-        expect(goals).to_have_count(15)
-        bottom = "goals => Math.max(...goals.map((goal) => goal.getBoundingClientRect().bottom))"
-        assert goals.evaluate_all(bottom) <= DESK["height"]
-        page.unroute_all(behavior="ignoreErrors")
+    page.route("**/metrics/goals?*", change_results)
+    page.goto(with_token(embedded))
+    expect(page.locator("[data-goal=members_total] .ds-tag")).to_have_text("Nått")
+    expect(page.get_by_text("inom felmarginalen")).to_have_count(1)
+    page.unroute_all(behavior="ignoreErrors")
 
 
 def test_goal_of_a_new_counter_is_shown_under_its_chapter(page: Page, embedded: System) -> None:

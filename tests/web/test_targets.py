@@ -40,7 +40,7 @@ def support_branch(page: Page) -> None:
     follow(page, "Ronneby")
     chair = page.get_by_role("listitem").filter(has_text="Rut Ronnebysson")
     expect(chair).to_contain_text("Ordförande")
-    expect(chair.get_by_role("link")).to_have_attribute("href", "tel:+46701740671")
+    expect(chair.get_by_role("link").last).to_have_attribute("href", "tel:+46701740671")
     click(page, "Ny överenskommelse")
     page.get_by_role("textbox", name="Vad kom ni överens om?").fill("Värva fyrtio i år")
     click(page, "Spara")

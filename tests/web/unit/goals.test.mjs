@@ -10,7 +10,9 @@ Object.assign(document, {
   createElement: () => ({}),
   head: { append: (link) => queueMicrotask(() => link.onload()) },
 });
-const { figureText, hasSomethingToShow } = await import("../../../web/subjects/goals/goal_card.js");
+const { behindFirst, expectedText, figureText, hasSomethingToShow } = await import(
+  "../../../web/subjects/goals/goal_card.js"
+);
 
 const WORDINGS = {
   "23 av 28": { kind: "flow", value: 23, target: 28 },
@@ -30,6 +32,26 @@ for (const [text, goal] of Object.entries(WORDINGS)) {
     assert.equal(figureText(goal).replaceAll("\u00a0", " "), text);
   });
 }
+
+test("expected number of people is whole", () => {
+  assert.equal(expectedText({ kind: "flow", expected: 0.3 }), "0");
+  assert.equal(expectedText({ kind: "flow", expected: 4.6 }), "5");
+});
+
+test("expected limit is rounded down", () => {
+  assert.equal(expectedText({ kind: "ceiling", expected: 0.6 }), "0");
+});
+
+test("units that are behind come first, in alphabetical order", () => {
+  const statuses = { Alvesta: "met", Ystad: "behind", Boden: "no_target", Mora: "behind" };
+  const units = Object.entries(statuses).map(([name, status]) => ({ name, status }));
+  const names = behindFirst(units).map((unit) => unit.name);
+  assert.deepEqual(names, ["Mora", "Ystad", "Alvesta", "Boden"]);
+});
+
+test("closed unit has no row for an officer whom it lacks", () => {
+  assert.equal(hasSomethingToShow({ counts: "roles.union_leader", value: 0, status: "closed" }), false);
+});
 
 test("share without a value takes no row", () => {
   assert.equal(hasSomethingToShow({ counts: "panel.voice_matters", value: null, status: "not_measured" }), false);

@@ -1,5 +1,6 @@
 /** A goal's results in the units one level down. */
 
+/** @import { Column } from "../../parts/table.js" */
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
 import { addressWith } from "../../parts/address.js";
@@ -9,6 +10,7 @@ import { part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import {
   appliesTo,
+  behindFirst,
   carriedNote,
   counterOf,
   figure,
@@ -19,7 +21,7 @@ import {
   valueLink,
   withMembers,
 } from "../../subjects/goals/goal_card.js";
-import { compareTexts, formatDay, formatNumber } from "../../texts/formats.js";
+import { formatDay, formatNumber } from "../../texts/formats.js";
 import { t } from "./texts/index.js";
 
 /**
@@ -30,9 +32,17 @@ const unitLink = ({ kind }, row) => valueLink({ ...row, kind }, addressWith({ un
 
 /**
  * @param {Subject["goal"]} goal
+ * @param {Metrics["ChildResponse"][]} rows The first rows to be shown. If none of them has a bar, that column is left out.
  * @returns {Table<Metrics["ChildResponse"]>}
  */
-function unitTable(goal) {
+function unitTable(goal, rows) {
+  /** @type {Column<Metrics["ChildResponse"]>} */
+  const progress = {
+    label: t("goals.progress"),
+    cell: (row) => goalBar({ ...row, kind: goal.kind }),
+    sortBy: (row) => row.target && (row.value ?? 0) / row.target,
+  };
+  const hasBars = rows.some((row) => goalBar(row) !== nothing);
   return new Table({
     label: t("goals.below"),
     key: (row) => row.unit,
@@ -45,11 +55,7 @@ function unitTable(goal) {
           html`${figure({ ...row, kind: goal.kind })}${ownTargetNote(row)}${carriedNote(row.carried_from)}`,
         sortBy: (row) => row.value,
       },
-      {
-        label: t("goals.progress"),
-        cell: (row) => goalBar({ ...row, kind: goal.kind }),
-        sortBy: (row) => row.target && (row.value ?? 0) / row.target,
-      },
+      ...(hasBars ? [progress] : []),
       { label: t("goals.status"), cell: (row) => statusTag(row) },
     ],
   });
@@ -58,11 +64,12 @@ function unitTable(goal) {
 /** @param {Subject} subject */
 export function unitsBelow({ scoreboard, goal, request, load }) {
   const breakdown = load(() => get("/metrics/goals/{key}/breakdown", request));
-  const table = unitTable(goal);
+  /** @type {Table<Metrics["ChildResponse"]> | undefined} */
+  let table;
   /** @param {Metrics["BreakdownResponse"]} value */
   function view({ children, own_part }) {
     const counted = children.filter((child) => appliesTo(goal, child) && child.value !== null);
-    const listed = [...withMembers(counted)].sort((a, b) => compareTexts(a.name, b.name));
+    const listed = behindFirst(withMembers(counted));
     const count = listed.reduce((sum, { value }) => sum + (value ?? 0), own_part.value ?? 0);
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(scoreboard.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
@@ -75,6 +82,7 @@ export function unitsBelow({ scoreboard, goal, request, load }) {
     const hasRest = goal.kind !== "panel" && (own_part.value || target);
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
+    table ??= unitTable(goal, listed);
     return html`${sum}${hasRest ? rest : nothing}${table.view(listed)}${hidden ? note : nothing}`;
   }
   return () => card({ title: t("goals.below") }, part(breakdown, view));

@@ -8,6 +8,7 @@ import { bar, card, facts } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import {
   carriedNote,
+  expectedText,
   figure,
   figureText,
   formatValue,
@@ -60,9 +61,7 @@ function figures(goal) {
   const origin = originNote(goal);
   return facts([
     [t("goals.target"), goal.target && origin !== nothing ? html`${format(goal.target)}${origin}` : null],
-    [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
-    // A lower rate would be rounded to 0, as if nothing were left to do.
-    [t("goals.rate_needed"), (goal.rate_needed ?? 0) >= 0.05 ? format(goal.rate_needed) : null],
+    [t("goals.expected"), isSum(goal) && goal.expected && goal.expected !== goal.target ? expectedText(goal) : null],
     [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
     [metLabel, decided ? t("goals.part_of", { part: formatNumber(met), whole: formatNumber(decided) }) : null],
     [waitingLabel(goal), waiting ? formatNumber(waiting) : null],
@@ -92,6 +91,9 @@ function partsCard(goal) {
     );
   return card({ title: t("goals.split") }, html`<div class="goal-parts">${lines}</div>`);
 }
+
+/** @param {Subject} subject */
+const chartOverTime = (subject) => (subject.goal.kind === "panel" ? waves(subject) : trend(subject));
 
 /** What the unit itself has still to do. @param {Subject} subject */
 function openCommitments({ goal, request, load }) {
@@ -141,7 +143,7 @@ export function goalDetail(context, scoreboard, goal) {
     await Promise.all(reloads.map((reload) => reload()));
   }, DETAILS_INTERVAL_MS);
 
-  const overTime = goal.kind === "panel" ? waves(subject) : trend(subject);
+  const overTime = goal.yes_or_no ? null : chartOverTime(subject);
   const open = openCommitments(subject);
   const step = nextStep(context, subject);
   const map = ["party", "district"].includes(context.unit.kind) ? goalMap(subject) : null;
@@ -151,16 +153,20 @@ export function goalDetail(context, scoreboard, goal) {
     return html`
       <div class="split">
         <div class="stack">${summary(latest, step())}${open()}${below?.()}</div>
-        <div class="stack">${overTime(latest)}${partsCard(latest)}${map?.()}</div>
+        <div class="stack">${overTime?.(latest)}${partsCard(latest)}${map?.()}</div>
       </div>
       <p class="ds-sr-only" role="status">${screenReaderNews}</p>`;
   };
 }
+
+/** A text such as "Branches that have a union leader" does not describe one branch's yes or no. @param {Goal} goal */
+const meaning = ({ key, yes_or_no }) =>
+  meaningOf(key) && !yes_or_no ? html`<p class="soft">${meaningOf(key)}</p>` : nothing;
 
 /** @type {(goal: Goal, step: Content) => Content} */
 const summary = (goal, step) => html`
   <section class="card goal-card" data-goal=${goal.key}>
     <div class="heading">${figure(goal)}${statusTag(goal)}</div>
     ${goalBar(goal)}${lapseNote(goal)}${noneDueNote(goal)}
-    ${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${step}${figures(goal)}
+    ${meaning(goal)}${step}${figures(goal)}
   </section>`;

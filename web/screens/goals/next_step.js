@@ -31,7 +31,6 @@ const REPORT_CONVERSATIONS = {
   path: "/doors/results",
   scope: "campaign:write",
 };
-const SUPPORT_UNITS = { label: t("goals.step.support_units"), path: "/units", scope: "metrics:targets" };
 
 /**
  * The step of every counter in infra/programme/counters.py. A key with a dot overrides it for one part of the counter.
@@ -66,12 +65,23 @@ const STEPS = {
   commitments: { label: t("goals.step.commitments"), path: "/roles/commitments", scope: "membership:organise" },
 };
 
+/**
+ * Whether the unit itself lacks the officer that a goal counts. The goal's `split` counts the filled roles by level, so
+ * a district with `{ branch: 3 }` has the officer in three branches, and none of its own.
+ * @type {(goal: Goal, unit: Unit) => boolean}
+ */
+function hasOwnVacancy({ key, split }, { kind }) {
+  const levels = programme.goals[key]?.levels ?? [];
+  return levels.includes(kind) && !split[kind];
+}
+
 /** @type {(goal: Goal, unit: Unit) => Step | undefined} */
 function stepOf(goal, unit) {
+  if (goal.status === "closed") return undefined;
   const counter = counterOf(goal) ?? "";
-  const levels = programme.goals[goal.key]?.levels ?? [];
-  const countsRolesBelow = counter === "roles" && (!levels.includes(unit.kind) || (goal.target ?? 0) > 1);
-  return countsRolesBelow ? SUPPORT_UNITS : (STEPS[goal.counts] ?? STEPS[counter]);
+  // The vacancies in the units below need no button, since they come first in the goal's table.
+  if (counter === "roles" && !hasOwnVacancy(goal, unit)) return undefined;
+  return STEPS[goal.counts] ?? STEPS[counter];
 }
 
 /**
@@ -87,15 +97,17 @@ function mayTake(context, step) {
  * Narrows the list of who is owed a course to the members whose invitation would count for the goal, if there are any.
  * For leader education, these are the officers whose offer is late, because they lower the share. For other courses,
  * they are the new members whose deadline is still to come this year, because a later offer does not count.
- * @type {(step: Step, goal: Goal, unit: Unit) => Promise<Step>}
+ * Returns null if nobody is owed the course.
+ * @type {(step: Step, goal: Goal, unit: Unit) => Promise<Step | null>}
  */
 async function readInvitationStep(step, goal, unit) {
   const kind = /** @type {Training["ObligationResponse"]["kind"]} */ (goal.counts.split(".")[1]);
   const stage = kind === "leader_education" ? "late" : "due_this_year";
   const summary = await get("/training/obligations/summary", { query: { unit: unit.code, kind } });
   const count = summary[stage];
-  if (!count) return { ...step, query: { kind } };
-  return { ...step, label: t("goals.step.invite", { count }), query: { kind, stage }, count };
+  if (count) return { ...step, label: t("goals.step.invite", { count }), query: { kind, stage }, count };
+  const owed = summary.open + summary.overdue;
+  return owed ? { ...step, query: { kind }, count: owed } : null;
 }
 
 /** @param {Step} step */
@@ -111,5 +123,5 @@ export function nextStep(context, { scoreboard, goal, load }) {
   if (!step || scoreboard.year !== thisYear() || !mayTake(context, step)) return () => nothing;
   if (!isOffer(goal)) return () => stepButton(step);
   const invitation = load(() => readInvitationStep(step, goal, context.unit));
-  return () => part(invitation, stepButton);
+  return () => part(invitation, (found) => (found ? stepButton(found) : nothing));
 }

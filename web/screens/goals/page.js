@@ -45,23 +45,36 @@ function countedUnits({ key, counts }) {
   return capitalise(new Intl.ListFormat(locale).format(names));
 }
 
+/** Whether chance can explain a panel result's distance from its baseline or target. @param {Goal} goal */
+const isWithinMargin = ({ status }) => status === "no_clear_change" || status === "too_close";
+
+/** Whether a line names its status. A "Yes" needs no "Met" beside it. @param {Goal} goal */
+const hasTag = (goal) => isBehind(goal) || goal.status === "closed" || (goal.status === "met" && !goal.yes_or_no);
+
 /** What a reader must know to understand a line's figure, or "". @type {(scoreboard: Scoreboard, goal: Goal) => string} */
 function lineNote(scoreboard, goal) {
-  if (goal.status === "no_clear_change" || goal.status === "too_close") return t("goals.within_margin");
+  if (isWithinMargin(goal)) return t("goals.within_margin");
   // An offer that was due last year is still listed as late under Education, but counts only in that year.
   if (isOffer(goal) && goal.counts !== "obligations.leader_education")
     return t("goals.due_in", { year: String(scoreboard.year) });
   return goal.yes_or_no ? "" : countedUnits(goal);
 }
 
-/** @type {(scoreboard: Scoreboard, goal: Goal) => Content} */
-function goalLine(scoreboard, goal) {
-  const note = lineNote(scoreboard, goal);
-  const marks = html`${isBehind(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}`;
+/** @type {(scoreboard: Scoreboard, goal: Goal, note: string) => Content} */
+function goalLine(scoreboard, goal, note) {
+  const marks = html`${hasTag(goal) ? statusTag(goal) : nothing} ${ownTarget(goal)}`;
   return html`<li class="goal" data-goal=${goal.key}>
     <span>${goalLink(scoreboard, goal)} ${note ? nothing : marks}</span>
     ${figure(goal)}${goal.kind === "panel" ? nothing : goalBar(goal)}${icon("chevron-right")}
     ${note ? html`<span class="second-line"><small>${note}</small> ${marks}</span>` : nothing}</li>`;
+}
+
+/** One chapter's lines. If all are within the margin of error, it says so once. @type {(scoreboard: Scoreboard, goals: Goal[]) => Content} */
+function chapterLines(scoreboard, goals) {
+  const hasCommonNote = goals.length > 1 && goals.every(isWithinMargin);
+  const lines = goals.map((goal) => goalLine(scoreboard, goal, hasCommonNote ? "" : lineNote(scoreboard, goal)));
+  return html`${hasCommonNote ? html`<p class="soft">${t("goals.all_within_margin")}</p>` : nothing}
+    <ul class="goal-rows">${lines}</ul>`;
 }
 
 /**
@@ -72,8 +85,8 @@ function otherGoals(scoreboard) {
   const goals = scoreboard.goals.filter((goal) => !goal.main && hasSomethingToShow(goal));
   const chapters = new Set(goals.map((goal) => goal.chapter));
   const cards = [...chapters].map((chapter) => {
-    const lines = goals.filter((goal) => goal.chapter === chapter).map((goal) => goalLine(scoreboard, goal));
-    return card({ title: t(`goals.chapter.${chapter}`) }, html`<ul class="goal-rows">${lines}</ul>`);
+    const ofChapter = goals.filter((goal) => goal.chapter === chapter);
+    return card({ title: t(`goals.chapter.${chapter}`) }, chapterLines(scoreboard, ofChapter));
   });
   const half = Math.ceil(cards.length / 2);
   return html`<div class="goal-groups">

@@ -2,7 +2,7 @@
 
 /** @import { Scoreboard, Goal } from "./goal_card.js" */
 import { html, nothing, svg } from "../../parts/html.js";
-import { formatValue, goalBar, isBehind, isSum, nameOf } from "./goal_card.js";
+import { expectedText, formatValue, goalBar, isBehind, isSum, nameOf } from "./goal_card.js";
 import { shortMonth } from "./months.js";
 import { t } from "./texts/index.js";
 
@@ -40,12 +40,12 @@ function verticalScale({ kind, target }, samples) {
 }
 
 /**
- * Returns the SVG path of the expected values, or null without a target. It rises from zero to the target for a yearly
+ * Returns the SVG path of the expected values, or null if nothing is expected. It rises from zero to the target for a yearly
  * sum, and is level at the target for other goals.
  * @type {(goal: Goal, yOf: (value: number) => number) => string | null}
  */
 function pacePath(goal, yOf) {
-  if (!goal.target) return null;
+  if (!goal.target || goal.expected === null) return null;
   const atStart = isSum(goal) ? 0 : goal.target;
   return `M0 ${yOf(atStart)}L${WIDTH} ${yOf(goal.target)}`;
 }
@@ -56,9 +56,15 @@ function toneOf(goal) {
   return ["met", "on_pace"].includes(goal.status) ? "good" : "unknown";
 }
 
+/** A result of zero is drawn only once something is expected, so that it can be compared with the pace. @param {Goal} goal */
+function isWorthDrawing({ value, expected, status, yes_or_no }) {
+  if (value === null || yes_or_no) return false;
+  return value !== 0 || (Boolean(expected) && status !== "too_early" && status !== "not_started");
+}
+
 /** Draws the year's curve, or a plain bar if there are no points for one. @type {(scoreboard: Scoreboard, goal: Goal, points: Point[]) => unknown} */
 export function curve({ year }, goal, points) {
-  if (!goal.value) return nothing;
+  if (!isWorthDrawing(goal)) return nothing;
   const samples = samplesOf(year, goal, points);
   const yOf = verticalScale(goal, samples);
   const corners = samples.map(({ shareOfYear, value }) => ({ x: shareOfYear * WIDTH, y: yOf(value) }));
@@ -67,7 +73,6 @@ export function curve({ year }, goal, points) {
   if (!points.length || !start || !end) return goalBar(goal);
   const line = `M${corners.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
   const pace = pacePath(goal, yOf);
-  const expected = formatValue(goal, isSum(goal) ? Math.round(goal.expected ?? 0) : goal.expected);
   // "area" closes the line along the bottom edge. "now" is a line so short that it shows as a dot at the latest value.
   return html`
     <svg class="curve" data-tone=${toneOf(goal)} viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img"
@@ -77,6 +82,6 @@ export function curve({ year }, goal, points) {
       <path class="line" d=${line} /><path class="now" d="M${end.x} ${end.y}h0.01" />
     </svg>
     <p class="axis soft"><span aria-hidden="true">${shortMonth(`${year}-01-01`)}</span>
-      ${pace ? html`<span class="pace">${t("goals.expected_so_far")}: <b>${expected}</b></span>` : nothing}
+      ${pace ? html`<span class="pace">${t("goals.expected_so_far")}: <b>${expectedText(goal)}</b></span>` : nothing}
       <span aria-hidden="true">${shortMonth(`${year}-12-01`)}</span></p>`;
 }

@@ -11,7 +11,7 @@ import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { bar, card, countLink, empty, tag } from "../../parts/layout.js";
-import { capitalise, formatNumber, formatShare, thisYear } from "../../texts/formats.js";
+import { capitalise, compareTexts, formatNumber, formatShare, thisYear } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
 import { isTextKey, t } from "./texts/index.js";
@@ -23,7 +23,7 @@ await loadStyles(new URL("goals.css", import.meta.url));
 /**
  * One unit's result for a goal. `lapsed` counts the lapsed memberships that nobody has ended yet. A number of departures
  * is `provisional` while it will still rise, because memberships that were not renewed remain to be ended.
- * @typedef {Pick<Goal, "value" | "target" | "status"> & {provisional?: boolean, kind?: string, lapsed?: number}} Result
+ * @typedef {Pick<Goal, "value" | "target" | "status"> & {provisional?: boolean, kind?: string, lapsed?: number, yes_or_no?: boolean}} Result
  */
 
 const COLOURS = /** @type {const} */ ({
@@ -128,6 +128,14 @@ export const isShare = ({ kind }) => kind === "share" || kind === "panel";
 /** @param {Result} result */
 export const isBehind = ({ status }) => status === "behind" || status === "missed";
 
+/**
+ * Sorts units for a goal's table: those that are behind come first, and each group is in alphabetical order.
+ * @template {Result & {name: string}} UnitResult
+ * @param {UnitResult[]} results
+ */
+export const behindFirst = (results) =>
+  [...results].sort((a, b) => Number(isBehind(b)) - Number(isBehind(a)) || compareTexts(a.name, b.name));
+
 /** The status, or "nothing" if there is a target but no value yet. @param {Result} result */
 export const stateOf = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
 
@@ -157,8 +165,17 @@ export function lapseNote({ kind, lapsed: count, provisional }) {
 export function formatValue(goal, value) {
   if (value === null) return "–";
   if (isShare(goal)) return formatShare(value);
-  // Only small numbers keep their decimals.
-  return formatNumber(value < 10 ? value : Math.round(value));
+  return formatNumber(Math.round(value));
+}
+
+/**
+ * What is expected by today, without fractions of people. A limit is rounded down, because one departure is already too
+ * many where 0.6 are expected.
+ * @param {Pick<Goal, "kind" | "expected">} goal
+ */
+export function expectedText(goal) {
+  const expected = goal.expected ?? 0;
+  return formatValue(goal, goal.kind === "ceiling" ? Math.floor(expected) : expected);
 }
 
 /** Marks a target that was set for an earlier year. @param {number | null | undefined} year */
@@ -232,9 +249,9 @@ export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offe
  */
 export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
 
-/** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
+/** The bar ends at the target, so a goal without one has no bar. Nor has a yes or no. @param {Result} result */
 export const goalBar = (result) =>
-  result.target && result.value !== null
+  result.target && result.value !== null && !result.yes_or_no
     ? bar(withoutLapsed(result) / result.target, { isBehind: isBehind(result) })
     : nothing;
 

@@ -92,7 +92,7 @@ export const goalTable = (goals) =>
   table(
     [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
-      html`${nameWithMeaning(translate(goal.name), translate(goal.meaning))}${lapseNote(goal)}`,
+      html`${nameWithMeaning(translate(goal.name), goal.yes_or_no ? "" : translate(goal.meaning))}${lapseNote(goal)}`,
       valueCell(goal),
       formatValue(goal, goal.baseline),
       statusOf(goal),

@@ -157,7 +157,7 @@ def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Differ
     changed_at = time.monotonic()
     deadline = changed_at + MAX_WAIT_SECONDS
     while True:
-        for service in ("training", "membership", "metrics"):
+        for service in ("mail", "training", "membership", "metrics"):
             wait_for_events(client, service)
         wrong = [
             difference for year in plan.years for difference in _board(client, expected, ROOT, year)

@@ -23,6 +23,14 @@ from samtal.demo.roles import AUDITOR, HeldRole, last_day_of_terms
 from samtal.demo.story_events import BatchItem, Count, StoryEvent
 from services.training.courses.models import INTRODUCTION_ID
 
+MAILED_OFFER_DAYS = 27
+"""For this many days after joining, the offer of the introduction is left to the mail service.
+
+That service welcomes those who joined in the last 30 days, and its mail counts as an offer on the
+day it is sent. After 27 days that is still within the deadline of a month, even in February, and
+even if the demo runs past midnight.
+"""
+
 
 class Obligation(NamedTuple):
     """Training that a new member must be offered. `offered_on` is None if no offer is made."""
@@ -50,7 +58,10 @@ def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[StoryE
             if offered_on is not None:
                 is_on_time = offered_on <= due_on
                 met = Count(f"{kind}.met", due_on, member.path, int(is_on_time))
-                yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [met])
+                if kind == INTRODUCTION and (plan.today - offered_on).days <= MAILED_OFFER_DAYS:
+                    yield _count_without_request(offered_on, met)
+                else:
+                    yield StoryEvent(offered_on, [_offer(plan, member, kind, offered_on)], [met])
             elif member.left_on is not None:
                 # A member who leaves without an offer is no longer due one.
                 yield _count_without_request(member.left_on, due._replace(change=-1))

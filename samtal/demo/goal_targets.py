@@ -6,13 +6,15 @@ the party.
 """
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from itertools import product
+from math import ceil
 
 from infra.domain.organisation.apportion import apportion
 from infra.programme.tree import ROOT
 from samtal.demo import activity_calendar
+from samtal.demo.check import Expected
 from samtal.demo.members import YEARLY_NEW_MEMBERS
 from samtal.demo.plan import MEMBERS, Plan, is_election_year
 from samtal.demo.story_events import Request, StoryEvent
@@ -29,6 +31,9 @@ BASELINES = {
 """The starting value that each goal's progress is measured from. `members_left` is invented."""
 
 WELCOMED_TARGET = 0.75
+
+DEMO_BRANCH_GROWTH = 1.05
+"""The demo branch's targets are at least this many times its results of the year before."""
 
 
 def party_targets(plan: Plan, year: int) -> dict[str, int]:
@@ -88,18 +93,19 @@ def _first_activity_targets(plan: Plan) -> Iterator[StoryEvent]:
             yield StoryEvent(plan.first_day, steps)
 
 
-def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
-    """Divide each year's targets among the districts and their branches, by size.
+def breakdowns(plan: Plan, result_events: Iterable[StoryEvent]) -> Iterator[StoryEvent]:
+    """Divide each year's targets among the districts and their branches.
 
+    `result_events` must include the demo branch's new members, departures and conversations.
     The target for members in all is divided only from the year of the demo's first run.
     """
-    sizes = {branch.code: branch.size for branch in plan.branches}
+    results = Expected(count for event in result_events for count in event.counts)
     for year in plan.years:
         day = date(year, 1, 1)
         for key, target in party_targets(plan, year).items():
             if key == "members_total" and year < plan.started_on.year:
                 continue
-            branch_targets = apportion(target, sizes)
+            branch_targets = _divide(plan, target, _least_demo_target(plan, results, key, year))
             parts_by_district = {
                 district: {branch.code: branch_targets[branch.code] for branch in branches}
                 for district, branches in plan.districts.items()
@@ -110,6 +116,27 @@ def breakdowns(plan: Plan) -> Iterator[StoryEvent]:
             parts_by_unit = {ROOT: district_targets, **parts_by_district}
             steps = [_division(key, year, unit, parts) for unit, parts in parts_by_unit.items()]
             yield StoryEvent(day, steps)
+
+
+def _least_demo_target(plan: Plan, results: Expected, key: str, year: int) -> int:
+    """Return a target somewhat above the demo branch's result of the year before `year`."""
+    if key == "conversations" and is_election_year(year - 1):
+        return 0  # Nobody expects as many conversations in the year after an election.
+    last_result = results.value(key, plan.demo.code, year - 1) or 0
+    return ceil(last_result * DEMO_BRANCH_GROWTH)
+
+
+def _divide(plan: Plan, target: int, least_demo_target: int) -> dict[str, int]:
+    """Divide a target among the branches by size, but give the demo branch at least its minimum.
+
+    For example, its share of 200 recruits is 23. If it recruited 31 last year, it gets 33, and the
+    other branches divide 167.
+    """
+    sizes = {branch.code: branch.size for branch in plan.branches}
+    demo_share = apportion(target, sizes)[plan.demo.code]
+    demo_target = min(target, max(demo_share, least_demo_target))
+    other_sizes = {branch.code: branch.size for branch in plan.branches if not branch.is_demo}
+    return {plan.demo.code: demo_target} | apportion(target - demo_target, other_sizes)
 
 
 def _target(key: str, year: int, unit: str, target: float) -> Request:

@@ -45,7 +45,7 @@ MIN_EARLIER_MEMBERSHIP_DAYS = 500
 MEAN_EARLIER_MEMBERSHIP_YEARS = 9
 MAX_EARLIER_MEMBERSHIP_YEARS = 40
 WITHOUT_EMAIL_EVERY = 12
-MEMBERS_MOBILE_NUMBERS = people.MOBILE_NUMBERS[10:60]
+MEMBERS_MOBILE_NUMBERS = people.MOBILE_NUMBERS[10:80]
 """The members' part of the few numbers that are reserved for fiction. Others get the rest."""
 
 INVOICE_DAYS = 45
@@ -102,7 +102,6 @@ def generate(plan: Plan) -> list[Member]:
     for day, branch in joins:
         members.append(_draw_member(plan, rng, len(members), branch, day))
     _give_email_addresses(plan, members)
-    _give_phone_numbers(plan, members)
     _make_duplicates(earlier_in_demo(plan, members))
     return members
 
@@ -215,20 +214,24 @@ def _give_email_addresses(plan: Plan, members: list[Member]) -> None:
             member.person["email"] = people.address_of(member.person["name"], number)
 
 
-def _give_phone_numbers(plan: Plan, members: list[Member]) -> None:
-    """Give a landline to new members and to the demo branch's. Its newest get a mobile instead."""
-    with_phone = [
-        member for member in members if member.branch.is_demo or member.joined_on > plan.day(-45)
-    ]
-    for member, phone in zip(with_phone, people.FIXED_NUMBERS, strict=False):
-        member.person["phone"] = phone
+def give_phone_numbers(plan: Plan, members: list[Member], officer_ids: set[str]) -> None:
+    """Give a number to those whom a visitor may want to call, for as long as the numbers last.
+
+    The demo branch's newest members get the mobile numbers. The landlines go first to its other
+    members, then to the officers everywhere, and last to new members. No number is used twice,
+    because members who share one are listed as possible duplicates.
+    """
     in_demo = [
         member
         for member in members
         if member.branch.is_demo and member.joined_on <= plan.started_on
     ]
     newest_first = sorted(in_demo, key=lambda member: member.joined_on, reverse=True)
-    for member, phone in zip(newest_first, MEMBERS_MOBILE_NUMBERS, strict=False):
+    officers = [member for member in members if member.id in officer_ids]
+    new_members = [member for member in members if member.joined_on > plan.day(-45)]
+    by_priority = {member.id: member for member in (*newest_first, *officers, *new_members)}
+    numbers = (*MEMBERS_MOBILE_NUMBERS, *people.FIXED_NUMBERS)
+    for member, phone in zip(by_priority.values(), numbers, strict=False):
         member.person["phone"] = phone
 
 

@@ -15,7 +15,7 @@ PARTY_NAME = "Exempelpartiet"
 RESUME_DAYS = 3
 """For how many days an interrupted first run can be resumed. Later, its canvass is too old."""
 
-VERSION = 15
+VERSION = 16
 """The version of the demo's data. Increment it when the same seed starts to give different data."""
 
 

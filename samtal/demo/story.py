@@ -12,6 +12,7 @@ from datetime import date
 from itertools import chain
 
 from infra.config import SERVICES
+from infra.domain.organisation.roles import OFFICER_ROLES
 from samtal.demo import (
     activities,
     activity_calendar,
@@ -87,6 +88,10 @@ def _invent_cast(plan: Plan) -> Cast:
         by_branch[member.branch].append(member)
     in_demo = by_branch[plan.demo]
     all_roles = roles.generate(plan, by_branch)
+    officer_ids = {
+        held_role.member.id for held_role in all_roles if held_role.role in OFFICER_ROLES
+    }
+    members.give_phone_numbers(plan, everybody, officer_ids)
     sign_in_roles = [
         held_role
         for held_role in all_roles
@@ -100,6 +105,8 @@ def _invent_cast(plan: Plan) -> Cast:
 
 def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) -> list[Stage]:
     """Create the party's targets, templates and courses, and then what is based on them."""
+    joins = map(member_events.join, cast.in_demo)
+    result_events = chain(joins, member_events.departures(cast.in_demo), report_events)
     return [
         _stage(
             "Targets and plans",
@@ -112,7 +119,7 @@ def _targets_and_plans(plan: Plan, cast: Cast, report_events: list[StoryEvent]) 
         ),
         _stage(
             "Targets and plans",
-            goal_targets.breakdowns(plan),
+            goal_targets.breakdowns(plan, result_events),
             annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),

@@ -10,14 +10,17 @@ from typing import Any
 import orjson
 import pytest
 
+from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.localisation import clock
 from samtal.demo import conversations, goal_targets, members, organisation, people, profiles, story
 from samtal.demo.check import Expected
 from samtal.demo.plan import BUSY_DISTRICTS, Plan, is_holiday
 from samtal.demo.state import PARTY_NAME
+from samtal.demo.story_events import Request
 from services.access.demo.roles import DEMO_BRANCH, DEMO_DISTRICT, DEMO_ROLES
 from services.metrics.goals.pace import pace_of_goal
 from services.metrics.goals.programme import GOALS
+from services.training.courses.models import INTRODUCTION_ID
 from tests.samtal.demo.plans import (
     NEW_YEAR,
     SUMMER,
@@ -47,6 +50,10 @@ def board(today: date) -> Expected:
 def members_of(today: date) -> list[Any]:
     """Return the requests that add members, except those who left before the demo's history."""
     return [member for member in bodies(today, "/members/batch") if "left_on" not in member]
+
+
+def is_offer_of_introduction(request: Request) -> bool:
+    return request.path == "/offers/batch" and request.body["session_id"] == str(INTRODUCTION_ID)
 
 
 def statuses(today: date, key: str, district: str) -> dict[str, str]:
@@ -132,6 +139,32 @@ def test_demo_branch_has_to_dos(today: date) -> None:
     assert all("email" in member for member in own if (today - member["joined_on"]).days > 180)
 
 
+@on_any_day
+def test_every_officer_has_a_telephone_number_of_their_own(today: date) -> None:
+    phones = {member["id"]: member["phone"] for member in members_of(today) if "phone" in member}
+    officer_roles = [role for role in bodies(today, "/roles") if role["role"] in OFFICER_ROLES]
+    assert {role["member_id"] for role in officer_roles} <= phones.keys()
+    assert set(phones.values()) <= {*people.FIXED_NUMBERS, *people.MOBILE_NUMBERS}
+    assert len(set(phones.values())) == len(phones)
+
+
+@on_any_day
+@pytest.mark.parametrize("key", ["members_recruited", "members_total"])
+def test_demo_branch_aims_above_last_years_result(today: date, key: str) -> None:
+    (body,) = bodies(today, f"/targets/{key}/{today.year}/{DEMO_DISTRICT}/break-down")
+    (target,) = [part["target"] for part in body["parts"] if part["unit"] == DEMO_BRANCH]
+    assert target > board(today).value(key, DEMO_BRANCH, today.year - 1)
+
+
+@on_any_day
+def test_newest_members_are_offered_the_introduction_only_by_mail(today: date) -> None:
+    offers = filter(is_offer_of_introduction, requests_of(first_run(today)))
+    offered_ids = {offer.body["member_id"] for offer in offers}
+    newest = [member for member in members_of(today) if (today - member["joined_on"]).days < 7]
+    assert offered_ids
+    assert offered_ids.isdisjoint(member["id"] for member in newest)
+
+
 def test_no_three_districts_have_the_same_result() -> None:
     districts = plan_of(YEAR_END).districts
     results = Counter(board(YEAR_END).value("conversations", code, 2026) for code in districts)
@@ -192,9 +225,14 @@ def test_roles_to_try_are_filled_in_first_stages() -> None:
 
 def test_later_run_adds_events_and_changes_none() -> None:
     def generated(plan: Plan) -> list[object]:
-        """Leave out sign-ups, which are sent only while their activity is to come."""
+        """Leave out the requests that depend on the day of the run.
+
+        A sign-up is sent only while its activity is to come, and an offer of the introduction only
+        if it is too late for a welcome mail.
+        """
         events = [event for event in events_of(plan) if event.on <= SUMMER]
         sent = [r for r in requests_of(events) if not r.path.endswith("/signups")]
+        sent = [request for request in sent if not is_offer_of_introduction(request)]
         return [[(r.path, r.body) for r in sent], [event.counts for event in events]]
 
     first = plan_of(SUMMER, 0.004)

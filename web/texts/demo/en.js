@@ -1,4 +1,6 @@
 export default {
+  about_samtal:
+    "Samtal is software that helps {party.a} recruit, talk to voters and hold courses, and counts the results.",
   invented: "All people and numbers are invented.",
   switch: "Switch role",
   choose: "Try a role",

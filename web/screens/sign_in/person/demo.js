@@ -33,7 +33,7 @@ function view(offer) {
     showStep(() => welcome(offer, back));
   };
   return html`<div class="welcome">
-    ${intro()}
+    ${intro(demoText("about_samtal"))}
     <div class="begin">
       <button class="primary" @click=${() => chooseRole(chair, nextAddress())}>
         ${t("demo.start")}<small aria-live="polite">${describeRole(chair)}</small>

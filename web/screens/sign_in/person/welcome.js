@@ -15,10 +15,13 @@ import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep
 
 /** @typedef {{site: Access["SignInOptions"], canvass: Canvass}} Offer */
 
-/** The cover's URL is as in `parts/cover_url.js`, which would load the whole application's client. */
-export const intro = () => html`<div class="intro">
+/**
+ * The cover's URL is as in `parts/cover_url.js`, which would load the whole application's client.
+ * @param {string} about The line below the headline.
+ */
+export const intro = (about = t("start.about")) => html`<div class="intro">
   ${organisation ? html`<img alt="" src="/covers/${organisation.colour.slice(1)}/messages-square/poster-0.svg">` : nothing}
-  <div><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>
+  <div><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${about}</p></div>
 </div>`;
 
 /**

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from contextlib import closing
+from datetime import timedelta
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -15,7 +16,6 @@ from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.branches import unused_branch
-from tests.support.course_sessions import plan_session
 from tests.support.process import SHARED
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import asked_about_input, field, follow, press, submit_form
@@ -51,7 +51,6 @@ def leave_one_officer_waiting(system: System, unit: str) -> None:
 @pytest.mark.story(28)
 def test_chair_goes_from_a_number_to_a_person(page: Page, embedded: System) -> None:
     unit = unused_branch()
-    session_id = plan_session(embedded, unit, "leader_education", "Att leda")
     # The chair has had no offer either, but she is in her first six months.
     sign_in(page, embedded, "chair", unit)
     leave_one_officer_waiting(embedded, unit)
@@ -66,9 +65,14 @@ def test_chair_goes_from_a_number_to_a_person(page: Page, embedded: System) -> N
     follow(page, "Bjud in den som väntar")
     late = page.get_by_role("table", name="Försenade")
     expect(late.locator("tbody tr")).to_have_text([re.compile("Bo Berg")])
-    page.get_by_label("Välj Bo Berg").check()
+    expect(page.get_by_label("Välj Bo Berg")).to_be_checked()
+    expect(page.locator("main [data-variant=primary]")).to_have_text(["Bjud in"])
     press(page, "Bjud in")
-    field(page, "Kurstillfälle").select_option(session_id)
+    # The branch has no session yet, so she plans one on the way.
+    press(page.get_by_role("dialog"), "Planera kurstillfälle")
+    field(page, "Dag").fill(str(today() + timedelta(days=14)))
+    press(page, "Planera")
+    expect(field(page, "Kurstillfälle")).to_contain_text("Ledarutbildning")
     submit_form(page)
     embedded.settle_mail()
 

@@ -181,7 +181,7 @@ async function planOn({ session, unit }, day) {
   const canvassKind = kindWith("at_doors");
   const forms = {
     meeting: () => planActivity(unit, { day }),
-    course: session.scopes.includes("training:write") ? () => planSession(unit, undefined, day) : null,
+    course: session.scopes.includes("training:write") ? () => planSession(unit, { day }) : null,
     canvass: canvassKind ? () => planActivity(unit, { day, kind: canvassKind }) : null,
   };
   /** @type {Entry["kind"] | undefined} */

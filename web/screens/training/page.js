@@ -50,14 +50,16 @@ export default function trainingScreen(context) {
   const sessions = load(() => readSessions(filter));
   const list = new MemberList(filter, unit);
   const byUnit = unit.kind === "party" || unit.kind === "district" ? byUnitCard(unit, kind) : () => nothing;
-  const actions = button(t("courses.plan_session"), () => planSession(unit, kind), {
-    variant: "primary",
-    icon: "plus",
-  });
+  // While members are selected, "Invite" is the primary button.
+  const planButton = () =>
+    button(t("courses.plan_session"), () => planSession(unit, { kind }), {
+      variant: list.chosen().length ? "secondary" : "primary",
+      icon: "plus",
+    });
   const more = [button(t("courses.see_goals"), addressOf("/goals"))];
   return () =>
     page(
-      { title: t("courses.title"), actions, more },
+      { title: t("courses.title"), actions: planButton(), more },
       html`<div class="toolbar">${lists(filter, counts.value)}</div>
         ${card({}, list.view(counts.value?.get(kind)?.[filter.stage]))}
         ${filter.stage === "owed" ? html`<p class="soft">${t("courses.not_imported")}</p>` : nothing}
@@ -172,11 +174,17 @@ class MemberList {
    */
   constructor(filter, unit) {
     this.filter = filter;
+    // A link such as "Invite the 3 who are waiting" has already said whom to invite. Select them only once, because a
+    // reload must not select a member again whom the user has deselected.
+    let selectsOnLoad = !MENU_STAGES.includes(filter.stage);
     this.members = loadPages(async (cursor) => {
       const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
       // `unitName` starts to load a missing name, so that the units' names load at the same time as the members'.
       for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
-      return { items: await withNames(items, PURPOSES.owed), next };
+      const named = await withNames(items, PURPOSES.owed);
+      if (selectsOnLoad) this.select(named);
+      selectsOnLoad = false;
+      return { items: named, next };
     });
     /** @type {Table<Obligation>} */
     this.table = new Table({
@@ -195,6 +203,12 @@ class MemberList {
     return !hasMovedAway && !this.invitedIds.has(id);
   }
 
+  /** Returns the selected rows whose members can be offered the training. */
+  chosen() {
+    const loaded = this.members.value?.items ?? [];
+    return loaded.filter((obligation) => this.canOffer(obligation) && this.table.selected.has(obligation.id));
+  }
+
   /** @param {number | undefined} total */
   view(total) {
     return part(
@@ -207,7 +221,7 @@ class MemberList {
   buttons(shown) {
     const invitable = shown.filter((obligation) => this.canOffer(obligation));
     if (!invitable.length) return nothing;
-    const chosen = invitable.filter(({ id }) => this.table.selected.has(id));
+    const chosen = this.chosen();
     return offerButtons({
       ...this.filter,
       chosen: chosen.map(({ member_id }) => member_id),

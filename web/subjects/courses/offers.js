@@ -9,16 +9,18 @@ import { openDialog } from "../../parts/dialog.js";
 import { Invalid } from "../../parts/errors.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, empty } from "../../parts/layout.js";
+import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { MessageFields } from "../mail/message_fields.js";
+import { noSession } from "./no_session.js";
 import { sessionChoice } from "./words.js";
 
 /**
  * @typedef {object} Offer
  * @property {string} unit
+ * @property {string} kind The kind of training.
  * @property {"owed" | "late" | "due_this_year" | "offered"} stage
  * @property {string[]} chosen The members' ids.
  * @property {() => Promise<Upcoming[]>} sessions The first one is chosen at first.
@@ -30,7 +32,7 @@ import { sessionChoice } from "./words.js";
 export function offerButtons(offer) {
   const count = offer.chosen.length;
   const buttons = html`<b>${t("courses.chosen", { count })}</b>
-    ${button(t("courses.way.invite"), () => openOffer("invite", offer), { icon: "mail" })}
+    ${button(t("courses.way.invite"), () => openOffer("invite", offer), { variant: "primary", icon: "mail" })}
     ${offer.stage !== "offered" ? button(t("courses.way.talked"), () => openOffer("talked", offer)) : nothing}
     ${button(t("courses.way.enrol"), () => openOffer("enrol", offer))}`;
   const hint = html`<p class="soft">${t("courses.choose_members")}</p>
@@ -40,9 +42,9 @@ export function offerButtons(offer) {
 
 /**
  * @param {"invite" | "talked" | "enrol"} way
- * @param {Pick<Offer, "unit" | "chosen" | "sessions"> & Partial<Offer>} offer
+ * @param {Pick<Offer, "unit" | "kind" | "chosen" | "sessions"> & Partial<Offer>} offer
  */
-export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
+export function openOffer(way, { unit, kind, chosen, sessions: read, onDone }) {
   const sessions = loadOnce(read);
   // The ids are made once, so that a second attempt saves nothing twice.
   const id = newId();
@@ -71,7 +73,7 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
     explain: explainEnrolment,
   });
   return openDialog(t(`courses.way.${way}`), (close) =>
-    part(sessions, (all) => (all.length ? form.view(close) : empty(t("courses.none_near")))),
+    part(sessions, (all) => (all.length ? form.view(close) : noSession(unit, sessions, kind))),
   );
 }
 

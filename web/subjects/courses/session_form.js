@@ -78,11 +78,12 @@ function readDetails(values) {
 }
 
 /**
- * @param {Unit} unit
- * @param {string} [kind] The kind of the course that is chosen at first.
- * @param {string} [day]
+ * Opens the form for a new session, and resolves when the form has closed. Saving opens the session's page, unless
+ * `staysOnPage` is set, in which case the caller shows the new session. `kind` is that of the course that is chosen at first.
+ * @param {Pick<Unit, "code">} unit
+ * @param {{kind?: string, day?: string, staysOnPage?: boolean}} options
  */
-export function planSession(unit, kind = "member_education", day = undefined) {
+export function planSession(unit, { kind = "member_education", day, staysOnPage = false } = {}) {
   const choices = loadOnce(async () => {
     const [all, places] = await Promise.all([
       getAll("/training/courses", { query: { unit: unit.code } }),
@@ -111,7 +112,7 @@ export function planSession(unit, kind = "member_education", day = undefined) {
     save: async (values) => {
       const body = { id, unit: unit.code, course_id: values.text("course_id"), mode, ...readDetails(values) };
       await post("/training/sessions", { body });
-      return leaveFor(addressOf(`/courses/sessions/${id}`), t("courses.planned"));
+      if (!staysOnPage) await leaveFor(addressOf(`/courses/sessions/${id}`), t("courses.planned"));
     },
   });
   const noCourse = empty(t("courses.no_course"), button(t("tab.catalogue"), addressOf("/courses/catalogue")));

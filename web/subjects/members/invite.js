@@ -11,6 +11,7 @@ import { empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
+import { noSession } from "../courses/no_session.js";
 import { aboutSession } from "../courses/words.js";
 import { MessageFields } from "../mail/message_fields.js";
 
@@ -105,8 +106,9 @@ function invite(kind, invited, within) {
     },
     explain: ({ errors }) => (errors.member_ids ? t("invite.not_members") : undefined),
   });
+  const noOccasion = () => (kind === "course" ? noSession(unit, occasions) : empty(t("invite.none.activity")));
   return openDialog(t(`invite.title.${kind}`), (close) =>
-    part(occasions, (all) => (all.length ? form.view(() => close(isSent)) : empty(t(`invite.none.${kind}`)))),
+    part(occasions, (all) => (all.length ? form.view(() => close(isSent)) : noOccasion())),
   );
 }
 

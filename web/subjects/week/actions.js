@@ -34,7 +34,7 @@ export async function inviteOwed({ code: unit }) {
     chosen = named.map(({ member_id }) => member_id);
   });
   const sessions = async () => nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), KIND);
-  if (chosen.length) await openOffer("invite", { unit, chosen, sessions });
+  if (chosen.length) await openOffer("invite", { unit, kind: KIND, chosen, sessions });
 }
 
 /**

@@ -142,18 +142,20 @@ export const facts = (pairs) => html`
 
 /**
  * A short list, such as what is coming. `lead` is an `icon`, a `dateBadge`, a `coverTile` or a `face`.
+ * `below` is a line that also runs under the buttons in `end`.
  * A `key` keeps a row that arrives later from taking over the button that somebody is pressing.
- * @param {{key?: unknown, lead?: Content, title: Content, about?: Content, end?: Content}[]} entries
+ * @param {{key?: unknown, lead?: Content, title: Content, about?: Content, end?: Content, below?: Content}[]} entries
  */
 export const rows = (entries) => html`
   <ul class="rows">
-    ${entries.map(({ key, lead, title, about, end }) =>
+    ${entries.map(({ key, lead, title, about, end, below }) =>
       keyed(
         key,
         html`<li>
         ${lead ? html`<span class="lead">${lead}</span>` : nothing}
         <div class="what"><b>${title}</b>${about ? html`<span class="soft">${about}</span>` : nothing}</div>
         ${end ? html`<div class="buttons">${end}</div>` : nothing}
+        ${below ? html`<p class="below soft">${below}</p>` : nothing}
       </li>`,
       ),
     )}

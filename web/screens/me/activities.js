@@ -1,5 +1,6 @@
 /**
- * The list of the activities near a member. A series is folded to a few of its dates, which `standsForSeries` picks.
+ * The list of the activities near a member. A series is folded to a few of its dates, which `standsForSeries` picks,
+ * and the member's first free date.
  *
  * For example, a circle meets on 3, 10 and 17 May, and Anna has signed up for the 3rd. The row of the 3rd, as the first,
  * has the link that unfolds the series. The row of the 10th, her first free date, has the button for all remaining dates.
@@ -56,7 +57,8 @@ export function shortRow(activity) {
   return {
     lead: coverTile(series_id ?? id, "messages-square"),
     title: titleOf(activity),
-    about: [all_day ? day : `${day} ${formatTime(starts_at)}`, ...privacyWarning(activity)].join(" · "),
+    about: all_day ? day : `${day} ${formatTime(starts_at)}`,
+    below: privacyWarning(activity)[0],
     end: statusOf(activity) ?? signupButtons({ ...activity, isFirstFree: false }),
   };
 }
@@ -116,7 +118,9 @@ export function activitiesCard() {
   }
   /** @param {Activity[]} all */
   function view(all) {
-    const shown = all.filter((activity) => unfolded.has(activity.series_id) || standsForSeries(activity, all));
+    const shown = all.filter(
+      (activity) => unfolded.has(activity.series_id) || activity.isFirstFree || standsForSeries(activity, all),
+    );
     return shown.length ? list(shown.map((activity) => foldingRow(activity, all))) : empty(t("own_activities.none"));
   }
   return () => card({ title: t("own_activities.title") }, part(activities, view));

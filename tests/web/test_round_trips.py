@@ -60,3 +60,12 @@ def test_home_downloads_no_file_after_signing_in(page: Page, embedded: System) -
     page.locator(".home").wait_for()
     wait_until_loaded(page)
     assert page.evaluate(DOWNLOADED_FILES) == []
+
+
+def test_own_details_load_texts_only_in_the_readers_language(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "member")
+    page.goto("/me/details")
+    wait_until_loaded(page)
+    urls = page.evaluate("performance.getEntriesByType('resource').map((entry) => entry.name)")
+    assert any(url.endswith("/export/sv.js") for url in urls)
+    assert [url for url in urls if url.endswith("/en.js")] == []

@@ -5,19 +5,19 @@ import { readableExport } from "../../../web/subjects/members/export.js";
 
 const exportOf = (member) => readableExport({ member, unit_names: {} });
 
-test("export prefers the member's language to the page's", () => {
-  assert.match(exportOf({ language: "en" }), /<h1>Your personal data</);
-  assert.match(exportOf({ language: null }), /<h1>Registerutdrag</);
+test("export prefers the member's language to the page's", async () => {
+  assert.match(await exportOf({ language: "en" }), /<h1>Your personal data</);
+  assert.match(await exportOf({ language: null }), /<h1>Registerutdrag</);
 });
 
-test("export escapes markup", () => {
-  assert.match(exportOf({ personal: { name: "<img>" } }), /<td>&#60;img&#62;</);
+test("export escapes markup", async () => {
+  assert.match(await exportOf({ personal: { name: "<img>" } }), /<td>&#60;img&#62;</);
 });
 
-test("export translates enum values but not free text", () => {
-  assert.match(exportOf({ wish: "know_more", name: "know_more" }), /<td>Veta mer<.*<td>know_more</);
+test("export translates enum values but not free text", async () => {
+  assert.match(await exportOf({ wish: "know_more", name: "know_more" }), /<td>Veta mer<.*<td>know_more</);
 });
 
-test("export translates the programme's interests, and keeps the party's own", () => {
-  assert.match(exportOf({ language: "en", interests: ["skola", "körsång"] }), /<td>schools, körsång</);
+test("export translates the programme's interests, and keeps the party's own", async () => {
+  assert.match(await exportOf({ language: "en", interests: ["skola", "körsång"] }), /<td>schools, körsång</);
 });

@@ -5,7 +5,7 @@
  * are in an object, such as `training: { ... }`. A service becomes a chapter, and a list becomes a table.
  */
 
-import { changeFor, labelFor, titleFor, wordFor } from "../../texts/export/index.js";
+import { changeFor, labelFor, loadLanguage, titleFor, wordFor } from "../../texts/export/index.js";
 import { formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
 import { addresses, programme } from "../../texts/programme.js";
@@ -130,9 +130,10 @@ function chapter(reader, name, sections) {
  * Returns the document, in the person's own language if the register has one.
  * @param {{member?: Row, prospect?: Row, unit_names: Record<string, string>}} data
  */
-export function readableExport({ member, prospect, unit_names, ...sections }) {
+export async function readableExport({ member, prospect, unit_names, ...sections }) {
   const person = flattened(member ?? prospect ?? {});
   const language = programme.languages.find((languageCode) => languageCode === person.language) ?? pageLanguage;
+  await loadLanguage(language);
   /** @type {Reader} */
   const reader = { language, units: unit_names };
   const title = titleFor("document", language);

@@ -32,7 +32,7 @@ async function saveExport(about, read) {
   if (!format) return;
   try {
     const data = await read();
-    const text = format === "html" ? readableExport(data) : JSON.stringify(data, null, 2);
+    const text = format === "html" ? await readableExport(data) : JSON.stringify(data, null, 2);
     const type = format === "html" ? "text/html" : "application/json";
     saveFile(new Blob([text], { type }), `${t("rights.file")}-${today()}.${format}`);
     await report({ done: t("rights.exported") });

@@ -4,17 +4,21 @@
  */
 
 import { capitalise } from "../formats.js";
-import { fillNames } from "../language.js";
+import { fillNames, language as pageLanguage } from "../language.js";
 import { programme } from "../programme.js";
 
 /** @import { Language } from "../programme.js" */
 
 /** @type {Record<string, Record<string, string | undefined>>} */
 const CATALOGUES = {};
-for (const language of programme.languages) {
+
+/** Loads a language's texts, which the functions below need. The page's language is loaded already. @param {Language} language */
+export async function loadLanguage(language) {
   const texts = Object.entries((await import(`./${language}.js`)).default);
   CATALOGUES[language] = Object.fromEntries(texts.map(([key, text]) => [key, fillNames(text, language)]));
 }
+
+await loadLanguage(pageLanguage);
 
 /** @type {(section: string, language: Language) => string} */
 export const titleFor = (section, language) => CATALOGUES[language]?.[`title.${section}`] ?? section;

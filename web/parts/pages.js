@@ -71,3 +71,23 @@ export class Pages {
     }
   }
 }
+
+/**
+ * Joins the pages of a list that the server filters after paging, so that its pages can be short although more follow.
+ * With `minRows` 5, pages of 3, 1 and 4 rows become one page of 8.
+ * @template T
+ * @param {number} minRows Only the last page has fewer.
+ * @param {(cursor: string | undefined) => Promise<Page<T>>} readPage
+ * @returns {(cursor: string | undefined) => Promise<Page<T>>}
+ */
+export function joinShortPages(minRows, readPage) {
+  return async (cursor) => {
+    let page = await readPage(cursor);
+    const items = [...page.items];
+    while (page.next && items.length < minRows) {
+      page = await readPage(page.next);
+      items.push(...page.items);
+    }
+    return { items, next: page.next ?? null };
+  };
+}

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Pages } from "../../../web/parts/pages.js";
+import { joinShortPages, Pages } from "../../../web/parts/pages.js";
 
 /** A list with a row for each letter, two to a page, with keyset cursors. */
 async function openList(letters, pageCount) {
@@ -85,4 +85,14 @@ test("row on two pages is shown once, unless it has no id", async () => {
   const pages = new Pages(async (cursor) => ({ items: [{ id: "a" }, {}], next: cursor ? null : "next" }));
   pages.extendTo(2);
   assert.deepEqual((await pages.read()).items, [{ id: "a" }, {}, {}]);
+});
+
+test("short pages are joined until they fill a page or end", async () => {
+  const shortPages = ["a", "", "bc", "d", "e"];
+  const readPage = joinShortPages(3, async (cursor = "0") => {
+    const nextIndex = Number(cursor) + 1;
+    return { items: [...shortPages[cursor]], next: nextIndex < shortPages.length ? String(nextIndex) : null };
+  });
+  assert.deepEqual(await readPage(), { items: ["a", "b", "c"], next: "3" });
+  assert.deepEqual(await readPage("3"), { items: ["d", "e"], next: null });
 });

@@ -8,11 +8,14 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, empty } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { askAndAct, reportFailure } from "../../parts/notice.js";
+import { joinShortPages } from "../../parts/pages.js";
 import { Table } from "../../parts/table.js";
 import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { countMissed, countOf, describeReason } from "./results.js";
 import { t } from "./texts/index.js";
+
+const PAGE_ROWS = 100;
 
 /** @typedef {Mail["MissedMember"] & {name: string | undefined, path: string}} Missed */
 
@@ -37,8 +40,14 @@ const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
  * @param {string | undefined} cursor
  */
 async function readMissed({ id: message_id, member_list }, cursor) {
-  const query = { limit: 100, cursor };
-  const { items, next } = await get("/mail/messages/{message_id}/missed", { path: { message_id }, query });
+  // The server drops those who have left the audience from each page.
+  const readPage = joinShortPages(PAGE_ROWS, (pageCursor) =>
+    get("/mail/messages/{message_id}/missed", {
+      path: { message_id },
+      query: { limit: PAGE_ROWS, cursor: pageCursor },
+    }),
+  );
+  const { items, next } = await readPage(cursor);
   const kind = member_list === "prospects" ? "prospects" : "members";
   const body = { [kind]: items.map(({ id }) => id) };
   const people = await post("/membership/names/search", { body, purpose: storedText("purpose.missed") });

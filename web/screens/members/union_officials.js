@@ -6,21 +6,25 @@ import { addressOf } from "../../parts/address.js";
 import { html } from "../../parts/html.js";
 import { card, empty, page } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
+import { joinShortPages } from "../../parts/pages.js";
 import { Table } from "../../parts/table.js";
 import { personLink, withUnit } from "../../subjects/roles/cells.js";
 import { storedText } from "../../texts/stored/index.js";
 import { t } from "./texts/index.js";
 
+const PAGE_ROWS = 50;
 /** Members read this in their access log. */
 const purpose = storedText("purpose.union_officials");
 
 /** @type {Screen} */
 export default function unionOfficials({ unit }) {
-  const list = loadPages((cursor) =>
-    get("/membership/members", {
-      query: { unit: unit.code, status: "member", union_official: true, limit: 50, cursor },
-      purpose,
-    }),
+  const list = loadPages(
+    joinShortPages(PAGE_ROWS, (cursor) =>
+      get("/membership/members", {
+        query: { unit: unit.code, status: "member", union_official: true, limit: PAGE_ROWS, cursor },
+        purpose,
+      }),
+    ),
   );
   /** @type {Table<Membership["ShownMemberResponse"]>} */
   const table = new Table({

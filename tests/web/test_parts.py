@@ -15,7 +15,7 @@ SCREEN = """async () => {
   const main = document.querySelector("script[src]").src;
   const web = (name) => import(new URL(`../${name}.js`, main));
   const names = ["api/client", "parts/drawing", "frame/frame", "parts/form", "parts/html",
-    "parts/dialog", "parts/layout", "parts/table", "texts/formats"];
+    "parts/dialog", "parts/layout", "parts/share", "parts/table", "texts/formats"];
   // The dialogs export a `confirm` too, which must not replace the built-in one.
   Object.assign(window, ...(await Promise.all(names.map(web))), { confirm });
   const people = ["Örjan", "Åsa", "Zara", ...Array.from({ length: 57 }, (_, n) => `Ada ${n}`)];
@@ -232,3 +232,12 @@ def test_form_forgets_an_unanswered_attempt_once_it_has_saved(screen: Page) -> N
     save.click()
     expect(problem).to_be_visible()
     expect(problem).not_to_contain_text("första försök")
+
+
+def test_refused_copy_says_what_to_do(screen: Page) -> None:
+    screen.evaluate("""() => {
+      navigator.clipboard.writeText = () => Promise.reject(new DOMException("", "NotAllowedError"));
+      openDialog("Dela", () => copyableLink("https://example.org"));
+    }""")
+    press(screen, "Kopiera länken")
+    expect(screen.get_by_role("dialog")).to_contain_text("Markera texten och kopiera den själv")

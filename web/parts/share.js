@@ -6,6 +6,7 @@ import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
+import { reportFailure } from "./notice.js";
 
 const isLocal = ["localhost", "127.0.0.1"].includes(location.hostname);
 
@@ -37,9 +38,10 @@ async function copy(address) {
  */
 export function copyable(text, label, action) {
   const select = (/** @type {Event & {target: HTMLInputElement}} */ event) => event.target.select();
+  const copyOrExplain = () => copy(text).catch(() => reportFailure(t("share.copy_refused")));
   return html`<div class="copy">
     <input class="ds-input" readonly aria-label=${label} .value=${text} @focus=${select}>
-    ${navigator.clipboard ? button(copied === text ? t("action.copied") : action, () => copy(text), { icon: "copy" }) : nothing}</div>`;
+    ${navigator.clipboard ? button(copied === text ? t("action.copied") : action, copyOrExplain, { icon: "copy" }) : nothing}</div>`;
 }
 
 /** Opens the phone's share sheet. Without one, it copies. @type {(label: string, content: ShareData) => Promise<unknown>} */

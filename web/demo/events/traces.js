@@ -66,9 +66,15 @@ const listing = (text) => html`<pre tabindex="0" role="group" aria-label=${t(`ev
 /** @type {(text: string, note: string) => unknown} */
 function command(text, note) {
   const copy = async () => {
-    await navigator.clipboard.writeText(text);
-    copied = text;
-    redraw();
+    try {
+      await navigator.clipboard.writeText(text);
+      copied = text;
+      redraw();
+    } catch {
+      // The browser refuses, so select the command for the reader to copy.
+      const shown = document.querySelector(".traces pre");
+      if (shown) getSelection()?.selectAllChildren(shown);
+    }
   };
   return html`${listing(text)}<div class="note"><p class="soft">${note}</p>
     ${button(t(copied === text ? "events.copied" : "events.copy"), copy, { icon: "copy", variant: "tertiary" })}</div>`;

@@ -14,6 +14,7 @@ from tests.web.menus import choose_more
 from tests.web.steps.petitions import sign_petition, start_petition
 
 BRANCH = unused_branch()
+DECISION = "https://example.org/beslut"
 
 
 def test_petition_is_signed_listed_answered_and_counted(
@@ -48,9 +49,11 @@ def test_petition_is_signed_listed_answered_and_counted(
         choose_more(page, "Stäng uppropet")
         page.get_by_role("dialog").get_by_role("button", name="Stäng uppropet").click()
         page.get_by_role("button", name="Berätta hur det gick").click()
-        page.get_by_label("Så gick det").fill("Bussen blir kvar.")
+        page.get_by_label("Så gick det").fill(f"Bussen blir kvar. [Läs beslutet]({DECISION})")
         page.get_by_role("button", name="Skicka").click()
         eventually(lambda: "Bussen blir kvar." in texts_sent_to(embedded, email)[-1], "the outcome")
+        assert f"Läs beslutet ({DECISION})" in texts_sent_to(embedded, email)[-1]
+        expect(page.get_by_role("link", name="Läs beslutet")).to_have_attribute("href", DECISION)
 
         phone.goto("about:blank")
         phone.goto(signature_link_sent_to(embedded, email))

@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 
 from infra.contracts.languages import Language
 from infra.contracts.occasions import OccasionDetails
+from infra.formats.markdown import format_links
 from infra.localisation import clock
 from infra.localisation.texts import CATALOGUES
 from infra.programme.current import PROGRAMME
@@ -107,7 +108,8 @@ class Phrases:
             lines.append(f"{label}: {occasion.link or self.link_follows}")
         if leader:
             lines.append(f"{self.leader}: {leader}")
-        paragraphs = ["\n".join(lines), occasion.description, page and f"{self.is_open}: {page}"]
+        description = format_links(occasion.description or "").plain
+        paragraphs = ["\n".join(lines), description, page and f"{self.is_open}: {page}"]
         return "\n\n".join(filter(None, paragraphs))
 
 

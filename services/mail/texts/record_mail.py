@@ -15,6 +15,7 @@ from uuid import UUID
 
 from infra.contracts.mail_requests import MembershipChange, RecordMail, RecordType
 from infra.domain.mailed_codes import clean_code
+from infra.formats.markdown import format_links
 from infra.localisation.texts import ADDRESSES
 from infra.validation.schema import not_none
 from services.mail.lookups import Lookups
@@ -89,7 +90,8 @@ def read_signature_code(reader: ContentReader, message: Message, mail: RecordMai
 
 
 def read_petition_outcome(reader: ContentReader, message: Message, mail: RecordMail) -> Content:
-    return Content(_petition_values(reader, mail) | {"contents": not_none(mail.outcome)})
+    outcome = format_links(not_none(mail.outcome)).plain
+    return Content(_petition_values(reader, mail) | {"contents": outcome})
 
 
 def _petition_values(reader: ContentReader, mail: RecordMail) -> dict[str, str]:

@@ -46,6 +46,7 @@ const programme = {
 Object.assign(globalThis, {
   document: {
     documentElement: {},
+    createTreeWalker: () => ({}),
     querySelector: (selector) => (selector === "#programme" ? { textContent: JSON.stringify(programme) } : null),
   },
   localStorage: { getItem: () => "sv" },

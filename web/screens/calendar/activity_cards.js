@@ -6,6 +6,7 @@ import { hasCode } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, mailLink, phoneLink, rows, tag } from "../../parts/layout.js";
+import { withLinks } from "../../parts/links.js";
 import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
@@ -135,7 +136,10 @@ function detailsCard(activity, { contact, leader, invitations }) {
       [t("activities.questions"), activity.board_only ? null : contact.value],
       [t("activities.audience"), open ? t("activities.everybody") : closed],
       [t("activities.invitations"), invitations.value?.length ? invitations.value.map(invitationLink) : null],
-      [t("activities.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
+      [
+        t("activities.description"),
+        description ? description.split("\n").map((line) => html`<p>${withLinks(line)}</p>`) : null,
+      ],
     ]),
   );
 }

@@ -5,6 +5,7 @@ import { get } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { html, nothing } from "../../parts/html.js";
 import { facts, tag } from "../../parts/layout.js";
+import { withLinks } from "../../parts/links.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { organisation } from "../../parts/organisation.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
@@ -85,7 +86,7 @@ export function showDetails(activity) {
       ${[...hostLines(activity), ...privacyWarning(activity)].map((line) => html`<p>${line}</p>`)}
       ${descriptionOf(activity)
         .split(/\n+/)
-        .map((text) => (text ? html`<p>${text}</p>` : nothing))}
+        .map((text) => (text ? html`<p>${withLinks(text)}</p>` : nothing))}
       ${part(ask, (line) => line)}
       <div class="buttons">${signupButtons(activity, close)}${path && shareButton?.(t("friends.title"), { path, title })}</div>`,
   );

@@ -7,6 +7,7 @@ import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
+import { withLinks } from "../../parts/links.js";
 import { act } from "../../parts/notice.js";
 import { currentNoticeVersion } from "../../parts/privacy_notice.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
@@ -37,8 +38,9 @@ export const postAnswer = async ({ id }, answer) => {
 export const explain = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);
 
 /** @type {(activity: Activity, dates?: Activity[]) => unknown} */
-export const activityFacts = (activity, dates = [activity]) =>
-  facts([
+export function activityFacts(activity, dates = [activity]) {
+  const description = descriptionOf(activity);
+  return facts([
     [
       t("own_activities.when"),
       dates.map((date) => html`<div>${capitalise(formatLongDay(date.starts_at))} ${hoursOf(date)}</div>`),
@@ -49,8 +51,9 @@ export const activityFacts = (activity, dates = [activity]) =>
       activity.link && html`<a href=${activity.link} rel="noreferrer">${t("own_activities.open_link")}</a>`,
     ],
     [t("own_activities.organiser"), activity.unit_name],
-    [t("activities.description"), descriptionOf(activity)],
+    [t("activities.description"), description ? withLinks(description) : null],
   ]);
+}
 
 /** The answer is for all `dates`: the activity and the later ones of its series. @type {(activity: Activity, dates?: Activity[]) => unknown} */
 export function openAnswerDialog(activity, dates = [activity]) {

@@ -5,6 +5,7 @@
 import { getAll, post } from "../../../api/client.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
+import { spellOutLinks } from "../../../parts/links.js";
 import { load, loadOnce, part } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { compareTexts, formatDate, formatNumber } from "../../../texts/formats.js";
@@ -47,7 +48,7 @@ export default function listScreen({ path: { id: petition_id = "" } }) {
     html`<li>${row.name} ${button(t("petitions.remove"), () => remove(row), { ...look, about: row.name })}</li>`;
   /** @type {(shown: Petition, rows: Signature[]) => unknown} */
   const view = (shown, rows) => html`<p class="soft">${t("petitions.list_about")}</p>
-    ${sheet(shown, "names", html`<p class="prose">${shown.text}</p>${summary(shown, rows.length)}<ol>${rows.map(line)}</ol>`)}`;
+    ${sheet(shown, "names", html`<p class="prose">${spellOutLinks(shown.text)}</p>${summary(shown, rows.length)}<ol>${rows.map(line)}</ol>`)}`;
   const content = () => part(petition, (shown) => part(signatures, (rows) => view(shown, rows)));
   return () => sheetPage(t("petitions.list"), petition_id, Boolean(petition.value && signatures.value), content());
 }

@@ -6,6 +6,7 @@ import { post, put, remove } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, facts, page } from "../../../parts/layout.js";
+import { spellOutLinks, withLinks } from "../../../parts/links.js";
 import { load, part } from "../../../parts/loading.js";
 import { copyableLink } from "../../../parts/share.js";
 import { pictureCard } from "../../../subjects/pictures.js";
@@ -55,7 +56,7 @@ function aboutCard(petition) {
   ]);
   return card(
     { title: t("petitions.public_page"), actions: html`<a href=${address}>${t("action.open")}</a>` },
-    html`${copyableLink(address)}<p class="prose">${petition.text}</p>${pairs}`,
+    html`${copyableLink(address)}<p class="prose">${withLinks(petition.text)}</p>${pairs}`,
   );
 }
 
@@ -75,7 +76,10 @@ function petitionPicture({ id, picture, is_open }) {
 /** @param {Petition} petition */
 function takedown({ id, updates, outcome }) {
   /** @type {[string, string][]} */
-  const parts = updates.map((update) => [update.id, `${formatDay(update.written_on)}: ${update.text.slice(0, 80)}`]);
+  const parts = updates.map((update) => [
+    update.id,
+    `${formatDay(update.written_on)}: ${spellOutLinks(update.text).slice(0, 80)}`,
+  ]);
   if (outcome) parts.push(["outcome", t("petitions.outcome")]);
   return takedownButton(t("takedown.petition"), parts, (body) =>
     post("/membership/petitions/{petition_id}/take-down", { path: { petition_id: id }, body }),
@@ -110,7 +114,7 @@ export default function petitionScreen({ path }) {
   const view = (shown) => html`<div class="split">
       <div class="stack">${countsCard(shown)}${isRemoved(shown.title) ? nothing : updatesCard(shown)}</div>
       <div class="stack">${aboutCard(shown)}${petitionPicture(shown)}</div></div>
-    ${shown.outcome ? card({ title: t("petitions.outcome") }, html`<p class="prose">${shown.outcome}</p>`) : nothing}`;
+    ${shown.outcome ? card({ title: t("petitions.outcome") }, html`<p class="prose">${withLinks(shown.outcome)}</p>`) : nothing}`;
   return () => {
     const { value } = petition;
     const back = { label: t("petitions.title"), address: addressOf("/petitions") };

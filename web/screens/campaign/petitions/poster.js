@@ -3,6 +3,7 @@
 /** @import { Screen } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
 import { html, nothing } from "../../../parts/html.js";
+import { spellOutLinks } from "../../../parts/links.js";
 import { load, part } from "../../../parts/loading.js";
 import { codePicture, localWarning } from "../../../parts/share.js";
 import { formatLongDay } from "../../../texts/formats.js";
@@ -15,7 +16,7 @@ const MAX_TEXT_LENGTH = 350;
 
 /** @param {Petition} petition */
 function poster(petition) {
-  const [lead = ""] = petition.text.split("\n");
+  const [lead = ""] = spellOutLinks(petition.text).split("\n");
   const address = publicAddress(petition);
   const content = html`${petition.title.length + lead.length <= MAX_TEXT_LENGTH ? html`<p class="prose">${lead}</p>` : nothing}
     ${codePicture(address)}

@@ -6,6 +6,7 @@ import { newId } from "../../../api/requests.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, rows } from "../../../parts/layout.js";
+import { withLinks } from "../../../parts/links.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { isRemoved } from "../../../subjects/takedown.js";
 import { formatDay } from "../../../texts/formats.js";
@@ -42,7 +43,7 @@ function removeUpdate(path) {
 export function updatesCard({ id: petition_id, updates }) {
   const entries = updates.map(({ id, written_on, text }) => ({
     title: formatDay(written_on),
-    about: html`<span class="prose">${text}</span>`,
+    about: html`<span class="prose">${withLinks(text)}</span>`,
     end: isRemoved(text)
       ? nothing
       : button(t("petitions.update_remove"), () => removeUpdate({ petition_id, update_id: id }), {

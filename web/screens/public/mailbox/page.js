@@ -8,6 +8,7 @@ import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { icon } from "../../../parts/icon.js";
 import { card, deadEnd, empty, facts, page } from "../../../parts/layout.js";
+import { withLinks } from "../../../parts/links.js";
 import { loadPages, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { formatInstant } from "../../../texts/formats.js";
@@ -18,14 +19,6 @@ await loadStyles(new URL("mailbox.css", import.meta.url));
 /** @typedef {Mail["MailboxMessage"]} Message */
 
 const TYPING_PAUSE_MS = 250;
-const LINK = /(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/;
-
-/** `split` keeps what LINK captures, so every second piece is a URL. @param {string} text */
-const withLinks = (text) =>
-  text
-    .trim()
-    .split(LINK)
-    .map((piece, index) => (index % 2 ? html`<a href=${piece} target="_blank" rel="noreferrer">${piece}</a>` : piece));
 
 /** @param {string} calendar */
 const calendarLink = (calendar) => html`<div class="buttons">
@@ -40,7 +33,7 @@ function openMessage({ subject, to, sent_at, text, calendar, files }) {
     [t("mailbox.files"), files.join(", ")],
   ]);
   const view = () =>
-    html`${heading}<p class="text-panel">${withLinks(text)}</p>${calendar ? calendarLink(calendar) : nothing}`;
+    html`${heading}<p class="text-panel">${withLinks(text.trim())}</p>${calendar ? calendarLink(calendar) : nothing}`;
   return openDialog(subject, view, { isWide: true });
 }
 
@@ -74,10 +67,11 @@ export default function mailbox() {
     key: (message) => message.key,
     columns: [
       { label: t("mailbox.subject"), cell: subjectCell },
-      { label: t("mailbox.to"), cell: (message) => message.to },
+      { label: t("mailbox.to"), cell: (message) => message.to, onPhone: "unlabelled" },
       {
         label: t("mailbox.time"),
         cell: (message) => formatInstant(message.sent_at),
+        onPhone: "unlabelled",
       },
     ],
     empty: empty(t("mailbox.none")),

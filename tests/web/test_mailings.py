@@ -1,13 +1,19 @@
 """An officer writes to a unit's members, and the party's chair changes a template."""
 
 from datetime import datetime, time, timedelta
+from uuid import uuid4
 
 from playwright.sync_api import Page, Route, expect
 
 from infra.localisation.clock import TIME_ZONE, today
+from tests.access.client import Member
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.steps.mailbox import recipients
+from tests.web.controls import expect_notice, press
+from tests.web.menus import choose_more
+from tests.web.steps.activities import call, plan_activity
+from tests.web.steps.mailbox import messages_about, recipients
 
 BRANCH = "2581"
 """Piteå, which no other test uses."""
@@ -19,6 +25,16 @@ def add_member(system: System, joined_on: str, email: str | None) -> None:
     member = {"unit": BRANCH, "name": "Åsa Provgren", "source": "import", "joined_on": joined_on}
     response = system.call("POST", "membership", "/members", {**member, "email": email})
     assert response.ok, response.text
+
+
+def attach(page: Page, name: str, content: bytes) -> None:
+    file = {"name": name, "mimeType": "application/pdf", "buffer": content}
+    page.locator("[type=file]").set_input_files(file)
+
+
+def write(page: Page, subject: str) -> None:
+    page.get_by_label("Ämne").fill(subject)
+    page.get_by_label("Text", exact=True).fill(TEXT)
 
 
 def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: System) -> None:
@@ -68,10 +84,6 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
 def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     page: Page, embedded: System
 ) -> None:
-    def attach(name: str, content: bytes) -> None:
-        file = {"name": name, "mimeType": "application/pdf", "buffer": content}
-        page.locator("[type=file]").set_input_files(file)
-
     def send() -> None:
         page.get_by_role("button", name="Skicka …").click()
         page.get_by_role("button", name="Skicka till 1").click()
@@ -92,10 +104,10 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     )
     page.get_by_role("button", name="Stäng").click()
 
-    attach("Stor.pdf", bytes(5_000_001))
+    attach(page, "Stor.pdf", bytes(5_000_001))
     expect(page.get_by_role("alert")).to_contain_text("Med ”Stor.pdf” blir filerna större än 5 MB")
-    attach("Dagordning.pdf", b"%PDF-1.7")
-    attach("Falsk.pdf", b"MZ")
+    attach(page, "Dagordning.pdf", b"%PDF-1.7")
+    attach(page, "Falsk.pdf", b"MZ")
     day = today() + timedelta(days=3)
     page.get_by_label("Skicka senare").fill(f"{day}T18:30")
     send()
@@ -115,6 +127,56 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     page.get_by_role("button", name="Avbryt utskicket").click()
     page.locator("dialog").get_by_role("button", name="Avbryt utskicket").click()
     expect(page.get_by_text("Avbrutet", exact=True)).to_be_visible()
+
+
+def test_two_files_with_one_name_both_arrive(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit=unused_branch())
+    page.goto("/mailings/new")
+    write(page, "Två protokoll")
+    attach(page, "protokoll.pdf", b"%PDF-1.7 mars")
+    expect(page.locator(".files li")).to_have_count(1)
+    attach(page, "protokoll.pdf", b"%PDF-1.7 april")
+    expect(page.locator(".files li")).to_have_count(2)
+
+    press(page, "Skicka …")
+    press(page, "Skicka till 1")
+    expect(page.locator("h1")).to_have_text("Två protokoll")
+    embedded.settle_mail()
+
+    [message] = messages_about(embedded, "Två protokoll")
+    files = {file.get_filename(): file.get_content() for file in message.iter_attachments()}
+    assert files == {"protokoll.pdf": b"%PDF-1.7 mars", "protokoll (2).pdf": b"%PDF-1.7 april"}
+
+
+def test_mailing_to_participants_says_whom_it_leaves_out(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    seated = Member(embedded, unit)
+    neighbour = Member(embedded, unused_branch())
+    waiting = Member(embedded, unit)
+    sign_in(page, embedded, "secretary", unit)
+    embedded.settle()
+    path = f"/activities/{plan_activity(embedded, unit, 'Nattvandring')}"
+    call(embedded, path, {"capacity": 2}, "PATCH")
+    for member in (seated, neighbour, waiting):
+        call(embedded, f"{path}/signups", {"member_id": member.member_id})
+    call(embedded, f"{path}/signups", {"prospect_id": str(uuid4())})
+    page.goto(path)
+
+    choose_more(page, "Skriv till deltagarna")
+
+    audience = page.locator(".audience")
+    expect(audience).to_contain_text("1 medlem får mejlet")
+    expect(audience).to_contain_text("3 deltagare får inte mejlet")
+    expect(audience.get_by_role("listitem")).to_have_text(
+        ["Gäster: 1", "Står i kö: 1", "Medlemmar i andra enheter: 1"]
+    )
+    check_accessibility(page)
+    write(page, "Ta med ficklampa")
+    press(page, "Skicka …")
+    press(page, "Skicka till 1")
+    expect_notice(page, "Utskicket har startat.")
+    embedded.settle_mail()
+    assert recipients(embedded, "Ta med ficklampa") == [seated.email]
 
 
 def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> None:

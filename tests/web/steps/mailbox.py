@@ -2,6 +2,7 @@
 
 import re
 from email import message_from_bytes, policy
+from email.message import EmailMessage
 from mailbox import Maildir
 from pathlib import Path
 
@@ -21,7 +22,12 @@ def mailed_path(system: System, address: str, start: str) -> str:
     return str(texts[-1])
 
 
-def recipients(system: System, subject: str) -> list[str]:
+def messages_about(system: System, subject: str) -> list[EmailMessage]:
+    """Return the sent messages whose subject contains these words."""
     mailbox = Maildir(Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox")
     messages = (message_from_bytes(mail.as_bytes(), policy=policy.default) for mail in mailbox)
-    return sorted(message["To"] for message in messages if subject in message["Subject"])
+    return [message for message in messages if subject in message["Subject"]]
+
+
+def recipients(system: System, subject: str) -> list[str]:
+    return sorted(message["To"] for message in messages_about(system, subject))

@@ -1,6 +1,6 @@
 /** `/activities/{id}`: one activity. This module has the page's heading and buttons, and `activity_cards.js` its content. */
 
-/** @import { Screen } from "../../types.js" */
+/** @import { Screen, Session } from "../../types.js" */
 /** @import { PageData } from "./activity_cards.js" */
 import { get, post } from "../../api/client.js";
 import { holdsScope } from "../../api/session.js";
@@ -18,6 +18,7 @@ import { inviteMembers } from "./invite.js";
 import { cancelActivity, removeReport, restoreActivity } from "./outcomes.js";
 import { activityPicture } from "./picture.js";
 import { t } from "./texts/index.js";
+import { writeToParticipants } from "./write.js";
 
 /** @typedef {Campaign["ActivitySummary"]} Activity */
 
@@ -48,7 +49,7 @@ export default function activityPage({ path, session }) {
     const stage = stageOf(activity);
     const subtitle = tag(t(`activities.status.${stage}`), STAGE_COLOURS[stage]);
     const heading = { title: activity.title, tabTitle: t("activities.activity"), subtitle };
-    const buttons = canChange ? buttonsOf(activity, data) : {};
+    const buttons = canChange ? buttonsOf(activity, data, session) : {};
     return page({ ...heading, ...back, ...buttons }, content);
   };
 }
@@ -70,8 +71,9 @@ function rollButton({ kind, unit, starts_at, board_only }) {
  * The heading's `actions` and `more`, which depend on the activity's stage.
  * @param {Activity} activity
  * @param {PageData} data
+ * @param {Session} session
  */
-function buttonsOf(activity, { canInvite, invitations }) {
+function buttonsOf(activity, { canInvite, invitations }, session) {
   const hasInvited = Boolean(invitations.value?.length);
   const primary = /** @type {const} */ ({ variant: "primary" });
   const destructive = { isDestructive: true };
@@ -99,9 +101,11 @@ function buttonsOf(activity, { canInvite, invitations }) {
     ${hasBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}
     ${isTakenDown ? nothing : button(t("activities.change"), () => changeActivity(activity, hasInvited), { icon: "pencil" })}`;
   const cancelLabel = t(stage === "upcoming" ? "activities.cancel" : "activities.missed");
+  const canWrite = canInvite && stage === "upcoming" && activity.signed_up_members > 0;
   return {
     actions,
     more: [
+      canWrite && button(t("activities.write"), () => writeToParticipants(session, activity.id), { icon: "mail" }),
       copy,
       rollButton(activity),
       button(cancelLabel, () => cancelActivity(activity, hasInvited), destructive),

@@ -32,7 +32,7 @@ async function readNames(people) {
 }
 
 /**
- * Adds the names. People whom the reader may not see are numbered, so that they can be told apart.
+ * Adds `name` and `isWithinReach`. People outside the reader's units are numbered instead, so that they can be told apart.
  * @template {Person} T
  * @param {T[]} people
  */
@@ -41,6 +41,7 @@ async function withNames(people) {
   let number = 0;
   return people.map((person) => ({
     ...person,
+    isWithinReach: names.has(person.id),
     name: names.get(person.id) ?? t("activities.no_name", { number: ++number }),
   }));
 }

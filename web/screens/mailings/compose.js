@@ -2,13 +2,13 @@
  * The screen for a new mailing. The officer selects the recipients, writes, can mail a test to themselves, and sends.
  *
  * The selection is usually a named list, such as all new members. An officer can also tick or filter members in
- * `/members`, which stores that custom selection in the draft and opens this screen. Beside the selection, the screen
- * shows its audience: how many will get the mail, and how many cannot.
+ * `/members`, or write to an activity's participants. Those screens store their custom selection in the draft, and open
+ * this screen. Beside the selection, the screen shows its audience: how many will get the mail, and how many cannot.
  */
 
 /** @import { Context, Screen } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
-/** @import { Selection } from "../../subjects/mail/selection.js" */
+/** @import { LeftOut, Selection } from "../../subjects/mail/selection.js" */
 import { post } from "../../api/client.js";
 import { hasCode, newId } from "../../api/requests.js";
 import { addressOf, addressWith } from "../../parts/address.js";
@@ -37,7 +37,7 @@ import { formatNumber } from "../../texts/formats.js";
 import { t } from "./texts/index.js";
 import "./results.js";
 
-/** @typedef {{id: string, selection: Selection, subject: string, text: string, time?: string}} Draft */
+/** @typedef {{id: string, selection: Selection, leftOut: LeftOut[], subject: string, text: string, time?: string}} Draft */
 
 /** The value that stands for the custom selection among the named lists. */
 const CUSTOM = "custom";
@@ -51,6 +51,16 @@ const summary = (audience, selection) => html`
     (reason) => html`<p class="soft">${t(`mailings.reason.${reason}`)}: ${formatNumber(audience[reason])}</p>`,
   )}`;
 
+/** @param {LeftOut[]} leftOut */
+function describeLeftOut(leftOut) {
+  const total = leftOut.reduce((sum, { count }) => sum + count, 0);
+  if (!total) return nothing;
+  const lines = leftOut.map(
+    ({ reason, count }) => html`<li>${t(`mailings.left_out.${reason}`)}: ${formatNumber(count)}</li>`,
+  );
+  return html`<div class="left-out"><p><b>${t("mailings.left_out", { count: total })}</b></p><ul class="soft">${lines}</ul></div>`;
+}
+
 /**
  * The form and its draft, which is kept in `sessionStorage` so that it survives a reload. The draft has the mailing's id,
  * so if the officer sends again after a lost response, the server recognises the mailing and does not send it twice.
@@ -62,7 +72,7 @@ class Composer {
     this.storageKey = draftKey(session);
     const stored = JSON.parse(sessionStorage.getItem(this.storageKey) ?? "{}");
     /** @type {Draft} */
-    this.draft = { id: newId(), selection: {}, subject: "", text: "", ...stored };
+    this.draft = { id: newId(), selection: {}, leftOut: [], subject: "", text: "", ...stored };
     const { member_ids, interest, competence } = this.draft.selection;
     /** Stays among the choices while the officer tries a named list. Null if there is none. */
     this.customSelection = member_ids || interest || competence ? this.draft.selection : null;
@@ -123,6 +133,7 @@ class Composer {
           ${roleField(fields, selection, (holders) => this.#select(holders))}
         </div>
         <div class="audience" aria-live="polite">${part(this.audience, (audience) => summary(audience, selection))}
+          ${choice === CUSTOM ? describeLeftOut(this.draft.leftOut) : nothing}
           ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
       </div>
       ${fields.input("subject", t("mailings.subject"), {

@@ -6,13 +6,12 @@ import { redraw } from "../../parts/drawing.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { askAndAct, reportFailure } from "../../parts/notice.js";
-import { MAIL_LISTS, writeTo } from "../../subjects/mail/selection.js";
+import { MAIL_LISTS, MAX_CHOSEN, writeTo } from "../../subjects/mail/selection.js";
 import { inviteToActivity, inviteToCourse } from "../../subjects/members/invite.js";
 import { PURPOSES } from "../../subjects/members/purposes.js";
 import { formatNumber, today } from "../../texts/formats.js";
 import { t } from "./texts/index.js";
 
-const MAX_CHOSEN = 1000;
 const MAX_EXPORTED = 20_000;
 
 /**

@@ -79,17 +79,30 @@ export class MessageFields {
     redraw();
   }
 
-  /** Attaches a file, in place of any with its name. Returns why it cannot, or null. @type {(file: File) => Promise<Cause | null>} */
+  /** Attaches a file. Returns why it cannot, or null. @type {(file: File) => Promise<Cause | null>} */
   async #tryToAttach(file) {
     const { name, size } = file;
-    const others = this.#files.filter((otherFile) => otherFile.name !== name);
-    const totalBytes = others.reduce((sum, otherFile) => sum + otherFile.size, size);
+    const totalBytes = this.#files.reduce((sum, otherFile) => sum + otherFile.size, size);
     if (totalBytes > MAX_BYTES) return "size";
-    if (others.length >= MAX_FILES) return "count";
+    if (this.#files.length >= MAX_FILES) return "count";
     const content = await readBase64(file);
     if (content === null) return "unreadable";
-    this.#files = [...others, { name, size, content }];
+    this.#files.push({ name: this.#unusedName(name), size, content });
     return null;
+  }
+
+  /**
+   * Numbers a name that is taken, so that the writer and the recipients can tell the files apart.
+   * A second `minutes.pdf` becomes `minutes (2).pdf`.
+   * @param {string} name
+   */
+  #unusedName(name) {
+    const takenNames = new Set(this.#files.map((file) => file.name));
+    let candidate = name;
+    for (let number = 2; takenNames.has(candidate); number++) {
+      candidate = name.replace(/(\.[^.]*)?$/, ` (${number})$1`);
+    }
+    return candidate;
   }
 
   /** @param {string} name */

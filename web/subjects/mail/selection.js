@@ -1,4 +1,4 @@
-/** Whom a mailing is for, and the draft that carries a selection from `/members` to the form. */
+/** Whom a mailing is for, and the draft that carries a selection from another screen to the form. */
 
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
@@ -9,7 +9,10 @@ import { FIRST_LEADER, ROLES, roleInSentence, roleTitle } from "../../texts/role
 import { t } from "./texts/index.js";
 
 /** @typedef {Omit<Mail["CountRequest"], "unit" | "sent_as">} Selection */
+/** @typedef {{reason: "guest" | "waiting" | "other_unit" | "over_limit", count: number}} LeftOut Participants of an activity whom a selection lacks. */
 
+/** The most members that a selection can name by their ids. */
+export const MAX_CHOSEN = 1000;
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
 
@@ -68,10 +71,11 @@ export const draftKey = (session) => `mailing:${session.subject}`;
  * @param {Session} session
  * @param {string} unit
  * @param {Selection} selection
+ * @param {LeftOut[]} leftOut The form shows these beside the selection.
  */
-export function writeTo(session, unit, selection) {
+export function writeTo(session, unit, selection, leftOut = []) {
   const draft = JSON.parse(sessionStorage.getItem(draftKey(session)) ?? "{}");
-  sessionStorage.setItem(draftKey(session), JSON.stringify({ ...draft, selection }));
+  sessionStorage.setItem(draftKey(session), JSON.stringify({ ...draft, selection, leftOut }));
   location.assign(addressOf("/mailings/new", { unit }));
 }
 

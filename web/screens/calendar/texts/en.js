@@ -181,6 +181,9 @@ export default {
   "month.title": "Month",
   "month.today": "Today",
   "activities.worked": "What worked",
+  "activities.write": "Write to the participants",
+  "activities.write_nobody":
+    "No member of your units has a seat. Guests and members of other units cannot get your mailings.",
   "activities.years": "Years",
 
   "usage.title": "How it has gone",

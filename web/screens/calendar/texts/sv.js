@@ -183,6 +183,9 @@ export default {
   "month.title": "Månad",
   "month.today": "I dag",
   "activities.worked": "Det här fungerade",
+  "activities.write": "Skriv till deltagarna",
+  "activities.write_nobody":
+    "Ingen medlem i dina enheter har en plats. Gäster och medlemmar i andra enheter kan inte få dina utskick.",
   "activities.years": "År",
 
   "usage.title": "Så har det gått",

@@ -51,6 +51,20 @@ LOSE_DATABASE = """() => {
     throw new DOMException("The database connection is closing.", "InvalidStateError");
   };
 }"""
+# Loses the database of a page that nobody has touched, and returns whether the page then reloads.
+RELOADS_UNTOUCHED = f"""async () => {{
+  const {{ reloadIfDatabaseIsLost, syncLog }} = await import("/web/canvass/queue.js");
+  let reloads = false;
+  navigation.onnavigate = (event) => {{
+    reloads = true;
+    event.preventDefault();
+  }};
+  await syncLog();
+  ({LOSE_DATABASE})();
+  await syncLog();
+  reloadIfDatabaseIsLost();
+  return reloads;
+}}"""
 FAULTS: dict[str, Callable[[Proxy], None]] = {
     "cut": Proxy.cut,
     "delayed": lambda proxy: proxy.delay(2),
@@ -676,6 +690,30 @@ def test_tap_after_the_database_was_lost_is_stored_by_a_reload(phone: Phone) -> 
     phone.proxy.heal()
     phone.wait_until_sent()
     assert phone.moved() == 1
+
+
+def test_database_that_is_lost_at_every_load_causes_no_reload_loop(phone: Phone) -> None:
+    assert phone.page.evaluate(RELOADS_UNTOUCHED)
+    phone.page.reload()
+
+    assert not phone.page.evaluate(RELOADS_UNTOUCHED)
+
+
+def test_first_visit_offers_no_report_before_the_servers_time_is_known(
+    browser: Browser, embedded: System, new_link: NewLink
+) -> None:
+    with new_page(browser, embedded, reuse=False) as page:
+        page.goto(f"/start#k={new_link()['token']}")
+        start = page.get_by_role("button", name="Börja")
+        expect(start).to_be_visible()
+        # No timer fires, so the page never tires of waiting for its token.
+        page.add_init_script("window.setTimeout = () => 0")
+        page.route("**/access/token", lambda _route: None)
+
+        start.click()
+
+        expect(page.locator("h1")).to_have_text("0 samtal i dag")
+        expect(page.get_by_role("button", name="Spara 1 samtal")).to_have_count(0)
 
 
 def test_browser_without_database_can_sign_in_and_is_told_why_it_cannot_report(

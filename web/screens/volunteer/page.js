@@ -241,7 +241,8 @@ async function start() {
   await restoreSession();
   await day.forgetExpiredArea();
   form.arena = log.arena ?? form.arena;
-  awaitsArea = !status.session;
+  // Until the first token has come, the server's time is unknown too, and a wrong clock would misdate a tap.
+  awaitsArea = !status.session?.seen_at;
   // With poor coverage, reporting must not wait for an area.
   setTimeout(stopAwaitingArea, AREA_WAIT_MS);
   redraw();

@@ -54,10 +54,15 @@ def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
 
 def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
     matches: list[Line] = []
+    bytes_read = 0
     with progress() as bars:
         for name in files:
             with bars.open(name, "rb", description=name) as texts:
-                matches += _matching(texts, request_id)
+                for text in texts:
+                    bytes_read += len(text)
+                    matches += _matching([text], request_id)
+    if not bytes_read:
+        raise _empty_input_error(request_id)
     return _by_time(matches)
 
 
@@ -65,13 +70,24 @@ def _read_input(request_id: str) -> Iterator[Line]:
     """Yield a request's log lines from standard input, sorting them whenever the input pauses."""
     matches: list[Line] = []
     rest = b""
+    bytes_read = 0
     while chunk := os.read(sys.stdin.fileno(), CHUNK_BYTES):
+        bytes_read += len(chunk)
         *texts, rest = (rest + chunk).split(b"\n")
         matches += _matching(texts, request_id)
         if matches and not select([sys.stdin], [], [], PAUSE_SECONDS)[0]:
             yield from _by_time(matches)
             matches = []
+    if not bytes_read:
+        raise _empty_input_error(request_id)
     yield from _by_time([*matches, *_matching([rest], request_id)])
+
+
+def _empty_input_error(request_id: str) -> click.ClickException:
+    return click.ClickException(
+        "The input was empty, so no log was searched. Name the log files, or pipe the logs in, "
+        f"for example: docker compose logs --no-color | samtal logs follow {request_id}"
+    )
 
 
 def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:

@@ -48,8 +48,8 @@ def type_block(machine: Machine, block: str) -> str:
         address = f"{machine.site}/metrics/goals"
         root = str(machine.authority.root)
         request_id = requests.get(address, verify=root, timeout=60).headers["X-Request-Id"]
-        # The command fetches the logs itself only if its input is a terminal.
-        before += [f"ID={request_id}", "exec </dev/ptmx"]
+        # The command would read the logs from the pipe that carries the answers.
+        before += [f"ID={request_id}", "exec </dev/null"]
     result = machine.type("\n".join([*before, block]), *answers)
     assert result.returncode == 0, result.stdout
     return result.stdout

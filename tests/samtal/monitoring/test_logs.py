@@ -95,6 +95,18 @@ def test_request_id_without_log_lines_is_an_error(tmp_path: Path) -> None:
     assert "No log line belongs to nobody" in result.stderr
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("files", [[], ["/dev/null"]])
+def test_empty_input_is_not_reported_as_a_missing_request(files: list[str]) -> None:
+    command = [sys.executable, "-m", "samtal", "logs", "follow", "join", *files]
+    result = subprocess.run(
+        command, cwd=PROJECT, input="", capture_output=True, text=True, check=False
+    )
+    assert result.returncode == 1
+    assert "No log line belongs" not in result.stderr
+    assert "docker compose logs --no-color | samtal logs follow join" in result.stderr
+
+
 def speak_no_http(system: System) -> None:
     """Send non-HTTP bytes to the membership port, as a port scanner would."""
     address = ("127.0.0.1", system.running["membership"].ports["membership"])

@@ -104,10 +104,11 @@ def test_deleting_released_migration_is_rejected(project: Project) -> None:
     assert "0001_change.py: was released with v1.0.0" in project.check()
 
 
-def test_released_migration_may_change_its_imports(project: Project) -> None:
+def test_released_migration_may_not_even_change_its_imports(project: Project) -> None:
+    """scripts/upgrade compares whole files, so no installation could upgrade to such a release."""
     path = project.root / VERSIONS / "0001_change.py"
     path.write_text("import sqlalchemy as sa" + path.read_text("utf-8"), "utf-8")
-    assert project.check() == ""
+    assert "0001_change.py: was released with v1.0.0" in project.check()
 
 
 def test_migrations_are_compared_with_the_highest_release(project: Project) -> None:

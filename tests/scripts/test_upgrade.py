@@ -15,6 +15,7 @@ from tests.containers.stack import GIT, Stack
 from tests.support.process import PROJECT
 
 COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\n"
+MIGRATION = "services/mail/migrations/versions/0002_shift.py"
 # Shell functions, since the temporary folder may forbid programs. Docker fails at a command that
 # contains FAILING, and Ctrl-C is pressed during one that contains INTERRUPTED.
 FAKES = {
@@ -279,6 +280,76 @@ def test_release_that_a_migration_relies_on_is_not_skipped(clone: Clone) -> None
     clone.upgrade(needed)
     clone.upgrade()
     assert clone.commit == newest
+
+
+@pytest.mark.parametrize(
+    "change",
+    [f"echo edited >{MIGRATION}", f"mv {MIGRATION} {MIGRATION}.py", f"rm {MIGRATION}"],
+    ids=["edited", "renamed", "removed"],
+)
+def test_version_that_changes_a_migration_is_refused(clone: Clone, change: str) -> None:
+    running = clone.publish({MIGRATION: "added"})
+    clone.run("git", "pull")
+    clone.folder.with_name("image").write_text(running)
+    clone.run("bash", "-c", f"cd ../remote && {change}")
+    clone.publish({})
+
+    output = clone.upgrade(ok=False)
+
+    assert f"migrations that your databases have already run: {MIGRATION}." in output
+    assert f"run scripts/upgrade {running}, which keeps your version" in output
+    assert "compose build" not in clone.commands
+    assert clone.commit == running
+    clone.upgrade(running)
+
+
+def test_migration_of_a_rolled_back_version_must_not_change_either(clone: Clone) -> None:
+    added = clone.publish({MIGRATION: "added"})
+    clone.upgrade()
+    clone.upgrade("--rollback")
+    # The old version lacks the migration, but can still get security fixes.
+    clone.upgrade("HEAD")
+    clone.publish({MIGRATION: "edited"})
+    assert f"already run: {MIGRATION}." in clone.upgrade(ok=False)
+    clone.upgrade(added)
+
+
+def test_migration_that_failed_may_be_corrected(clone: Clone) -> None:
+    clone.publish({MIGRATION: "failing"})
+    clone.upgrade(ok=False, FAILING="samtal migrate")
+    corrected = clone.publish({MIGRATION: "corrected"})
+    clone.upgrade()
+    assert clone.commit == corrected
+
+
+def test_advice_after_a_failed_migration_is_to_roll_back(clone: Clone) -> None:
+    clone.publish({MIGRATION: "failing"})
+    output = clone.upgrade(ok=False, FAILING="samtal migrate")
+    assert "Roll back, and report the error" in output
+    assert "run: scripts/upgrade --rollback" in output
+    assert "run again" not in output
+
+
+def test_failed_migration_of_an_unchanged_version_needs_no_rollback(clone: Clone) -> None:
+    assert "Roll back" not in clone.upgrade(ok=False, FAILING="samtal migrate")
+
+
+def test_finished_rollback_is_not_repeated_for_the_doctor(clone: Clone) -> None:
+    clone.publish({"code": "new"})
+    clone.upgrade()
+    output = clone.upgrade("--rollback", ok=False, FAILING="samtal doctor")
+    assert "check with: samtal doctor" in output
+    assert "--rollback" not in output
+
+
+def test_installation_from_a_tag_follows_the_tags(clone: Clone) -> None:
+    clone.run("git", "-C", "../remote", "tag", "v1.0.0")
+    clone.run("git", "fetch", "--tags")
+    clone.run("git", "checkout", "v1.0.0")
+    clone.publish({MIGRATION: "added"})
+    assert "Samtal v1.0.0 is running" in clone.upgrade()
+    clone.run(*GIT, "-C", "../remote", "tag", "--annotate", "v1.1.0", "--message", "Release")
+    assert "Samtal v1.1.0 is running" in clone.upgrade()
 
 
 def test_servers_are_never_given_files_that_they_cannot_use(clone: Clone) -> None:

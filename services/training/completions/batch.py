@@ -1,7 +1,8 @@
 """Decides which requests to record a course completion are accepted. Nothing is stored here.
 
 `lock_and_load_batch` reads all that a batch of requests depends on. `accept_and_remember` then
-checks one request at a time, in memory. A member can complete each course once a year.
+checks one request at a time, in memory. A member can complete each course once a year, and each
+dated session only once.
 
 An *own member* belongs to a unit that the caller can access. A caller can record a completion:
 - in a session that one of the caller's units holds, for an own member or anybody who enrolled;
@@ -73,7 +74,7 @@ class CompletionBatch:
         self._check_access(course_session, is_own_member)
         check_not_future("completed_on", request.completed_on)
 
-        earlier = member.completion_in(course_session.course_id, request.completed_on.year)
+        earlier = member.completion_ruling_out(course_session, request.completed_on)
         if earlier is not None and is_own_member:
             return _retry_or_conflict(earlier, request)
 
@@ -238,7 +239,7 @@ def _check_session_held(course_session: CourseSession, completed_on: date) -> No
 def _retry_or_conflict(
     earlier: Completion, request: SessionCompletionRequest
 ) -> CreateResult[Completion]:
-    """Return the year's earlier completion if the request is a retry of it, or raise Conflict.
+    """Return the earlier completion if the request is a retry of it, or raise Conflict.
 
     A retry has the same session and day. If it has an id, the id and the caller must match too.
     """
@@ -247,8 +248,13 @@ def _retry_or_conflict(
     )
     if is_retry and request.id is not None:
         is_retry = request.id == earlier.id and was_created_by_caller(earlier)
-    if not is_retry:
-        raise Conflict(
-            "course_completed", "The member has already completed this course in that year."
+    if is_retry:
+        return CreateResult(earlier.id, earlier)
+    if earlier.completed_on.year == request.completed_on.year:
+        text = "The member has already completed this course in that year."
+    else:
+        text = (
+            "The member has already completed this session. "
+            "To change the day, void that completion first."
         )
-    return CreateResult(earlier.id, earlier)
+    raise Conflict("course_completed", text)

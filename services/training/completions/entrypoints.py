@@ -60,7 +60,7 @@ class CompletionEntrypoints(Service):
         """Record that a member completed a course in this course session.
 
         The member needs no seat, but a member of another unit must have enrolled. A member can
-        complete a course at most once per year.
+        complete a course at most once per year, and a session with a date only once.
         """
         course_session = get_row(session, CourseSession, session_id)
         can_access = partial(self.caller.can_access, tree)

@@ -1,10 +1,11 @@
 """Voids course completions: those recorded by mistake, and duplicates after a merge.
 
-A member can complete each course once a year. For example, Anna's two records completed member
-education in March and in May. Merging the records voids May's completion, and marks it with
-`is_duplicate`. Undoing the merge restores a completion with that mark.
+A member can complete each course once a year, and each dated session only once. For example, Anna's
+two records completed member education in March and in May. Merging the records voids May's
+completion, and marks it with `is_duplicate`. Undoing the merge restores completions with that mark.
 """
 
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from uuid import UUID
 
@@ -68,8 +69,8 @@ def void_completion(
 def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
     """Move the course completions of merged duplicates to the surviving members.
 
-    If both completed a course in the same year, the earlier completion counts, and the other one is
-    voided.
+    If both completed the same dated session, or a course in the same year, the earlier completion
+    counts, and the other one is voided.
     """
     merged_ids = [member_id for member_id in current_ids if current_ids[member_id] != member_id]
     for completion in session.scalars(
@@ -94,15 +95,19 @@ def restore_completions(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def _void_or_restore_duplicates(session: Session, completions: Sequence[Completion]) -> None:
-    """Let the first completion of each member, course and year count, and void the others.
+    """Void each completion that an earlier, counted one rules out, and let the others count.
 
     `completions` must be sorted with the earliest first.
     """
-    counted = set()
+    counted_by_member: defaultdict[UUID, list[Completion]] = defaultdict(list)
     for completion in completions:
-        key = (completion.member_id, completion.course_id, completion.completed_on.year)
-        is_first = key not in counted
-        counted.add(key)
+        counted = counted_by_member[completion.member_id]
+        is_first = not any(
+            earlier.rules_out(completion.course_id, completion.session_id, completion.completed_on)
+            for earlier in counted
+        )
+        if is_first:
+            counted.append(completion)
         if is_first and completion.is_duplicate:
             completion.is_duplicate = False
             completion.voided_at = None

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import among_condition
-from services.training.courses.models import Course
+from services.training.courses.models import Course, CourseSession
 from services.training.known_members import Member, load_members
 from services.training.obligations.elected_offices import OfficeSummary, elected_offices
 from services.training.obligations.records import Completion, Offer
@@ -43,9 +43,10 @@ class MemberState(Member):
             if course_kind == kind
         )
 
-    def completion_in(self, course_id: UUID, year: int) -> Completion | None:
+    def completion_ruling_out(self, course_session: CourseSession, day: date) -> Completion | None:
+        """Return a completion that keeps the member from completing this session on this day."""
         for completion in self.completions:
-            if completion.course_id == course_id and completion.completed_on.year == year:
+            if completion.rules_out(course_session.course_id, course_session.id, day):
                 return completion
         return None
 

@@ -28,7 +28,7 @@ STOCKHOLM = "0180"
 ASSOCIATION = "1280-hamnen"
 """Moves from Malmö to Lund on 1 June of last year."""
 UNITS = (ASSOCIATION, MALMO, LUND, STOCKHOLM, "skane", "stockholms-arbetarekommun", "SE")
-ERASED_IDS = {"member_id": None, "into_id": None}
+ERASED_IDS = {"member_id": None, "into_id": None, "prospect_id": None}
 """The guide says that the queries also work after an erasure has removed these fields."""
 
 Counts = dict[tuple[str, int], int]

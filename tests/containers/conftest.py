@@ -17,6 +17,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     # These remove their own stacks before the shared one starts under the same project name.
     first = (
         "test_clones.py",
+        "test_core_alone.py",
         "test_external_servers.py",
         "test_guide.py",
         "test_second_year.py",

@@ -1,6 +1,7 @@
 """What every service must do for the others, and the check that it does so before it starts."""
 
 import inspect
+from collections import defaultdict
 
 from infra.contracts.privacy import EXPORT_PERSON
 from infra.core.errors import ConfigError
@@ -20,20 +21,38 @@ REQUIRED_EVENTS = {
 
 
 def check_requirements(service_cls: type[Service]) -> None:
-    """Raise ConfigError, listing all that is missing, if the service lacks something required."""
-    faults = _find_unhandled_events(service_cls) + _find_export_faults(service_cls)
+    """Raise ConfigError, listing all faults, if the service does not meet a requirement."""
+    faults = [
+        *_find_unhandled_events(service_cls),
+        *find_events_handled_twice(service_cls),
+        *_find_export_faults(service_cls),
+    ]
     if faults:
         heading = f"{service_cls.name} cannot start. See docs/contributing/add-a-service.md."
         raise ConfigError("\n- ".join([heading, *faults]))
 
 
+def find_events_handled_twice(service_cls: type[Service]) -> list[str]:
+    """Describe each event for which the service has more than one handler."""
+    faults = []
+    for event_type, method_names in _handler_names_by_event_type(service_cls).items():
+        if len(method_names) > 1:
+            methods = " and ".join(f"`{name}`" for name in method_names)
+            faults.append(f"{methods} handle the same event, {event_type}. Make them one handler.")
+    return faults
+
+
+def _handler_names_by_event_type(service_cls: type[Service]) -> dict[str, list[str]]:
+    names_by_type = defaultdict(list)
+    for name, method in inspect.getmembers(service_cls, inspect.isfunction):
+        for entrypoint in getattr(method, "nameko_entrypoints", ()):
+            if isinstance(entrypoint, EventHandler):
+                names_by_type[entrypoint.event_type].append(name)
+    return dict(names_by_type)
+
+
 def _find_unhandled_events(service_cls: type[Service]) -> list[str]:
-    handled_types = {
-        entrypoint.event_type
-        for _, method in inspect.getmembers(service_cls, inspect.isfunction)
-        for entrypoint in getattr(method, "nameko_entrypoints", ())
-        if isinstance(entrypoint, EventHandler)
-    }
+    handled_types = _handler_names_by_event_type(service_cls).keys()
     faults = []
     for (source, name), remedy in REQUIRED_EVENTS.items():
         if source == service_cls.name or type_of(source, name) in handled_types:

@@ -4,11 +4,17 @@ from typing import Any
 
 from infra.database import Database
 from infra.events.subscription import Handler, Subscription
+from infra.service.requirements import find_events_handled_twice
 from samtal.feeds.subscriptions import of_class
 
 
 def subscription_of(service: Any, database: Database) -> Subscription:
-    """Return the subscription of an instance of a service's class."""
+    """Return the subscription of an instance of a service's class.
+
+    Like the real service, it refuses two handlers for one event.
+    """
+    faults = find_events_handled_twice(type(service))
+    assert not faults, " ".join(faults)
     subscription = Subscription(service.name, database)
     for handler in of_class(type(service)):
         subscription.add(

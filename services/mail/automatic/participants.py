@@ -4,6 +4,7 @@ A message to one participant is stored with its delivery. A message to all is st
 `sending/preparation.py` later looks up the participants of the occasion in `about_id`.
 """
 
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -30,10 +31,13 @@ OccasionData = ActivityData | SessionData
 
 
 def notify_participant(
-    session: Session, event: Event[OccasionData], kind: Kind, person_id: UUID | None
+    session: Session, event: Event[OccasionData], kind: Kind, person_id: UUID | None, **columns: Any
 ) -> None:
-    """Queue a message to one participant of an activity or course session."""
-    message = _occasion_message(event, kind)
+    """Queue a message to one participant of an activity or course session.
+
+    As in `queue_notice`, `columns` are further values for the message, such as its `id`.
+    """
+    message = _occasion_message(event, kind, **columns)
     data = event.data
     if person_id is None or message is None:
         return
@@ -60,7 +64,7 @@ def notify_participants(session: Session, event: Event[OccasionData], kind: Kind
         insert_ignore(session, Message, [message])
 
 
-def _occasion_message(event: Event[OccasionData], kind: Kind) -> Message | None:
+def _occasion_message(event: Event[OccasionData], kind: Kind, **columns: Any) -> Message | None:
     """Build the message about an activity or course session, or return None if none is needed.
 
     Cancelling three dates of a series publishes three events, each with all three ids in
@@ -77,5 +81,10 @@ def _occasion_message(event: Event[OccasionData], kind: Kind) -> Message | None:
     if is_later_date:
         return None
     return message_for(
-        event, kind=kind.name, source=event.source, about_id=about_id, about_ids=about_ids or None
+        event,
+        kind=kind.name,
+        source=event.source,
+        about_id=about_id,
+        about_ids=about_ids or None,
+        **columns,
     )

@@ -80,6 +80,10 @@ the wrong day, which is corrected, and is then merged by mistake:
   record as it is now.
 
 A correction can arrive before the event that it takes back, so remember it even then.
+
+**If you act on an event**, for example by sending a mail, check below whether it can be published
+again. It then has a new `id`, so remember the ids in its `data`, such as `role_id`, in order to
+act only once.
 """
 FORMATS = {"uuid": "id (UUID)", "date": "day", "date-time": "instant"}
 

@@ -45,6 +45,8 @@ class AddressBounced(MailEvent, subject="person/{person_id}"):
     """Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
 
     `address_id` is an opaque id of the e-mail address, which only the membership service can use.
+
+    This event is published again if more mail to the same e-mail address bounces.
     """
 
     person_id: UUID

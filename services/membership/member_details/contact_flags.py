@@ -78,6 +78,9 @@ class OptOutRecorded(MembershipEvent, subject="member/{member_id}"):
 
     Another system's opt-out from mail has the channel `mailings`, and stops only those.
     A choice that the member makes after `recorded_at` takes precedence.
+
+    This event is published again, with a later `recorded_at`, if the same opt-out is reported
+    again.
     """
 
     member_id: UUID

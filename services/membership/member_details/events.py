@@ -88,8 +88,9 @@ class MemberConfirmed(MembershipEvent, subject="member/{member_id}"):
 class MemberLeft(MembershipEvent, subject="member/{member_id}"):
     """A membership ended.
 
-    A correction can publish this event again for an old membership. `rejoined` is then true if the
-    person has since rejoined the party.
+    This event is published again, with a higher `revision`, after `membership_voided` and after
+    `merge_voided`. That includes an old membership, and `rejoined` is then true if the person has
+    since rejoined the party.
     """
 
     member_id: UUID
@@ -102,7 +103,11 @@ class MemberLeft(MembershipEvent, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberTransferred(MembershipEvent, subject="member/{member_id}"):
-    """A member moved to another unit. This does not count as joining or leaving the party."""
+    """A member moved to another unit. This does not count as joining or leaving the party.
+
+    This event is published again, with a higher `revision`, after `membership_voided` and after
+    `merge_voided`.
+    """
 
     member_id: UUID
     from_unit: UnitCode
@@ -128,6 +133,9 @@ class MemberMerged(MembershipEvent, subject="member/{member_id}"):
 
     A merge does not raise the duplicate's `revision`, so this event has the same `revision` as the
     events that it takes back.
+
+    If the merge is undone and the duplicate is merged once more, this event is published again,
+    with a higher `revision`.
     """
 
     member_id: UUID
@@ -152,7 +160,8 @@ class MembershipVoided(MembershipEvent, subject="member/{member_id}"):
     period's `member_joined` in `unit` and each of its transfers. If `left_on` is set, they should
     also undo the `member_left` in `left_unit`.
 
-    The corrected events follow, with the same `revision` as this event.
+    The corrected events follow, with the same `revision` as this event. It is published again, with
+    a higher `revision`, at each further correction.
     """
 
     member_id: UUID

@@ -103,7 +103,11 @@ class FulfilmentResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentFulfilled(MembershipEvent, subject="unit/{unit}"):
-    """A unit fulfilled a commitment, which is a duty that the party's programme gives it."""
+    """A unit fulfilled a commitment, which is a duty that the party's programme gives it.
+
+    This event is published again after `commitment_reopened`, if the unit fulfils the commitment
+    once more or the day is corrected.
+    """
 
     unit: UnitCode
     key: CommitmentKey

@@ -33,6 +33,10 @@ class RoleStarted(MembershipEvent, subject="role/{role_id}"):
     that is filled by election. It is omitted for the role `elected_office`, which is always
     elected. `sphere` says whether an elected office is on the unit's board (`party`), off the board
     like an auditor (`off_board`), or `public`.
+
+    This event is published again, with the same `role_id` and a higher `revision`, after a
+    correction (`role_voided`). The correction may be of another role, if that changes which role
+    was the member's first.
     """
 
     role_id: UUID
@@ -54,6 +58,10 @@ class RoleEnded(MembershipEvent, subject="role/{role_id}"):
     """A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
 
     `first` (their first role) and `days_since_joined` repeat the values in `role_started`.
+
+    This event is published again, with the same `role_id` and a higher `revision`, after a
+    correction (`role_voided`). The correction may be of another role, if that changes which role
+    was the member's first.
     """
 
     role_id: UUID
@@ -95,6 +103,8 @@ class RoleVoided(MembershipEvent, subject="role/{role_id}"):
     Subscribers should undo its `role_started` and `role_ended` events. If the role was corrected
     rather than removed, new events with this `revision` follow. `veteran` marks an imported role
     that may be over six months old, as in `role_started`.
+
+    This event is published again, with a higher `revision`, at each further correction of the role.
     """
 
     role_id: UUID

@@ -134,8 +134,11 @@ class MemberCallResponse(MemberCallRequest):
 class MemberWelcomed(MembershipEvent, subject="member/{member_id}"):
     """A new member got their welcome call before the deadline, whether or not they answered.
 
-    `unit` and `joined_on` are where and when the membership began. The event is published at most
-    once per membership, and never for a membership with the source `import`.
+    `unit` and `joined_on` are where and when the membership began. A membership has at most one
+    welcome that counts, and none if its source is `import`.
+
+    This event is published again after `welcome_voided`, if a correction, an undone merge or
+    another call makes the membership count as welcomed.
     """
 
     member_id: UUID

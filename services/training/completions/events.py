@@ -30,7 +30,9 @@ class CourseCompleted(CompletionEvent, subject="session/{session_id}"):
 
     If a completion is voided, the member can complete the course again, even on the same day. The
     new completion has another `completion_id`, so do not deduplicate by member and course.
-    If a merge of two members voided a completion, undoing the merge publishes it again.
+    This event is published again, with the same `completion_id`, if a merge of two members voided
+    the completion and the merge is undone. A void is therefore not final: add 1 for each of these
+    events, and subtract 1 for each `course_completion_voided`.
     """
 
 
@@ -39,6 +41,9 @@ class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
     """A completion was voided as a mistake, or because two merged members both had it.
 
     This reverses the `course_completed` event with the same `completion_id` and `member_id`.
+
+    This event is published again, with the same `completion_id`, if an undone merge restores the
+    completion and it is voided once more.
     """
 
 

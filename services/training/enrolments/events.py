@@ -37,7 +37,11 @@ class EnrolmentRecorded(EnrolmentEvent, subject="session/{session_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatAssigned(EnrolmentEvent, subject="session/{session_id}"):
-    """A member on the waiting list of a course session got a seat."""
+    """A member on the waiting list of a course session got a seat.
+
+    This event is published again, with the same `enrolment_id`, if the member loses the seat, and
+    gets one from the waiting list once more.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -46,13 +46,18 @@ class ObligationOpened(ObligationEvent, subject="obligation/{obligation_id}"):
 class ObligationMet(ObligationEvent, subject="obligation/{obligation_id}"):
     """The member was offered the training. `on_time` says whether the deadline was met.
 
-    The event is published again with `completed_on` when the member has taken part.
+    This event is published again, with a higher `version`, whenever `on_time`, `offered_on` or
+    `completed_on` changes, for example when the member has taken part.
     """
 
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationOverdue(ObligationEvent, subject="obligation/{obligation_id}"):
-    """The deadline passed before the member was offered the training."""
+    """The deadline passed before the member was offered the training.
+
+    This event is published again, with a higher `version`, if the obligation becomes overdue once
+    more, for example because a late offer is withdrawn.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,6 +65,9 @@ class ObligationCancelled(ObligationEvent, subject="obligation/{obligation_id}")
     """A training obligation was cancelled.
 
     The member left the party, no longer holds an elected office, or was merged or erased.
+
+    This event is published again, with a higher `version`, if the obligation is reopened and then
+    cancelled once more.
     """
 
 
@@ -69,6 +77,8 @@ class ObligationReopened(ObligationEvent, subject="obligation/{obligation_id}"):
 
     The earlier offer was withdrawn, the member has a new elected office, or a deadline that had
     passed was moved.
+
+    This event is published again, with a higher `version`, each time that happens.
     """
 
 

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 
 from infra.localisation import clock
-from tests.campaign.door_knocking.test_limits import Body, Phone
+from tests.campaign.door_knocking.phone import Body, Phone
 from tests.conftest import System
 from tests.support.door_reports import phone_report
 

@@ -8,12 +8,9 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from infra.database import Database
-from infra.database.change_queries import UnitChangeLogQuery
 from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
 from infra.localisation import clock
-from infra.security import context
-from infra.security.caller import Caller
 from services.membership.member_details.actor_names import OfficerResponse
 from services.membership.member_details.audit_log import (
     InvitationData,
@@ -24,7 +21,6 @@ from services.membership.member_details.audit_log import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.audit import AuditResponse, list_audit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.merging.merge_undo import void_merge
@@ -37,20 +33,11 @@ from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, leave, transfer
 from tests.membership.factories.officers import acting_as, officer
+from tests.membership.privacy.audit_reading import audit
 
 pytestmark = pytest.mark.slow
 
 LATER = date(2025, 1, 1)
-
-
-def audit(
-    database: Database, vault: Vault, unit: str = "1280", scope: str = "membership:contacts"
-) -> list[AuditResponse]:
-    """Return the audit as the unit's chair sees it, but oldest first."""
-    caller = Caller("chair", frozenset([scope]), unit, 0)
-    query = UnitChangeLogQuery(unit=unit, limit=100, cursor=None)
-    with context.use_context(context.NOTHING.of("chair", unit)), database.read_only() as session:
-        return [*reversed(list_audit(session, vault, load_tree(session), query, caller, []).items)]
 
 
 def test_branch_chair_sees_who_above_appointed_in_the_branch(

@@ -17,7 +17,7 @@ from services.membership.register.lists.profiles import NamesRequest, read_names
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import transfer
 from tests.membership.factories.officers import acting_as, officer
-from tests.membership.privacy.test_audit import audit
+from tests.membership.privacy.audit_reading import audit
 
 NEW_NAME = "Nora Ny"
 

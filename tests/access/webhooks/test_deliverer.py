@@ -478,7 +478,8 @@ def test_nothing_is_sent_while_webhook_is_being_removed(site: Site, database: Da
 def test_each_attempt_is_traced_unless_the_event_is_anonymous(
     site: Site, database: Database
 ) -> None:
-    body = json.dumps(json.loads(event(1).body) | {"correlationid": "request"}).encode()
+    request_id = "0af7651916cd4711"
+    body = json.dumps(json.loads(event(1).body) | {"correlationid": request_id}).encode()
     traced = Entry(1, UUID(int=1), routing_key(LOGGED), body, "one")
     with capture_logs() as lines:
         for entry in (traced, event(2)):
@@ -489,8 +490,8 @@ def test_each_attempt_is_traced_unless_the_event_is_anonymous(
                     session.get_one(FeedPosition, FEED).retry_at = clock.now()
     fields = ("event", "status", "correlation_ids", "position")
     assert [[line.get(name) for name in fields] for line in lines] == [
-        ["webhook_failed", 500, ["request"], 1],
-        ["webhook_delivered", 204, ["request"], 1],
+        ["webhook_failed", 500, [request_id], 1],
+        ["webhook_delivered", 204, [request_id], 1],
         ["webhook_failed", 500, None, None],
     ]
     assert len(site.events) == 2

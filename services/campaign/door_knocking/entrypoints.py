@@ -10,15 +10,19 @@ the routes restrict in three ways:
 """
 
 from collections import Counter
+from dataclasses import dataclass
+from typing import Annotated, Any
 
 from sqlalchemy.orm import Session
 
-from infra.core.errors import invalid
+from infra.core.errors import Problem, invalid
 from infra.database import Created
 from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
+from infra.transport.http import batch
+from infra.transport.http.batch import Batch, BatchItems
 from services.campaign.activities.models import Activity
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.schemas import AreaAssignmentResponse
@@ -41,7 +45,7 @@ from services.campaign.door_knocking.hand_outs import (
 from services.campaign.door_knocking.held_areas import HeldAreaResponse, HeldAreasQuery
 from services.campaign.door_knocking.phone_reports import (
     PhoneQueue,
-    PhoneReportsBatch,
+    PhoneReport,
     PhoneReportsResponse,
 )
 from services.campaign.door_knocking.results import (
@@ -58,6 +62,13 @@ The batch is small because the transaction blocks new visits in the affected are
 """
 VOID_BATCH_SIZE = 200
 """The number of a device's conversation reports that are voided in one transaction."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PhoneReportsBatch(Batch):
+    """Up to 1,000 items of a phone's queue, the oldest first. Each is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(PhoneReport)]
 
 
 class DoorKnockingEntrypoints(Service):
@@ -122,7 +133,21 @@ class DoorKnockingEntrypoints(Service):
         An officer can report doors in any volunteer's area, and they count as that volunteer's.
         Every caller can void and repeat only their own reports here.
         """
-        return PhoneQueue(self).store(body.items)
+        queue = PhoneQueue(self.caller, self.database, self.unit_tree, self._wait_for_events)
+        response = batch.store_items(
+            PhoneReport,
+            body.items,
+            lambda part: queue.store_part(part.valid, len(part.items)),
+            self.event_wait,
+        )
+        return queue.add_details(response)
+
+    def _wait_for_events(self, problem: Problem) -> bool:
+        """Return whether to retry a refused item. Raises Unavailable if events are still late."""
+        if self.event_wait.catch_up(problem):
+            return True
+        self.event_wait.check_not_behind(problem)
+        return False
 
     @http("POST", "/conversations/void", "campaign:write", needs_recent_passkey=False)
     def void_device_reports(

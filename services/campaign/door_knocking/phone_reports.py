@@ -16,7 +16,7 @@ is a door that has had a conversation in this round already. An id can thus belo
 tally or a conversation report, so every item's id is looked up among all three.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from typing import Annotated, Any, TypeVar, get_args
@@ -26,13 +26,12 @@ from marshmallow import ValidationError, validate
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, Problem
+from infra.database import Database
 from infra.database.idempotent_create import ID_IN_USE, CreateResult
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import ARENAS
-from infra.service import Service
-from infra.transport.http import batch
-from infra.transport.http.batch import Batch, BatchItems, LoadedItems
+from infra.security.caller import Caller
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import ChoiceField, IsoDateTime, StrictInt, UnitCode
 from infra.validation.schema import UNSET, not_none
@@ -113,13 +112,6 @@ class PhoneReport:
 
 
 @dataclass(frozen=True, kw_only=True)
-class PhoneReportsBatch(Batch):
-    """Up to 1,000 items of a phone's queue, the oldest first. Each is validated separately."""
-
-    items: Annotated[list[Any], BatchItems(PhoneReport)]
-
-
-@dataclass(frozen=True, kw_only=True)
 class PhoneReportResult(Result):
     """The result for one item of a phone's queue."""
 
@@ -148,26 +140,43 @@ class _Effect:
 
 
 class PhoneQueue:
-    """Stores the items of one request for the service's caller, each in its own transaction."""
+    """Stores the items of one request for its caller, each in its own transaction.
 
-    def __init__(self, service: Service) -> None:
-        self._service = service
-        self._caller = service.caller
+    `wait_for_events` is called with each refusal, and returns whether events have arrived since,
+    so that the item is worth another try.
+    """
+
+    def __init__(
+        self,
+        caller: Caller,
+        database: Database,
+        unit_tree: Callable[[Session], Tree],
+        wait_for_events: Callable[[Problem], bool],
+    ) -> None:
+        self._caller = caller
+        self._database = database
+        self._unit_tree = unit_tree
+        self._wait_for_events = wait_for_events
         # For each item so far, the fields that its result has besides those of any batch.
         self._details: list[dict[str, Any]] = []
 
-    def store(self, items: Sequence[Any]) -> PhoneReportsResponse:
-        response = batch.store_items(PhoneReport, items, self._store_part, self._service.event_wait)
+    def store_part(
+        self, valid_by_index: Mapping[int, PhoneReport], size: int
+    ) -> list[CreateResult[_Effect]]:
+        """Store the valid ones among the request's next `size` items, and return their results."""
+        details: list[dict[str, Any]] = [{} for _ in range(size)]
+        self._details += details
+        return [
+            self._store_item(report, details[index]) for index, report in valid_by_index.items()
+        ]
+
+    def add_details(self, response: BatchResponse) -> PhoneReportsResponse:
+        """Return the response with each stored item's conversations, day and cause."""
         results = [
             PhoneReportResult(**vars(result), **details)
             for result, details in zip(response.results, self._details, strict=True)
         ]
         return PhoneReportsResponse(**{**vars(response), "results": results})
-
-    def _store_part(self, part: LoadedItems[PhoneReport]) -> list[CreateResult[_Effect]]:
-        details: list[dict[str, Any]] = [{} for _ in part.items]
-        self._details += details
-        return [self._store_item(report, details[index]) for index, report in part.valid.items()]
 
     def _store_item(self, report: PhoneReport, details: dict[str, Any]) -> CreateResult[_Effect]:
         """Store or refuse an item, and write the further fields of its result to `details`."""
@@ -211,15 +220,14 @@ class PhoneQueue:
     ) -> Value:
         """Run a step in a transaction. Retry it if it may have been refused for a late event."""
         try:
-            with self._service.database.transaction() as session:
+            with self._database.transaction() as session:
                 # Two requests with the same item must not store it both with and without its door.
                 lock_phone(session, self._caller.subject)
-                return step(session, self._service.unit_tree(session), report)
+                return step(session, self._unit_tree(session), report)
         except Problem as problem:
-            if self._service.event_wait.catch_up(problem):
+            if self._wait_for_events(problem):
                 return self._run(step, report)
-            self._service.event_wait.check_not_behind(problem)
-            # Otherwise `store_items` could retry the item after those that follow it.
+            # Otherwise the batch could retry the item after those that follow it.
             problem.owner = None
             raise
 
@@ -341,8 +349,8 @@ class PhoneQueue:
     def _cause_of(self, problem: Problem, report: PhoneReport) -> Cause:
         if problem.code == "door_counted":
             return "door_counted"
-        with self._service.database.read_only() as session:
-            tree = self._service.unit_tree(session)
+        with self._database.read_only() as session:
+            tree = self._unit_tree(session)
         # A merge also ends the unit's assignments and moves its areas, so it is looked for first.
         if tree.is_closed_on(report.unit, clock.day_of(report.made_at)):
             return "unit_closed"

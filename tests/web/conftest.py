@@ -190,7 +190,8 @@ def sign_in(
     branches = {unit.parent: unit.code for unit in PROGRAMME.units if unit.kind == "branch"}
     home = details.pop("home", {**branches, "SE": "1280", "skane": "1280"}.get(unit))
     person = signed_in(system, role, unit, home, **details)
-    if role == "chair" and not is_first_day:
+    # An installation without the mail service has no checklist.
+    if role == "chair" and not is_first_day and "mail" in system.running:
         end_first_day(system, unit)
     share_cookies(page, person)
     return person

@@ -17,7 +17,9 @@ def clone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (clone / "scripts").mkdir(parents=True)
     shutil.copy(PROJECT / "scripts/samtal", clone / "scripts")
     shutil.copy(PROJECT / "scripts/installation.sh", clone / "scripts")
-    (tmp_path / "docker").write_text('#!/bin/sh\necho "$@" | tee -a ../commands\n')
+    # `compose logs` prints nothing, because no container reads its pipe, which may thus be closed.
+    docker = '#!/bin/sh\necho "$@" >>../commands\n[ "$2" = logs ] || echo "$@"\n'
+    (tmp_path / "docker").write_text(docker)
     (tmp_path / "docker").chmod(0o755)
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
     return clone

@@ -37,7 +37,7 @@ jobs:
           - { name: servers, target: test-servers, options: "-m 'not extended'" }
           - { name: servers-extended, target: test-servers, options: "-m extended" }
           # The job `webkit` runs the file that this one ignores.
-          - { name: browser, target: test-browser, options: --ignore=tests/web/test_webkit.py }
+          - { name: browser, target: test-browser, options: --ignore=tests/web/browsers/test_webkit.py }
           - { name: containers, target: test-containers }
     steps:
       - uses: actions/checkout@v5
@@ -72,7 +72,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: make test-browser TESTS=tests/web/test_webkit.py
+      - run: make test-browser TESTS=tests/web/browsers/test_webkit.py
 
   # The README's two commands, on a bare Debian and for a user without sudo.
   two-commands:

@@ -74,7 +74,7 @@ EXTENDED_FILES = (
     "tests/scripts/test_kinds.py",
     "tests/scripts/test_setup.py",
     "tests/scripts/test_upgrade.py",
-    "tests/web/test_ireland.py",
+    "tests/web/stories/test_irish_programme.py",
 )
 """Expensive tests of installing, of operating, and of the project's own scripts.
 

@@ -15,8 +15,8 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.secret_mail import code_sent_to, joining_code_sent_to
+from tests.web.browsers.webkit import WebKit, open_webkit
 from tests.web.phone import ALL_SENT, count_conversations
-from tests.web.webkit import WebKit, open_webkit
 
 BRANCH = unused_branch()
 

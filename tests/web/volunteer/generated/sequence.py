@@ -9,11 +9,11 @@ from playwright.sync_api import BrowserContext
 
 from infra.localisation import clock
 from tests.conftest import System
-from tests.web.generated.model import Model, Report
-from tests.web.generated.officer import Officer
-from tests.web.generated.oracle import MAX_WAIT, Oracle
-from tests.web.generated.phones import VOLUNTEER_PAGE, Line, Phone
 from tests.web.phone import ALL_SENT
+from tests.web.volunteer.generated.model import Model, Report
+from tests.web.volunteer.generated.officer import Officer
+from tests.web.volunteer.generated.oracle import MAX_WAIT, Oracle
+from tests.web.volunteer.generated.phones import VOLUNTEER_PAGE, Line, Phone
 
 STEPS = 40
 OUTCOMES = {

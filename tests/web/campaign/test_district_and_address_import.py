@@ -73,7 +73,7 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
 
 
 def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded: System) -> None:
-    files = Path(__file__).with_name("real_districts")
+    files = Path(__file__).parents[1] / "real_districts"
     own = workbook([*COLUMNS[:-1], "Vi"], ["13150101", "Provby", 1000, 810, 800, 400])
     cells = row_of(page, "Valdistrikt", "Provby").get_by_role("cell")
     sign_in(page, embedded, "programme_officer", "1315")

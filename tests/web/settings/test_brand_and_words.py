@@ -11,7 +11,7 @@ from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.controls import asked_about_input, click, expect_notice
 from tests.web.menus import choose_list
 
-LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
+LOGO = Path(__file__).parents[3] / "web" / "frame" / "icon.png"
 INK = "rgb(36, 26, 28)"
 UNSET = {"name": None, "colour": "#0d6b7a", "logo": None}
 

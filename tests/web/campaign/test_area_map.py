@@ -12,9 +12,9 @@ from tests.campaign.factories.areas import square
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import SHARED
+from tests.web.campaign.tiles import tile_server
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import row_of
-from tests.web.tiles import tile_server
 
 CORNERS = ".map .marker-icon:not(.marker-icon-middle, .cursor-marker)"
 CROSSING = '.map path[stroke="#b3261e"]'

@@ -1,7 +1,7 @@
 // A certified OpenID Connect provider. Any password works, and the user's name is their member id.
 // Usage: node party_provider.mjs PORT SECRET CALLBACK
 
-import Provider from "../../scripts/node/node_modules/oidc-provider/lib/index.js";
+import Provider from "../../../scripts/node/node_modules/oidc-provider/lib/index.js";
 
 const [port, secret, callback] = process.argv.slice(2);
 

@@ -20,7 +20,7 @@ from tests.web.phone import ALL_SENT, outlast_double_tap
 from tests.web.steps.doors import choose_file, send_file, start_canvass, workbook
 
 UNIT = "0180"
-FILES = Path(__file__).with_name("real_districts")
+FILES = Path(__file__).parents[1] / "real_districts"
 DAY_SECONDS = 24 * 3600
 ADDRESSES = "Storgatan 4; 3; 0 3 1\nStorgatan 6; 2; 2"
 

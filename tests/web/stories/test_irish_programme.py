@@ -27,8 +27,8 @@ from tests.support.secret_mail import (
     texts_sent_to,
 )
 from tests.web.conftest import DESK, add_authenticator, expect_on_board, new_page
-from tests.web.leftovers import Leftovers
 from tests.web.steps.mailbox import wait_for_mail
+from tests.web.stories.leftovers import Leftovers
 
 REGISTER = """Member number,Name,E-mail,Telephone,Eircode,County,Joined,Interests
 1,Aoife Byrne,aoife@example.org,085 012 3451,D02 X285,Dublin South,2019-03-01,rail

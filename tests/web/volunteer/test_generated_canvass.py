@@ -19,7 +19,7 @@ from tests.support import fork_server
 from tests.support.example_counts import examples
 from tests.support.process import CACHED_FILES, SHARED
 from tests.web.conftest import site_of
-from tests.web.generated.sequence import Canvass
+from tests.web.volunteer.generated.sequence import Canvass
 
 REQUIRED_SEQUENCES = 4
 SEEDS = [

@@ -11,7 +11,7 @@ from infra.localisation import clock
 from services.campaign.door_knocking.door_conversations import VISIT_SEED
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.generated.model import Model, Report
+from tests.web.volunteer.generated.model import Model, Report
 
 BRANCHES = ("1280", "1281")
 CANVASS_LENGTH = timedelta(minutes=90)

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from itertools import product
 
 from infra.localisation import clock
-from tests.web.generated.model import Model, Report
-from tests.web.generated.officer import Officer
-from tests.web.generated.phones import Exchange, Phone, Screen
 from tests.web.phone import ALL_SENT
+from tests.web.volunteer.generated.model import Model, Report
+from tests.web.volunteer.generated.officer import Officer
+from tests.web.volunteer.generated.phones import Exchange, Phone, Screen
 
 MAX_WAIT = timedelta(seconds=30)
 MAX_CONVERSATIONS_PER_DAY = 300

@@ -1,22 +1,22 @@
 /**
  * Every screen: its URL, who may open it, and its place in the menu. `title` and `tab` are keys of texts.
  *
- * A place's `rank` decides whether it is among the four in a phone's bar, where the lowest ranks win. Its `guide` is
+ * A section's `rank` decides whether it is among the four in a phone's bar, where the lowest ranks win. Its `guide` is
  * the party's own advice, to which "Help" links. A route has:
  *
  * - `scope`: the scopes that the user needs, separated by spaces. Every member has "me", and null needs no sign-in.
  *   With `isPartyWide`, only head office may open the screen.
  * - `help`: the section of a guide in `docs/` that "Help" opens.
- * - `tab`: the label that makes the screen a tab of its place, for the kinds of unit in `levels`, or else for all.
+ * - `tab`: the label that makes the screen a tab of its section, for the kinds of unit in `levels`, or else for all.
  *   `count` loads the number beside the tab. Screens without a tab are reached by links.
  * - `isOptional`: a chair finds the tab under "More options", unless `count` or `hasContent` finds something in it.
  * - `isAbsent`: this programme does not use the screen, so it has neither a tab nor a URL.
  * - `ownIcon`: puts the screen in the menu of a member's own pages.
  */
 
-import { addresses, programme } from "./texts/programme.js";
+import { programme, publicPaths } from "./texts/programme.js";
 
-/** @import { Place, Route } from "./types.js" */
+/** @import { NavSection, Route } from "./types.js" */
 
 const ABOVE_BRANCHES = ["party", "district"];
 /** The levels that have goals. */
@@ -28,7 +28,7 @@ const OWES_COURSES = Object.keys(programme.obligations).some((kind) => kind in p
 /** Where "Help" lists all of the officers' guides. */
 export const GUIDE_INDEX = { help: "officers#find-the-guide-for-your-task" };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const OVERVIEW = {
   title: "overview.title",
   icon: "house",
@@ -46,7 +46,7 @@ const OVERVIEW = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const GOALS = {
   title: "goals.title",
   icon: "target",
@@ -79,7 +79,7 @@ const GOALS = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const CALLS = {
   title: "calls.title",
   icon: "phone",
@@ -108,7 +108,7 @@ const CALLS = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const MEMBERS = {
   title: "members.title",
   icon: "users",
@@ -190,7 +190,7 @@ const MEMBERS = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const MAILINGS = {
   title: "mailings.title",
   icon: "mail",
@@ -229,7 +229,7 @@ const MAILINGS = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const CONSULTATIONS = {
   title: "consultations.title",
   icon: "megaphone",
@@ -290,7 +290,7 @@ const CONSULTATIONS = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const CALENDAR = {
   title: "place.calendar",
   icon: "calendar-days",
@@ -357,7 +357,7 @@ const CALENDAR = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const TRAINING = {
   title: "courses.title",
   icon: "graduation-cap",
@@ -381,7 +381,7 @@ const TRAINING = {
       help: "officers/courses#plan-a-session",
       scope: "training:write",
       tab: "tab.sessions",
-      count: async (unit) => (await import("./screens/training/count.js")).countUnreported(unit),
+      count: async (unit) => (await import("./screens/training/count.js")).countUnreportedSessions(unit),
       screen: () => import("./screens/training/sessions.js"),
     },
     {
@@ -403,7 +403,7 @@ const TRAINING = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const CAMPAIGN = {
   title: "place.campaign",
   icon: "door-open",
@@ -521,7 +521,7 @@ const CAMPAIGN = {
   ],
 };
 
-/** @type {Place} */
+/** @type {NavSection} */
 const BOARD = {
   title: "place.board",
   icon: "network",
@@ -600,7 +600,18 @@ const BOARD = {
 };
 
 /** The menu has this order. */
-export const PLACES = [OVERVIEW, GOALS, CALLS, MEMBERS, MAILINGS, CONSULTATIONS, CALENDAR, TRAINING, CAMPAIGN, BOARD];
+export const NAV_SECTIONS = [
+  OVERVIEW,
+  GOALS,
+  CALLS,
+  MEMBERS,
+  MAILINGS,
+  CONSULTATIONS,
+  CALENDAR,
+  TRAINING,
+  CAMPAIGN,
+  BOARD,
+];
 
 /** @type {Route[]} */
 const OUTSIDE_PLACES = [
@@ -704,25 +715,25 @@ const OUTSIDE_PLACES = [
     screen: () => import("./screens/public/links/signature.js"),
   },
   {
-    path: addresses.answer,
+    path: publicPaths.answer,
     title: "answer.title",
     scope: null,
     screen: () => import("./screens/public/answer/page.js"),
   },
   {
-    path: addresses.privacy,
+    path: publicPaths.privacy,
     title: "privacy.title",
     scope: null,
     screen: () => import("./screens/public/privacy/page.js"),
   },
   {
-    path: addresses.unsubscribe,
+    path: publicPaths.unsubscribe,
     title: "preferences.title",
     scope: null,
     screen: () => import("./screens/public/unsubscribe/page.js"),
   },
 ];
 
-export const ROUTES = [...PLACES.flatMap((place) => place.routes), ...OUTSIDE_PLACES].filter(
+export const ROUTES = [...NAV_SECTIONS.flatMap((place) => place.routes), ...OUTSIDE_PLACES].filter(
   (route) => !route.isAbsent,
 );

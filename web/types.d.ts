@@ -22,7 +22,7 @@ export interface Session {
   subject: string;
   /** All of the person's roles. The scopes are those of the open roles in `unit`. */
   roles: HeldRole[];
-  /** How the person signed in. Null for the reader of a link to the goals. */
+  /** How the person signed in. Null for the user of a link to the goals. */
   method: Access["PersonToken"]["method"] | null;
 }
 
@@ -38,24 +38,24 @@ export interface Context extends PublicContext {
   unit: Unit;
 }
 
-/** Runs once. It starts to load the screen's data, and returns the function that draws the screen. */
+/** Runs once. It starts to load the screen's data, and returns the function that renders the screen. */
 export type Screen<C = Context> = (context: C) => () => Content;
 
-interface Address {
+interface BaseRoute {
   path: string;
   title: keyof typeof catalogue;
   /** Whether the programme leaves the screen out. */
   isAbsent?: boolean;
 }
 
-export interface OfficerRoute extends Address {
+export interface OfficerRoute extends BaseRoute {
   /** The section of a guide in `docs/` that "Help" opens, such as `officers/fees#record-a-payment`. */
   help: string;
   scope: string;
   isPartyWide?: boolean;
   /** Puts the screen in the menu of a member's own pages. */
   ownIcon?: IconName;
-  /** Makes the screen a tab of its place, with this label. A place has at most four. */
+  /** Makes the screen a tab of its section, with this label. A section has at most four. */
   tab?: keyof typeof catalogue;
   /**
    * A chair, who has every officer's screens, finds this one under "More options".
@@ -71,16 +71,16 @@ export interface OfficerRoute extends Address {
   screen: () => Promise<{ default: Screen }>;
 }
 
-export interface PublicRoute extends Address {
+export interface PublicRoute extends BaseRoute {
   scope: null;
   screen: () => Promise<{ default: Screen<PublicContext> }>;
 }
 
 /** An entry in an officer's menu. It leads to the first tab that the session opens. */
-export interface Place {
+export interface NavSection {
   title: keyof typeof catalogue;
   icon: IconName;
-  /** A phone's bar has the session's four places with the lowest ranks. */
+  /** A phone's bar has the session's four sections with the lowest ranks. */
   rank: number;
   /** The party's advice that "Help" links to: a guide's key, a responsibility for the guide of its role, or "all". */
   guide?: string;

@@ -11,7 +11,7 @@ import { relative, resolve } from "node:path";
 import data from "@mdn/browser-compat-data" with { type: "json" };
 import ts from "typescript";
 
-// docs/browsers.md names these versions, and web/parts/theme.css shows a message in older ones.
+// docs/browsers.md names these versions, and web/ui/theme.css shows a message in older ones.
 const APPLICATION = { safari_ios: 15.4, chrome: 108, firefox: 121 };
 const OLD_PHONES = { safari_ios: 15, chrome: 96, firefox: 96 };
 /** These files, and the modules that they import, must also work on old phones. */

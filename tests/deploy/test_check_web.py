@@ -110,9 +110,9 @@ def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
 
 def test_features_that_a_supported_browser_lacks_are_reported(tmp_path: Path) -> None:
     allowed = {
-        "parts/newer.js": "export const last = [1].at(-1);",
-        "parts/newer.css": "a:has(b) {\n  height: 1dvh;\n}",
-        "parts/own.js": "export const own = { toSorted() {} }.toSorted();",
+        "ui/newer.js": "export const last = [1].at(-1);",
+        "ui/newer.css": "a:has(b) {\n  height: 1dvh;\n}",
+        "ui/own.js": "export const own = { toSorted() {} }.toSorted();",
         "public/tested.js": "if (AbortSignal.timeout) AbortSignal.timeout(1);",
         "public/tested.css": "@supports (top: 1dvh) {\n  a {\n    top: 1dvh;\n  }\n}",
         "screens/sign_in/page.js": 'import "../../api/shared.js";',
@@ -123,13 +123,13 @@ def test_features_that_a_supported_browser_lacks_are_reported(tmp_path: Path) ->
         "public/class.js": 'new BroadcastChannel("a");',
         "public/has.css": "a:has(b) {\n  top: 0;\n}",
         "api/shared.js": "[1].at(-1);",
-        "parts/sorted.js": "[1].toSorted();",
-        "parts/grouped.js": "Object.groupBy([], String);",
-        "parts/form.js": 'document.querySelector("form")?.requestSubmit();',
-        "parts/behind.js": "/(?<!a)b/;",
-        "parts/mixed.css": "a {\n  --tint: color-mix(in srgb, red, blue);\n}",
-        "parts/grid.css": "a {\n  grid-template-rows: subgrid;\n}",
-        "parts/nested.css": "a {\n  & b {\n    top: 0;\n  }\n}",
+        "ui/sorted.js": "[1].toSorted();",
+        "ui/grouped.js": "Object.groupBy([], String);",
+        "ui/form.js": 'document.querySelector("form")?.requestSubmit();',
+        "ui/behind.js": "/(?<!a)b/;",
+        "ui/mixed.css": "a {\n  --tint: color-mix(in srgb, red, blue);\n}",
+        "ui/grid.css": "a {\n  grid-template-rows: subgrid;\n}",
+        "ui/nested.css": "a {\n  & b {\n    top: 0;\n  }\n}",
     }
     for name, text in (allowed | refused).items():
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
@@ -143,26 +143,26 @@ def test_features_that_a_supported_browser_lacks_are_reported(tmp_path: Path) ->
     assert set(re.findall(r"^web/(\S+):\d", result.stdout, re.MULTILINE)) == set(refused)
 
 
-def test_import_rules_refuse_other_places_higher_layers_and_cycles(tmp_path: Path) -> None:
+def test_import_rules_refuse_other_sections_higher_layers_and_cycles(tmp_path: Path) -> None:
     allowed = {
-        "screens/calls/a.js": "subjects/calls/target.js",
+        "screens/calls/a.js": "features/calls/target.js",
         "screens/calls/deep/b.js": "screens/calls/target.js",
-        "screens/calls/deep/c.js": "parts/target.js",
-        "parts/d.js": "api/target.js",
+        "screens/calls/deep/c.js": "ui/target.js",
+        "ui/d.js": "api/target.js",
     }
     refused = {
-        "screens/calls/e.js": "screens/new_place/target.js",
+        "screens/calls/e.js": "screens/new_section/target.js",
         "screens/calls/deep/f.js": "screens/members/deep/target.js",
-        "screens/calls/g.js": "frame/target.js",
-        "frame/h.js": "screens/calls/target.js",
+        "screens/calls/g.js": "shell/target.js",
+        "shell/h.js": "screens/calls/target.js",
         "demo/i.js": "routes.js",
-        "subjects/calls/j.js": "screens/calls/target.js",
-        "parts/k.js": "subjects/calls/target.js",
-        "canvass/l.js": "parts/target.js",
+        "features/calls/j.js": "screens/calls/target.js",
+        "ui/k.js": "features/calls/target.js",
+        "canvass/l.js": "ui/target.js",
         "api/m.js": "canvass/target.js",
         "texts/n.js": "api/target.js",
-        "parts/cycle/first.js": "parts/second.js",
-        "parts/second.js": "parts/cycle/first.js",
+        "ui/cycle/first.js": "ui/second.js",
+        "ui/second.js": "ui/cycle/first.js",
     }
     for name, target in (allowed | refused).items():
         path = tmp_path / name

@@ -93,7 +93,7 @@ def _reset(page: Page, site: str) -> None:
         tab.close()
     page.unroute_all(behavior="ignoreErrors")
     # This stops the scripts, and stays on the site, whose session storage is cleared.
-    page.goto("/web/frame/icon.svg")
+    page.goto("/web/shell/icon.svg")
     page.evaluate("sessionStorage.clear()")
     page.context.clear_cookies()
     protocol = page.context.new_cdp_session(page)

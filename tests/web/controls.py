@@ -13,7 +13,7 @@ def field(page: Page, label: str) -> Locator:
 
 def save(page: Page, notice: str, button: str = "Spara") -> None:
     page.get_by_role("dialog").get_by_role("button", name=button).click()
-    expect(page.locator(".notice")).to_contain_text(notice)
+    expect(page.locator(".toast")).to_contain_text(notice)
 
 
 def row_with(page: Page, name: str) -> Locator:
@@ -43,8 +43,8 @@ def press_action(place: Page | Locator, name: str) -> None:
     place.get_by_role("button", name=re.compile(f"^{re.escape(name)}(:|,|$)")).last.click()
 
 
-def expect_notice(page: Page, text: str) -> None:
-    expect(page.locator(".notice")).to_contain_text(text)
+def expect_toast(page: Page, text: str) -> None:
+    expect(page.locator(".toast")).to_contain_text(text)
 
 
 def press(within: Page | Locator, name: str) -> None:
@@ -54,7 +54,7 @@ def press(within: Page | Locator, name: str) -> None:
 
 def submit(page: Page, name: str, notice: str) -> None:
     press(page.get_by_role("dialog"), name)
-    expect(page.locator(".notice")).to_contain_text(notice)
+    expect(page.locator(".toast")).to_contain_text(notice)
 
 
 def submit_form(page: Page) -> None:

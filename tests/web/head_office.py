@@ -80,7 +80,7 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
     press_last(page, "Dra och bjud in")
     page.get_by_label("Antal medlemmar").fill("500")
     press_last(page, "Dra och bjud in")
-    expect(page.locator(".notice")).to_contain_text("Fler medlemmar nås inte med mejl.")
+    expect(page.locator(".toast")).to_contain_text("Fler medlemmar nås inte med mejl.")
     first, *others = (mailed_token(system, address, "p") for address in addresses)
     phone.goto(f"/svara#p={first}")
     phone.get_by_label("Nej", exact=True).check()

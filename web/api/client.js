@@ -1,5 +1,5 @@
 /**
- * The typed API client. Every function raises ApiError if the service refuses, and Unreachable if it is down.
+ * The typed API client. Every function throws ApiError if the service refuses, and ServiceUnavailableError if it is down.
  * If the service wants the passkey again, the client asks for it and repeats the request.
  *
  *     const area = await get("/campaign/areas/{area_id}", { path: { area_id: id } });
@@ -10,7 +10,7 @@
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
 import { toStored as undoDemoTranslation } from "./demo.js";
-import { hasCode, readAll, readJson, request, unreachable } from "./requests.js";
+import { hasErrorCode, parseJsonBody, readAll, request, unreachable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
@@ -30,34 +30,34 @@ export function setConfirmation(ask) {
  * @param {string} template
  * @param {AnyOptions} options
  */
-async function addressOf(template, options) {
+async function buildApiUrl(template, options) {
   const { path = {}, query = {} } = await undoDemoTranslation({ path: options.path, query: options.query });
   const values = new Map(Object.entries(path));
-  const address = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(values.get(name)));
+  const url = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(values.get(name)));
   const pairs = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
-  return pairs.length ? `${address}?${new URLSearchParams(pairs)}` : address;
+  return pairs.length ? `${url}?${new URLSearchParams(pairs)}` : url;
 }
 
 /**
  * @param {string} method
- * @param {string} address
+ * @param {string} url
  * @param {AnyOptions} options
  */
-async function fetchResponse(method, address, { body, purpose, token, requestId }) {
+async function fetchResponse(method, url, { body, purpose, token, requestId }) {
   /** @type {Record<string, string>} */
   const headers = {};
   if (purpose) headers["X-Purpose"] = purpose;
   if (requestId) headers["X-Request-Id"] = requestId;
   if (token) headers.Authorization = `Bearer ${token}`;
   const isAsPerson = token === undefined;
-  if (!isAsPerson) return request(address, body, headers, method);
+  if (!isAsPerson) return request(url, body, headers, method);
   try {
-    return await requestAsPerson(address, body, headers, method);
+    return await requestAsPerson(url, body, headers, method);
   } catch (error) {
-    if (!hasCode(error, "confirmation_needed")) throw error;
+    if (!hasErrorCode(error, "confirmation_needed")) throw error;
     const isConfirmed = await confirmIdentity();
     if (!isConfirmed) throw error;
-    return requestAsPerson(address, body, headers, method);
+    return requestAsPerson(url, body, headers, method);
   }
 }
 
@@ -78,17 +78,17 @@ export const whenAnswered = () => Promise.allSettled(unansweredReads);
 
 /**
  * Joins an identical read that has just left, or else starts one. Several cards of a screen often need the same data.
- * @param {string} address
+ * @param {string} url
  * @param {AnyOptions} options
  */
-function startOrJoinRead(address, options) {
-  const key = JSON.stringify({ address, purpose: options.purpose, token: options.token });
+function startOrJoinRead(url, options) {
+  const key = JSON.stringify({ address: url, purpose: options.purpose, token: options.token });
   const shared = shareableReads.get(key);
   if (shared) return shared;
   const stopSharing = () => {
     if (shareableReads.get(key) === response) shareableReads.delete(key);
   };
-  const response = fetchResponse("GET", address, options).finally(stopSharing);
+  const response = fetchResponse("GET", url, options).finally(stopSharing);
   shareableReads.set(key, response);
   setTimeout(stopSharing, SHARE_MS);
   return response;
@@ -96,22 +96,22 @@ function startOrJoinRead(address, options) {
 
 /**
  * @param {string} method
- * @param {string} address
+ * @param {string} url
  * @param {AnyOptions} options
  */
-async function fetchJson(method, address, options) {
+async function fetchJson(method, url, options) {
   if (method !== "GET") {
     // A read that follows a write must not join a read from before it.
-    return readJson(await fetchResponse(method, address, options).finally(() => shareableReads.clear()));
+    return parseJsonBody(await fetchResponse(method, url, options).finally(() => shareableReads.clear()));
   }
-  const read = startOrJoinRead(address, options);
+  const read = startOrJoinRead(url, options);
   unansweredReads.add(read);
   const response = await read.finally(() => unansweredReads.delete(read));
-  return readJson(response.clone());
+  return parseJsonBody(response.clone());
 }
 
 /** @type {(method: string) => (template: string, options: any) => Promise<any>} */
-const call = (method) => async (template, options) => fetchJson(method, await addressOf(template, options), options);
+const call = (method) => async (template, options) => fetchJson(method, await buildApiUrl(template, options), options);
 
 /** @type {Call<"get">} */
 export const get = call("GET");
@@ -125,14 +125,14 @@ export const patch = call("PATCH");
 export const remove = call("DELETE");
 
 /**
- * Returns the items of all pages of a list. For a list that can have thousands, use `loadPages`.
+ * Returns the items of all pages of a list. For a list that can have thousands, use `createPagedResource`.
  * @template {Path<"get">} P
  * @param {P} template
  * @param {Options<"get", P>} options
  * @returns {Promise<Item<P>[]>}
  */
 export async function getAll(template, options) {
-  const list = await readAll(await addressOf(template, options), (address) => fetchJson("GET", address, options));
+  const list = await readAll(await buildApiUrl(template, options), (url) => fetchJson("GET", url, options));
   return list.items;
 }
 
@@ -143,7 +143,7 @@ export async function getAll(template, options) {
  * @param {Options<"get", P>} options
  */
 export async function getBlob(template, options) {
-  return (await fetchResponse("GET", await addressOf(template, options), options)).blob().catch(unreachable);
+  return (await fetchResponse("GET", await buildApiUrl(template, options), options)).blob().catch(unreachable);
 }
 
 /**
@@ -154,7 +154,7 @@ export async function getBlob(template, options) {
  * @param {string} fileName
  */
 export async function download(template, options, fileName) {
-  const response = await fetchResponse("GET", await addressOf(template, options), options);
+  const response = await fetchResponse("GET", await buildApiUrl(template, options), options);
   saveFile(await response.blob().catch(unreachable), fileName);
 }
 

@@ -1,5 +1,5 @@
 /**
- * The demo stores Swedish texts. For a reader of English, responses get the translations in `web/demo/en.json`,
+ * The demo stores Swedish texts. For a user of English, responses get the translations in `web/demo/en.json`,
  * and requests get the stored texts back. Outside the demo, nothing is loaded or replaced.
  */
 
@@ -14,7 +14,7 @@ const IS_TRANSLATED = IS_DEMO && language === "en";
 /** @type {Promise<Dictionary | null> | null} */
 let dictionary = null;
 
-async function readDictionary() {
+async function fetchDictionary() {
   const response = await fetch(new URL("../demo/en.json", import.meta.url));
   /** @type {Map<string, string>} */
   const english = new Map(Object.entries(await response.json()));
@@ -23,7 +23,7 @@ async function readDictionary() {
 
 /** Returns null if the file cannot be read. The next call then tries again. */
 function getDictionary() {
-  dictionary ??= readDictionary().catch(() => {
+  dictionary ??= fetchDictionary().catch(() => {
     dictionary = null;
     return null;
   });

@@ -1,6 +1,6 @@
 /** Whether an outage or the quota stops mailed codes. Every page that waits for a code says so. */
 
-import { send, Unreachable } from "./requests.js";
+import { ServiceUnavailableError, send } from "./requests.js";
 
 const INTERVAL_MS = 10_000;
 const CODE_LIFETIME_MS = 30 * 60_000;
@@ -9,11 +9,11 @@ export const mail = { isStopped: false };
 let timer = 0;
 
 /**
- * Keeps `mail` up to date while the page has a field for a code, and calls `redraw` when it changes.
+ * Keeps `mail` up to date while the page has a field for a code, and calls `rerender` when it changes.
  * @param {"sign_in" | "address" | "newcomer_address"} purpose What the code is for.
- * @param {() => void} redraw
+ * @param {() => void} rerender
  */
-export function watchMail(purpose, redraw) {
+export function watchMail(purpose, rerender) {
   const until = Date.now() + CODE_LIFETIME_MS;
   const check = async () => {
     try {
@@ -21,9 +21,9 @@ export function watchMail(purpose, redraw) {
       const { is_stopped: isStopped } = await send(`/access/mail-status?purpose=${purpose}`);
       if (isStopped === mail.isStopped) return;
       mail.isStopped = isStopped;
-      redraw();
+      rerender();
     } catch (error) {
-      if (!(error instanceof Unreachable)) throw error;
+      if (!(error instanceof ServiceUnavailableError)) throw error;
     }
   };
   clearInterval(timer);

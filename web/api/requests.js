@@ -38,7 +38,7 @@ export class ApiError extends Error {
 }
 
 /** The service did not respond, or is busy. `seconds` is the wait that it asks for. */
-export class Unreachable extends Error {
+export class ServiceUnavailableError extends Error {
   constructor(seconds = 0, isRateLimited = false) {
     super("unreachable");
     this.seconds = seconds;
@@ -55,7 +55,7 @@ function abortAfter(ms) {
 }
 
 /**
- * Returns the successful response, or raises ApiError or Unreachable.
+ * Returns the successful response, or throws ApiError or ServiceUnavailableError.
  * @param {string} path
  * @param {unknown} [body]
  * @param {Record<string, string>} [headers]
@@ -84,14 +84,14 @@ async function fetchOrFail(path, json, headers, options) {
   const isBusy = response.status >= 500 || response.status === 429;
   // Without a problem document, the response is from something else, such as a Wi-Fi's sign-in page.
   if (isBusy || problem?.status !== response.status) {
-    throw new Unreachable(Number(response.headers.get("Retry-After")), response.status === 429);
+    throw new ServiceUnavailableError(Number(response.headers.get("Retry-After")), response.status === 429);
   }
   throw new ApiError(path, problem, response.headers.get("X-Request-Id"));
 }
 
 /** @returns {never} */
 export function unreachable() {
-  throw new Unreachable();
+  throw new ServiceUnavailableError();
 }
 
 /** A programme may name its top unit just "the party". Unlike a proper name, that is translated. */
@@ -135,10 +135,10 @@ function translateField(key, value) {
 }
 
 /**
- * Parses a JSON response, and translates its built-in texts unless they are already in the reader's language.
+ * Parses a JSON response, and translates its built-in texts unless they are already in the user's language.
  * @param {Response} response
  */
-export const readJson = (response) =>
+export const parseJsonBody = (response) =>
   response
     .text()
     .then((text) => JSON.parse(text, language === programme.languages[0] ? undefined : translateField))
@@ -148,7 +148,7 @@ export const readJson = (response) =>
  * As `request`, but returns the parsed body.
  * @param {Parameters<typeof request>} parts
  */
-export const send = async (...parts) => readJson(await request(...parts));
+export const send = async (...parts) => parseJsonBody(await request(...parts));
 
 /**
  * Returns a list with the `items` of all its pages.
@@ -171,7 +171,7 @@ export async function readAll(path, read = send) {
  * @param {unknown} error
  * @param {ErrorCode[]} codes
  */
-export const hasCode = (error, ...codes) => error instanceof ApiError && codes.includes(error.code);
+export const hasErrorCode = (error, ...codes) => error instanceof ApiError && codes.includes(error.code);
 
 /**
  * Whether the error means that this device has no session, or has lost its access.
@@ -203,7 +203,7 @@ export function renewToken() {
 async function fetchToken() {
   const session = await send("/access/token", {});
   // Access always sends a token, so something else has answered.
-  if (!session.token) throw new Unreachable();
+  if (!session.token) throw new ServiceUnavailableError();
   phone.token = session.token;
   phone.renewAt = Date.now() + RENEW_AFTER_MS;
   return session;
@@ -220,7 +220,7 @@ export async function sendSigned(onSession, ...[path, body, headers, method]) {
     return await send(path, body, { Authorization: `Bearer ${phone.token}`, ...headers }, method);
   } catch (error) {
     // The token can expire before `renewAt` if the phone's clock is set back, so let the next request renew it.
-    if (hasCode(error, "unauthorized")) phone.renewAt = 0;
+    if (hasErrorCode(error, "unauthorized")) phone.renewAt = 0;
     throw error;
   }
 }
@@ -231,9 +231,9 @@ export async function sendSigned(onSession, ...[path, body, headers, method]) {
  * @param {unknown} body
  */
 export async function sendSignedAtOnce(path, body) {
-  if (!phone.token) throw new Unreachable();
+  if (!phone.token) throw new ServiceUnavailableError();
   const headers = { Authorization: `Bearer ${phone.token}` };
-  return readJson(await fetchOrFail(path, JSON.stringify(body), headers, { method: "POST", keepalive: true }));
+  return parseJsonBody(await fetchOrFail(path, JSON.stringify(body), headers, { method: "POST", keepalive: true }));
 }
 
 /** Returns a random UUID. Pages without TLS lack `crypto.randomUUID`. */

@@ -1,5 +1,5 @@
 /**
- * Who uses the page: a person who has signed in, or a link reader, whose token is in the URL.
+ * Who uses the page: a person who has signed in, or a share-link user, whose token is in the URL.
  *
  * A person can have roles in several units, but a token is for the roles in one. `openSession` chooses that unit and
  * pins its grant. From then on this module watches the session, and leaves the page when the session ends.
@@ -18,7 +18,7 @@ import {
   pinned,
   renewGrant,
   sessionTimes,
-  useReaderToken,
+  useShareLinkToken,
 } from "./token.js";
 import { forgetPerson, signOutChannel } from "./visitor.js";
 
@@ -38,13 +38,13 @@ const NO_UNIT = { code: "", name: "", kind: "branch" };
 /** Whether the session has an open role, unlike an ordinary member's. @param {Session} session */
 export const isOfficer = (session) => session.unit.code !== NO_UNIT.code;
 
-/** `method` is how the person signed in, which a link reader has not. @param {Session} session */
-export const isLinkReader = (session) => session.method === null;
+/** `method` is how the person signed in, which a share-link user has not. @param {Session} session */
+export const isShareLinkUser = (session) => session.method === null;
 
 /** @param {string} code */
 export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
 
-/** Moves the token of `samtal goals --link` out of the address, so that it is not copied with it. */
+/** Moves the token of `samtal goals --link` out of the URL, so that it is not copied with it. */
 function storeLinkToken() {
   const token = new URLSearchParams(location.hash.slice(1)).get("token");
   if (token === null) return;
@@ -53,12 +53,12 @@ function storeLinkToken() {
   sessionStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
 }
 
-/** Returns a link reader's session, or null if the tab has no valid token from a link. @returns {Promise<Session | null>} */
-async function readerSession() {
+/** Returns a share-link user's session, or null if the tab has no valid token from a link. @returns {Promise<Session | null>} */
+async function shareLinkSession() {
   const token = sessionStorage.getItem("token");
   if (!token) return null;
   try {
-    useReaderToken(token);
+    useShareLinkToken(token);
     return {
       unit: await getUnit(claimsOf(token).unit),
       scopes: ["metrics:read"],
@@ -85,7 +85,7 @@ function sessionOf({ token, member_id: subject, method, roles, unit: code }) {
 export const openUnits = ({ roles }) => [...new Set(roles.filter((role) => role.is_open).map((role) => role.unit))];
 
 /** Whether the person acts in a role on the unit's own board. @param {string} unit */
-export const isOnBoard = (unit) =>
+export const actsOnBoard = (unit) =>
   pinned?.unit === unit && pinned.roles.some((role) => role.unit === unit && programme.roles[role.role]?.board);
 
 /** @param {string} memberId */
@@ -121,7 +121,7 @@ async function chooseGrant(lastUsed, route, code) {
 }
 
 /**
- * Returns the session for a screen and the unit in its address, or null if there is none.
+ * Returns the session for a screen and the unit in its URL, or null if there is none.
  * The person's own session comes first, since anybody can send a link with a token.
  * @param {OfficerRoute} route
  * @param {string | null} code
@@ -134,7 +134,7 @@ export async function openSession(route, code) {
     const lastUsed = await renewGrant(sessionStorage.getItem("role") ?? localStorage.getItem("role"));
     grant = await chooseGrant(lastUsed, route, code);
   } catch (error) {
-    if (isAboutSession(error, "unauthorized")) return readerSession();
+    if (isAboutSession(error, "unauthorized")) return shareLinkSession();
     throw error;
   }
   pinGrant(grant);
@@ -143,7 +143,7 @@ export async function openSession(route, code) {
 }
 
 /**
- * Returns the previous page's session at once, so that a screen can request its data. Nothing may be drawn before
+ * Returns the previous page's session at once, so that a screen can request its data. Nothing may be rendered before
  * `confirmed` resolves. If the session has ended or changed, it never does, and the page starts again.
  * @param {Grant} previous
  */

@@ -5,12 +5,12 @@
  *
  * - `renewGrant` asks the access service, which recognises the person by the session's cookie.
  * - `continueGrant` borrows the previous page's token while it asks, which saves a round trip.
- * - `useReaderToken` takes the token of a shared link to the goals.
+ * - `useShareLinkToken` takes the token of a shared link to the goals.
  *
- * `session.js` then pins the grant for which it draws the page. If a renewal has other permissions, the page reloads.
+ * `session.js` then pins the grant for which it renders the page. If a renewal has other permissions, the page reloads.
  */
 
-import { hasCode, request, send } from "./requests.js";
+import { hasErrorCode, request, send } from "./requests.js";
 import { forgetUnsaved } from "./unsaved.js";
 
 const RENEW_MS = 30_000;
@@ -19,7 +19,7 @@ const RENEW_MS = 30_000;
 
 /** The token in use, which is pending during a renewal, and the time from which it must be renewed. */
 let current = { token: Promise.resolve(""), renewAt: 0 };
-/** The grant for which the page was drawn. Null while the page starts, and for a link reader. @type {Grant | null} */
+/** The grant for which the page was rendered. Null while the page starts, and for a share-link user. @type {Grant | null} */
 export let pinned = null;
 /** @type {Grant | null} */
 let latest = null;
@@ -65,7 +65,7 @@ async function fetchGrant(unit) {
   if (pinned && rightsOf(grant) !== rightsOf(pinned)) {
     forgetUnsaved();
     location.reload();
-    // Never return, so that nothing is sent or drawn with the other permissions.
+    // Never return, so that nothing is sent or rendered with the other permissions.
     await new Promise(() => {});
   }
   latest = grant;
@@ -107,8 +107,8 @@ export function getToken() {
   return current.token;
 }
 
-/** Signs requests with a link reader's token, which is never renewed. @param {string} value */
-export function useReaderToken(value) {
+/** Signs requests with a share-link user's token, which is never renewed. @param {string} value */
+export function useShareLinkToken(value) {
   current = { token: Promise.resolve(value), renewAt: Number.POSITIVE_INFINITY };
 }
 
@@ -124,7 +124,7 @@ export async function requestAsPerson(...[path, body, headers, method]) {
   try {
     return await attempt(value);
   } catch (error) {
-    if (!(pinned && hasCode(error, "unauthorized"))) throw error;
+    if (!(pinned && hasErrorCode(error, "unauthorized"))) throw error;
     discard(used);
     return attempt(await getToken());
   }

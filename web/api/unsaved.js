@@ -1,6 +1,6 @@
 /**
  * Makes the browser ask before it leaves a page with unsaved input, which is any element with `data-unsaved`.
- * The shared form sets that attribute itself. An editor that is no form draws it, as in `?data-unsaved=${isChanged}`.
+ * The shared form sets that attribute itself. An editor that is no form renders it, as in `?data-unsaved=${isChanged}`.
  */
 
 const ATTRIBUTE = "data-unsaved";

@@ -86,7 +86,7 @@ export const visitor = () => typed.read() ?? confirmed.read();
 
 /** Forgets what the visitor has typed and confirmed, in all the browser's tabs. */
 export function forgetVisitor() {
-  // The tab may also hold a reader's token, or the draft of a mailing.
+  // The tab may also hold a user's token, or the draft of a mailing.
   attempt(() => sessionStorage.clear());
   confirmed.write(null);
   via.write(null);

@@ -65,7 +65,7 @@ export function countOn(log, day) {
  * @param {string} door
  * @returns {DoorState}
  */
-export function stateOf(area, door) {
+export function doorState(area, door) {
   if (area.open.includes(door)) return "open";
   return area.later.includes(door) ? "later" : "done";
 }
@@ -101,7 +101,9 @@ function tap(log, { entries, last }) {
   if (last.assignment_id) {
     const isAsSeen =
       area?.assignment_id === last.assignment_id &&
-      last.doors.every(({ door, state, reportId }) => stateOf(area, door) === state && area.reports[door] === reportId);
+      last.doors.every(
+        ({ door, state, reportId }) => doorState(area, door) === state && area.reports[door] === reportId,
+      );
     if (!isAsSeen) {
       log.ignoredId = last.ids[0];
       return;

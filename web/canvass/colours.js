@@ -1,4 +1,4 @@
-/** Sets the organisation's colour, from which `parts/theme.css` derives its tints. */
+/** Sets the organisation's colour, from which `ui/theme.css` derives its tints. */
 
 /** @param {string} colour */
 const channelsOf = (colour) => [1, 3, 5].map((start) => Number.parseInt(colour.slice(start, start + 2), 16));

@@ -5,8 +5,8 @@
  * therefore never waits for an earlier one, from this tab or another.
  */
 
-import { sendSigned, sendSignedAtOnce, Unreachable } from "../api/requests.js";
-import { change, isOwnTap, log, syncLog } from "./queue.js";
+import { ServiceUnavailableError, sendSigned, sendSignedAtOnce } from "../api/requests.js";
+import { changeLog, isOwnTap, log, syncLog } from "./queue.js";
 
 /** @import { Item, Last } from "./types.js" */
 
@@ -32,7 +32,7 @@ function sendableItems() {
 export async function sendQueue(onSession, mustWait = () => false) {
   await syncLog();
   const { last } = log;
-  if (last && !last.isSent && !mustWait(last)) await change({ type: "markSent", tapId: last.ids[0] });
+  if (last && !last.isSent && !mustWait(last)) await changeLog({ type: "markSent", tapId: last.ids[0] });
   while (true) {
     const items = sendableItems().slice(0, BATCH_SIZE);
     if (!items.length) return;
@@ -44,7 +44,7 @@ export async function sendQueue(onSession, mustWait = () => false) {
 export async function sendBeforeLeaving() {
   const { last } = log;
   // Another tab's last tap is left to that tab, which could otherwise delete a report that is on its way.
-  if (last && !last.isSent && isOwnTap(log)) change({ type: "markSent", tapId: last.ids[0] });
+  if (last && !last.isSent && isOwnTap(log)) changeLog({ type: "markSent", tapId: last.ids[0] });
   const items = [];
   let bytes = 0;
   for (const item of sendableItems()) {
@@ -68,6 +68,6 @@ export async function sendBeforeLeaving() {
  */
 async function settle(items, { results }) {
   // Something else may have responded, such as a Wi-Fi's sign-in page.
-  if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new Unreachable();
-  await change({ type: "settle", results });
+  if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new ServiceUnavailableError();
+  await changeLog({ type: "settle", results });
 }

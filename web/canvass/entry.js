@@ -1,6 +1,6 @@
 /** Opens a canvass on this device. */
 
-import { addresses } from "../texts/programme.js";
+import { publicPaths } from "../texts/programme.js";
 import { t } from "../texts/start/index.js";
 import { deviceId, wasWithdrawn } from "./link.js";
 import { readState, reopenDatabase, saveState, updateState } from "./storage.js";
@@ -20,10 +20,10 @@ export async function enterCanvass(open, previous) {
   await saveState("device", id);
   const storedSession = await readState("session");
   const session = await open(id);
-  // `difference` is between the server's clock and the phone's, and is not known yet.
+  // `diffValues` is between the server's clock and the phone's, and is not known yet.
   await saveState("session", { ...session, difference: 0 });
   if (storedSession && storedSession.unit !== session.unit) await forgetPreviousUnit();
-  location.replace(addresses.volunteer);
+  location.replace(publicPaths.volunteer);
   return new Promise(() => {});
 }
 

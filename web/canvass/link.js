@@ -1,6 +1,6 @@
 /** The link with which this page was opened. The services are asked about it while the rest of the page loads. */
 
-import { ApiError, hasCode, newId, renewToken, send } from "../api/requests.js";
+import { ApiError, hasErrorCode, newId, renewToken, send } from "../api/requests.js";
 import { readState } from "./storage.js";
 
 // Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
@@ -19,7 +19,7 @@ export let wasWithdrawn = false;
  * What the link gives, if there is one, and the session of this device.
  * @returns {Promise<[Access["CanvassLinkPreview"] | null, Access["SessionResponse"] | null]>}
  */
-export const readLink = () =>
+export const fetchLink = () =>
   Promise.all([
     token === undefined ? null : deviceId.then((id) => send("/access/canvass-links/preview", { token, id })),
     renewToken().catch(noSession),
@@ -30,11 +30,11 @@ export const readLink = () =>
  * @param {unknown} error
  */
 function noSession(error) {
-  if (hasCode(error, "access_ended")) wasWithdrawn = true;
+  if (hasErrorCode(error, "access_ended")) wasWithdrawn = true;
   if (error instanceof ApiError) return null;
   throw error;
 }
 
-export const firstAnswer = readLink();
+export const firstAnswer = fetchLink();
 // The page handles the error, as soon as it has loaded.
 firstAnswer.catch(() => {});

@@ -21,7 +21,7 @@ export async function refreshLogo() {
   }
 }
 
-export function logoImage() {
+export function renderLogoImage() {
   if (organisation?.logo) return html`<img class="logo" alt="" src=${organisation.logo}>`;
   const colour = organisation?.colour ?? "#0d6b7a";
   return html`<svg class="logo" viewBox="-6 -6 36 36" aria-hidden="true">

@@ -1,6 +1,6 @@
 /** Prepares a phone for working offline. Only pages with TLS, and those of this computer, can. */
 
-import { addresses } from "../texts/programme.js";
+import { publicPaths } from "../texts/programme.js";
 
 const WORKER = "/web/screens/volunteer/worker.js";
 
@@ -9,8 +9,8 @@ const trustedTypes = Reflect.get(globalThis, "trustedTypes");
 const policy = trustedTypes?.createPolicy("samtal", { createScriptURL: () => WORKER });
 
 export async function installWorker() {
-  const address = policy?.createScriptURL("") ?? WORKER;
-  await navigator.serviceWorker?.register(address, { scope: addresses.volunteer, updateViaCache: "none" });
+  const href = policy?.createScriptURL("") ?? WORKER;
+  await navigator.serviceWorker?.register(href, { scope: publicPaths.volunteer, updateViaCache: "none" });
 }
 
 /** Asks the browser not to delete unsent reports when the phone runs out of room. */

@@ -1,4 +1,4 @@
-/** Draws borders without a map behind them, so that they show offline. North is up. */
+/** Renders borders without a map behind them, so that they show offline. North is up. */
 
 import { html } from "../lib/lit-html/lit-html.js";
 
@@ -7,16 +7,16 @@ const METRES_PER_DEGREE = 111_320;
 /** @typedef {Campaign["GeoPolygon"][]} Borders */
 
 /** Returns west, south, east and north. @param {Borders} borders */
-export function boundsOf(borders) {
+export function boundsOfBorders(borders) {
   const points = borders.flatMap(({ coordinates }) => coordinates[0]);
   const extreme = (/** @type {Math["min"]} */ pick) =>
     points.reduce(([x, y], point) => [pick(x, point[0]), pick(y, point[1])]);
   return [...extreme(Math.min), ...extreme(Math.max)];
 }
 
-/** Returns the size of the borders in metres, and a function that draws some of them. @param {Borders} all */
+/** Returns the size of the borders in metres, and a function that renders some of them. @param {Borders} all */
 export function project(all) {
-  const [west, south, east, north] = boundsOf(all);
+  const [west, south, east, north] = boundsOfBorders(all);
   const narrowing = Math.cos((north * Math.PI) / 180);
   /** @param {number[]} point */
   const metres = ([x, y]) =>
@@ -32,7 +32,7 @@ export function project(all) {
  * @param {Borders} borders
  * @param {string} label
  */
-export function outline(borders, label) {
+export function renderOutline(borders, label) {
   const { width, height, pathOf } = project(borders);
   const size = [width, height].map((metres) => metres.toLocaleString(document.documentElement.lang)).join(" × ");
   return html`<svg role="img" aria-label=${label} viewBox="0 0 ${width} ${height}" width="100%" height="160" overflow="visible">

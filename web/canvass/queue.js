@@ -57,7 +57,7 @@ export const isOnlyInMemory = (id) =>
  * Changes the log. Resolves when the change is stored, or has failed to be, which `storage` then says.
  * @param {Change} content
  */
-export function change(content) {
+export function changeLog(content) {
   const identified = { ...content, id: newId() };
   if (content.type === "tap") ownTapId = content.last.ids[0];
   log = applyChange(log, identified);
@@ -146,7 +146,7 @@ export function reloadIfDatabaseIsLost() {
 }
 
 /** Deletes everything that this device stores. */
-export async function deleteAll() {
+export async function deleteStoredData() {
   storage = "deleted";
   log = EMPTY_LOG;
   shownLog = EMPTY_LOG;

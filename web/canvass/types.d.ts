@@ -8,7 +8,7 @@ export type Item = Campaign["PhoneReport"];
 export type Result = Campaign["PhoneReportResult"];
 export type Cause = NonNullable<Result["cause"]>;
 
-/** `difference` is the server's time minus the phone's, in milliseconds. */
+/** `diffValues` is the server's time minus the phone's, in milliseconds. */
 export type Session = Access["SessionResponse"] & { difference: number; seen_at?: number };
 
 export type DoorState = "open" | "later" | "done";

@@ -1,14 +1,14 @@
 /** The bar above every screen of the demo: the progress, and the switch to another role. */
 
-import { openDialog } from "../parts/dialog.js";
-/** @import { Session } from "../types.js" */
-import { loadStyles, redraw } from "../parts/drawing.js";
-import { html, nothing } from "../parts/html.js";
-import { icon } from "../parts/icon.js";
-import { bar, tag } from "../parts/layout.js";
-import { reloadAll } from "../parts/loading.js";
-import { loadOrganisation } from "../parts/organisation.js";
 import { t } from "../texts/demo/index.js";
+import { openDialog } from "../ui/dialog.js";
+import { html, nothing } from "../ui/html.js";
+import { icon } from "../ui/icon.js";
+import { bar, tag } from "../ui/layout.js";
+import { loadOrganisation } from "../ui/organisation.js";
+/** @import { Session } from "../types.js" */
+import { loadStyles, rerender } from "../ui/render.js";
+import { refetchAll } from "../ui/resource.js";
 import { chooseRole, demo, describeProgress, describeRole, followDemo } from "./roles.js";
 
 /** Loading a screen's data more often would slow the demo down. */
@@ -25,11 +25,11 @@ export async function loadDemoBar() {
 }
 
 function onChange() {
-  redraw();
+  rerender();
   if (demo.progress < Math.min(loadedAt + RELOAD_STEP, 1) || loadedAt === 1) return;
   loadedAt = demo.progress;
-  loadOrganisation().then(reloadAll);
-  if (loadedAt === 1) setTimeout(reloadAll, CACHE_MS);
+  loadOrganisation().then(refetchAll);
+  if (loadedAt === 1) setTimeout(refetchAll, CACHE_MS);
 }
 
 /** @param {Session} [session] */
@@ -42,11 +42,11 @@ function currentRole(session) {
   );
 }
 
-const progress = () => html`<p class="demo-progress">${describeProgress()}${bar(demo.progress)}</p>`;
+const renderProgress = () => html`<p class="demo-progress">${describeProgress()}${bar(demo.progress)}</p>`;
 
 /** @param {string | undefined} current */
 async function openRoles(current) {
-  const entries = () =>
+  const renderEntries = () =>
     demo.roles.map(
       (role) => html`<li><button class="entry" @click=${() => chooseRole(role)}>
         <span><b>${role.title}</b><small aria-live="polite">${describeRole(role)}</small></span>
@@ -56,7 +56,7 @@ async function openRoles(current) {
   await openDialog(
     t("switch"),
     () => html`${demo.hasFailed ? html`<p class="ds-alert" data-color="warning" role="alert">${t("failed")}</p>` : nothing}
-      ${demo.progress < 1 ? progress() : nothing}<ul class="demo-roles">${entries()}</ul>`,
+      ${demo.progress < 1 ? renderProgress() : nothing}<ul class="demo-roles">${renderEntries()}</ul>`,
   );
   Object.assign(demo, { chosen: null, hasFailed: false });
 }
@@ -66,7 +66,7 @@ export function demoBar(session) {
   if (!demo.roles.length) return nothing;
   const role = currentRole(session);
   return html`<aside class="demo-bar" aria-label="Demo">
-    ${demo.progress < 1 ? progress() : html`<p><b>Demo</b> <span>${role?.title ?? t("invented")}</span></p>`}
+    ${demo.progress < 1 ? renderProgress() : html`<p><b>Demo</b> <span>${role?.title ?? t("invented")}</span></p>`}
     <a class="entry demo-events" href="/demo/events" aria-label=${t("events.title")}>${icon("radio")}<span>${t("events.title")}</span></a>
     <button class="entry" @click=${() => openRoles(role?.key)}>${icon("users")}${t(role ? "switch" : "choose")}</button>
   </aside>`;

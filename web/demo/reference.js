@@ -83,7 +83,7 @@ export async function adaptDocument(spec) {
 }
 
 /**
- * Gives a request a new token, unless the reader has entered one under "Authorize", and creates the course if it needs that.
+ * Gives a request a new token, unless the user has entered one under "Authorize", and creates the course if it needs that.
  * @param {{url: string, headers: Record<string, string>}} request
  */
 export async function prepareRequest(request) {

@@ -1,10 +1,10 @@
-/** The demo's roles and its progress, for the start page and for the frame. */
+/** The demo's roles and its progress, for the start page and for the app shell. */
 
 import { newId, send } from "../api/requests.js";
 import { forgetPerson } from "../api/visitor.js";
 import { t } from "../texts/demo/index.js";
-import { formatShare } from "../texts/formats.js";
-import { addresses } from "../texts/programme.js";
+import { formatPercent } from "../texts/formats.js";
+import { publicPaths } from "../texts/programme.js";
 import { isLeader, responsibilitiesOf, roleTitle } from "../texts/roles.js";
 
 /** @typedef {Access["DemoRole"] & {key: string, title: string, about: string}} Role */
@@ -31,7 +31,7 @@ function keyOf({ role, unit }) {
   return isBranchCode ? "branch_chair" : "district_chair";
 }
 
-async function readRoles() {
+async function fetchRoles() {
   /** @type {Access["DemoRolesResponse"]} */
   const { roles, progress } = await send("/access/demo-roles");
   demo.progress = progress;
@@ -50,22 +50,22 @@ async function readRoles() {
 
 /**
  * Reads the roles. After that, it follows the progress in the background until the demo is complete.
- * @param {() => void} redraw
+ * @param {() => void} rerender
  */
-export async function followDemo(redraw) {
-  onChange = redraw;
-  await readRoles();
+export async function followDemo(rerender) {
+  onChange = rerender;
+  await fetchRoles();
   poll();
 }
 
 async function poll() {
   while (demo.progress < 1 || demo.roles.some((role) => !role.is_ready)) {
     await pause();
-    await readRoles().then(onChange, () => {});
+    await fetchRoles().then(onChange, () => {});
   }
 }
 
-export const describeProgress = () => t("progress", { share: formatShare(demo.progress) });
+export const describeProgress = () => t("progress", { share: formatPercent(demo.progress) });
 
 /** What a role's button says under its title. @param {Role} role */
 export const describeRole = ({ key, about, is_ready }) =>
@@ -77,9 +77,9 @@ const isReady = (key) => demo.roles.some((role) => role.key === key && role.is_r
 /**
  * Opens a role as soon as it is ready, unless `demo.chosen` changes first.
  * @param {Role} role
- * @param {string} address
+ * @param {string} url
  */
-export async function chooseRole({ key, role, unit }, address = role === "member" ? "/me" : "/") {
+export async function chooseRole({ key, role, unit }, url = role === "member" ? "/me" : "/") {
   const isOpening = isReady(demo.chosen);
   if (isOpening || demo.chosen === key) return;
   Object.assign(demo, { chosen: key, hasFailed: false });
@@ -90,7 +90,7 @@ export async function chooseRole({ key, role, unit }, address = role === "member
   }
   try {
     await signIn(role, unit);
-    location.replace(role === "volunteer" ? addresses.volunteer : address);
+    location.replace(role === "volunteer" ? publicPaths.volunteer : url);
   } catch {
     Object.assign(demo, { chosen: null, hasFailed: true });
     onChange();
@@ -103,7 +103,7 @@ export async function chooseRole({ key, role, unit }, address = role === "member
  * @param {string} unit
  */
 async function signIn(role, unit) {
-  const [{ deleteAll }, { sendQueue }] = await Promise.all([
+  const [{ deleteStoredData: deleteAll }, { sendQueue }] = await Promise.all([
     import("../canvass/queue.js"),
     import("../canvass/deliveries.js"),
   ]);

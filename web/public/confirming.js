@@ -13,18 +13,18 @@
 import * as stored from "../api/visitor.js";
 import {
   actions,
+  callApi,
   fieldOf,
   findForm,
   forms,
-  hasCode,
-  isTicked,
-  linkValue,
+  getHashParam,
+  hasErrorCode,
+  isChecked,
   newId,
-  page,
-  placeOf,
+  offeredBranchName,
+  pageData,
   remember,
-  send,
-  show,
+  showStep,
   textOf,
   update,
 } from "./view.js";
@@ -58,7 +58,7 @@ async function checkMail() {
   if (!findForm("code") || !pending.read()) return;
   const purpose = isPetition ? "signature" : "joining";
   /** @type {Access["MailStatus"] | null} */
-  const status = await send(`/access/mail-status?purpose=${purpose}`).catch(() => null);
+  const status = await callApi(`/access/mail-status?purpose=${purpose}`).catch(() => null);
   if (status) update({ isMailStopped: status.is_stopped });
 }
 
@@ -66,21 +66,25 @@ async function checkMail() {
 function waitForCode(sent) {
   lastAttempt = NO_ATTEMPT;
   pending.write(sent);
-  show("waiting", { email: sent.email, isOverLimit: sent.isOverLimit, isBadLink: false, isLinkUnread: false });
+  showStep("waiting", { email: sent.email, isOverLimit: sent.isOverLimit, isBadLink: false, isLinkUnread: false });
   checkMail();
 }
 
 async function thankSigner() {
   lastAttempt = NO_ATTEMPT;
-  show("signed", { count: null });
+  showStep("signed", { count: null });
   /** The cached page's count lacks this signature. @type {Membership["PetitionResponse"] | null} */
-  const petition = await send(`/membership/petitions/${petitionId}`).catch(() => null);
+  const petition = await callApi(`/membership/petitions/${petitionId}`).catch(() => null);
   if (petition) update({ count: (petition.online + petition.paper).toLocaleString(language) });
 }
 
 /** @type {(step: string, unit: string, values?: object) => void} */
 function showInBranch(step, unit, values) {
-  show(step, { place: firstForm && placeOf(firstForm, unit), meetPath: `${page.addresses.meet}/${unit}`, ...values });
+  showStep(step, {
+    place: firstForm && offeredBranchName(firstForm, unit),
+    meetPath: `${pageData.addresses.meet}/${unit}`,
+    ...values,
+  });
 }
 
 /** @type {(step: string, unit: string, values?: object) => void} */
@@ -97,7 +101,7 @@ function thankJoiner(step, unit, values) {
 const commonFields = (form) => ({
   name: textOf(form, "name"),
   email: textOf(form, "email"),
-  notice_version: page.noticeVersion,
+  notice_version: pageData.noticeVersion,
   language,
   via: stored.via.read(),
   proof: stored.confirmed.read()?.proof ?? null,
@@ -109,10 +113,10 @@ forms.sign = async (form) => {
     ...commonFields(form),
     petition_id: petitionId ?? "",
     revision: Number(form.dataset.revision),
-    may_contact: isTicked(form, "may_contact"),
+    may_contact: isChecked(form, "may_contact"),
   };
   const body = withToken(request);
-  const { is_confirmed } = await send("/membership/signatures", body);
+  const { is_confirmed } = await callApi("/membership/signatures", body);
   remember({ name: request.name, email: request.email });
   if (is_confirmed) await thankSigner();
   else waitForCode({ token: body.token, email: request.email, at: Date.now() });
@@ -120,7 +124,7 @@ forms.sign = async (form) => {
 
 /** Also says who can help, if the contact address can be read. @param {string} unit */
 async function explainMinimumAge(unit) {
-  const contact = await send(`/membership/units/${unit}/contact-address`).catch(() => null);
+  const contact = await callApi(`/membership/units/${unit}/contact-address`).catch(() => null);
   showInBranch("young", unit, { contact: contact?.email, mailto: `mailto:${contact?.email}` });
 }
 
@@ -138,7 +142,7 @@ forms.join = async (form) => {
     country: optional("country"),
     gender: /** @type {"woman" | "man" | "other" | null} */ (optional("gender")),
     union: optional("union"),
-    union_consent: isTicked(form, "union_consent"),
+    union_consent: isChecked(form, "union_consent"),
     consent: true,
     source: stored.conversation.read() ? "conversation" : "digital",
     // The latest token from a request to be contacted, if any.
@@ -148,13 +152,13 @@ forms.join = async (form) => {
   const requestId = newId();
   try {
     /** @type {Membership["JoiningResponse"]} */
-    const result = await send("/membership/joining", body, { "X-Request-Id": requestId });
+    const result = await callApi("/membership/joining", body, { "X-Request-Id": requestId });
     const { name, email, phone } = request;
     remember({ name, email, phone });
     if (result.is_confirmed) thankJoiner("mailed", request.unit);
     else waitForCode({ token: body.token, email, requestId, isOverLimit: result.is_over_limit, at: Date.now() });
   } catch (error) {
-    if (!hasCode(error, "too_young")) throw error;
+    if (!hasErrorCode(error, "too_young")) throw error;
     await explainMinimumAge(request.unit);
   }
 };
@@ -167,11 +171,12 @@ forms.join = async (form) => {
  */
 async function confirm(confirmation, email, requestId = newId()) {
   const result = await (isPetition
-    ? send("/membership/signatures/confirm", confirmation)
-    : send("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId }));
+    ? callApi("/membership/signatures/confirm", confirmation)
+    : callApi("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId }));
   const hasJoined = result.status === "joined";
   // Somebody who cannot be signed in is a member all the same.
-  const session = hasJoined && (await send("/access/sign-in/joining", { token: confirmation.token }).catch(() => null));
+  const session =
+    hasJoined && (await callApi("/access/sign-in/joining", { token: confirmation.token }).catch(() => null));
   if (session) stored.isSignedIn.write(true);
   pending.write(null);
   // Remove the code from the URL.
@@ -200,7 +205,7 @@ actions.haveCode = () => waitForCode({ token: newId(), at: Date.now() });
 
 actions.startAgain = () => {
   pending.write(null);
-  show(null); // The first step.
+  showStep(null); // The first step.
 };
 
 /** Shows what a mail's link is about to confirm, and waits for a tap. @type {(form_id: string, code: string) => Promise<void>} */
@@ -209,17 +214,17 @@ async function openLink(form_id, code) {
   try {
     const body = { form_id, code };
     preview = await (isPetition
-      ? send("/membership/signatures/preview", body)
-      : send("/membership/joining/preview", body));
+      ? callApi("/membership/signatures/preview", body)
+      : callApi("/membership/joining/preview", body));
   } catch (error) {
-    return update(hasCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
+    return update(hasErrorCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
   }
   if (isPetition && preview.petition_id !== petitionId) return update({ isBadLink: true });
   const token = newId();
   const { email } = preview;
   // The tap submits the form "link".
   forms.link = (form) => confirm({ token, code: codeOf(form), form_id }, email);
-  show("linked", { ...preview, place: preview.unit_name });
+  showStep("linked", { ...preview, place: preview.unit_name });
   fieldOf(findForm("link"), "code")?.setAttribute("value", code.replace(/(\d{4})(?=\d)/g, "$1 "));
 }
 
@@ -233,17 +238,17 @@ function followOtherTab() {
   if (!isSameForm || !isConfirmedSince) return;
   pending.write(null);
   if (isPetition) thankSigner();
-  else show("mailed");
+  else showStep("mailed");
 }
 
 /** Opens the step that the link asks for, or else the step at which the visitor left the page. */
 export async function resumeConfirming() {
   if (!firstForm) return;
-  const code = linkValue("code");
+  const code = getHashParam("code");
   const sent = pending.read();
   setInterval(checkMail, MAIL_CHECK_MS);
   addEventListener("storage", followOtherTab);
-  if (code !== null) return openLink(linkValue("form") ?? "", code);
+  if (code !== null) return openLink(getHashParam("form") ?? "", code);
   if (sent) waitForCode(sent);
   followOtherTab();
 }

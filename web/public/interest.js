@@ -5,22 +5,22 @@ import { confirmed, conversation, Memory, receipts, via } from "../api/visitor.j
 import {
   actions,
   all,
+  callApi,
   copyOf,
   fieldOf,
   fill,
   findForm,
   forms,
-  hasCode,
-  isTicked,
-  linkValue,
+  getHashParam,
+  hasErrorCode,
+  isChecked,
   newId,
+  offeredBranchName,
   onShow,
-  page,
-  placeOf,
+  pageData,
   Refusal,
   remember,
-  send,
-  show,
+  showStep,
   textOf,
   update,
 } from "./view.js";
@@ -35,17 +35,17 @@ const unanswered = new Memory("sessionStorage", "unanswered");
 async function register(request) {
   const content = JSON.stringify(request);
   const earlier = unanswered.read();
-  if (earlier && earlier.content !== content) await send("/membership/interest/withdraw", { token: earlier.token });
+  if (earlier && earlier.content !== content) await callApi("/membership/interest/withdraw", { token: earlier.token });
   const { id, token } = earlier?.content === content ? earlier : { id: newId(), token: newId() };
   unanswered.write({ id, token, content });
   try {
     /** @type {Membership["FormResponse"]} */
-    const result = await send("/membership/interest", { ...request, id, token });
+    const result = await callApi("/membership/interest", { ...request, id, token });
     unanswered.write(null);
     return { token, isConfirmed: result.is_confirmed };
   } catch (error) {
     // Being told to wait says nothing about an earlier try.
-    if (!["not_saved", "often"].some((code) => hasCode(error, code))) unanswered.write(null);
+    if (!["not_saved", "often"].some((code) => hasErrorCode(error, code))) unanswered.write(null);
     throw error;
   }
 }
@@ -53,17 +53,17 @@ async function register(request) {
 /** @type {(form: HTMLFormElement, sent: Pick<Receipt, "token" | "unit" | "wantsMail">) => void} */
 function thank(form, sent) {
   const { title = "", about = "", activity = "", later = "" } = form.dataset;
-  const dates = [activity, ...(isTicked(form, "series") ? later.split(" ") : [])];
+  const dates = [activity, ...(isChecked(form, "series") ? later.split(" ") : [])];
   receipts.write([{ ...sent, title, about, dates }, ...(receipts.read() ?? [])]);
-  show("asked", { place: placeOf(form, sent.unit) || page.place });
+  showStep("asked", { place: offeredBranchName(form, sent.unit) || pageData.place });
 }
 
 forms.interest = async (form) => {
   const email = textOf(form, "email") || null;
   const phone = textOf(form, "phone") || null;
   const person = { name: textOf(form, "name"), email, phone };
-  const unit = textOf(form, "unit") || (page.unit ?? "");
-  const wantsMail = isTicked(form, "wants_mail");
+  const unit = textOf(form, "unit") || (pageData.unit ?? "");
+  const wantsMail = isChecked(form, "wants_mail");
   if (!email && !phone) throw new Refusal("no_contact");
   if (!email && wantsMail) throw new Refusal("invalid", ["email"]);
   const { token, isConfirmed } = await register({
@@ -72,12 +72,12 @@ forms.interest = async (form) => {
     wish: /** @type {Membership["InterestRequest"]["wish"]} */ (form.dataset.wish),
     consent: true,
     activity_id: form.dataset.activity ?? null,
-    series: isTicked(form, "series"),
+    series: isChecked(form, "series"),
     conversation_id: conversation.read(),
     wants_mail: wantsMail,
     language: /** @type {Mail["TemplateResponse"]["language"]} */ (document.documentElement.lang),
     via: via.read(),
-    notice_version: page.noticeVersion,
+    notice_version: pageData.noticeVersion,
     proof: confirmed.read()?.proof ?? null,
   });
   remember(person);
@@ -85,22 +85,22 @@ forms.interest = async (form) => {
 };
 
 /** The token in the link of a prospect's own invitation. */
-const invitationToken = () => /^[0-9a-f]{64}/.exec(linkValue("i") ?? "")?.[0];
+const invitationToken = () => /^[0-9a-f]{64}/.exec(getHashParam("i") ?? "")?.[0];
 
 forms.invited = async (form) => {
   /** @type {Membership["InvitedSignupRequest"]} */
   const body = {
     invitation_token: invitationToken() ?? "",
     activity_id: form.dataset.activity ?? "",
-    series: isTicked(form, "series"),
+    series: isChecked(form, "series"),
   };
   try {
-    await send("/membership/interest/invited", body);
+    await callApi("/membership/interest/invited", body);
   } catch (error) {
-    if (!hasCode(error, "not_found")) throw error;
-    return show(null, { isInvited: false, isBadLink: true });
+    if (!hasErrorCode(error, "not_found")) throw error;
+    return showStep(null, { isInvited: false, isBadLink: true });
   }
-  thank(form, { token: null, unit: page.unit ?? "", wantsMail: false });
+  thank(form, { token: null, unit: pageData.unit ?? "", wantsMail: false });
 };
 
 actions.declineInvitation = () => {
@@ -112,8 +112,8 @@ actions.askForCall = (button) => {
   const joining = findForm("join");
   // "Back" leaves the form, as it would close a dialog.
   history.pushState(null, "");
-  addEventListener("popstate", () => show(null), { once: true });
-  show("call");
+  addEventListener("popstate", () => showStep(null), { once: true });
+  showStep("call");
   const form = findForm("interest");
   const { wish, title } = button.dataset;
   if (form && wish) Object.assign(form.dataset, { wish, title });
@@ -130,7 +130,7 @@ onShow.push(() => {
   for (const list of all("[data-receipts]"))
     for (const receipt of sent) {
       const card = copyOf("receipt");
-      const link = receipt.token && `${location.origin}${page.addresses.meet}/${receipt.unit}#w=${receipt.token}`;
+      const link = receipt.token && `${location.origin}${pageData.addresses.meet}/${receipt.unit}#w=${receipt.token}`;
       fill(card, { ...receipt, link });
       list.append(card);
     }
@@ -140,6 +140,6 @@ onShow.push(() => {
 export function resumeSignup() {
   const activity = findForm("interest")?.dataset.activity;
   if (!activity) return;
-  if (receipts.read()?.some(({ dates }) => dates.includes(activity))) show("asked");
+  if (receipts.read()?.some(({ dates }) => dates.includes(activity))) showStep("asked");
   else update({ isInvited: Boolean(invitationToken()) });
 }

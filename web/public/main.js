@@ -4,9 +4,21 @@ import { noteInput } from "../api/unsaved.js";
 import { attempt } from "../api/visitor.js";
 import { resumeConfirming } from "./confirming.js";
 import { resumeSignup } from "./interest.js";
-import { actions, all, forms, linkValue, onShow, page, readLink, remember, submit, textOf, update } from "./view.js";
+import {
+  actions,
+  all,
+  forms,
+  getHashParam,
+  onShow,
+  pageData,
+  readLink,
+  remember,
+  submit,
+  textOf,
+  update,
+} from "./view.js";
 
-const sharedUrl = location.origin + page.path;
+const sharedUrl = location.origin + pageData.path;
 
 /** @param {string} language */
 function loadIn(language) {
@@ -35,7 +47,7 @@ async function share() {
 
 Object.assign(actions, { copy, share, back: () => history.back(), reload: () => location.reload() });
 actions.switchLanguage = (button) => loadIn(button.lang);
-forms.chooseBranch = (form) => location.assign(`${page.addresses.meet}/${textOf(form, "unit")}${location.search}`);
+forms.chooseBranch = (form) => location.assign(`${pageData.addresses.meet}/${textOf(form, "unit")}${location.search}`);
 
 onShow.push(() => {
   for (const button of all("[type=submit]")) button.removeAttribute("disabled");
@@ -48,12 +60,12 @@ onShow.push(() => {
 /** Returns the URL at which the application acts on a personal link from a mail or a receipt, if this is one. */
 function findOwnScreen() {
   const [, name, subject] = location.pathname.split("/");
-  const isPetition = `/${name}` === page.addresses.petition;
-  if (!["w", "s", "m"].some((key) => linkValue(key) !== null)) return null;
+  const isPetition = `/${name}` === pageData.addresses.petition;
+  if (!["w", "s", "m"].some((key) => getHashParam(key) !== null)) return null;
   return `${isPetition ? "/signature" : "/link"}${subject ? `/${subject}` : ""}${location.hash}`;
 }
 
-/** Shows the notice that `leaveFor` in the application has left, which tells a member that they have left the party. */
+/** Shows the notice that `navigateWithToast` in the application has left, which tells a member that they have left the party. */
 function showCarriedNotice() {
   update({ notice: attempt(() => sessionStorage.getItem("notice")) });
   attempt(() => sessionStorage.removeItem("notice"));
@@ -89,5 +101,5 @@ const chosen = attempt(() => localStorage.getItem("lang")) ?? "";
 if (fragment !== undefined)
   location.replace(`${location.origin}${path}#${fragment.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
 else if (ownScreen) location.replace(ownScreen);
-else if (page.languages.includes(chosen) && chosen !== document.documentElement.lang) loadIn(chosen);
+else if (pageData.languages.includes(chosen) && chosen !== document.documentElement.lang) loadIn(chosen);
 else start();

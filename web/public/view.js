@@ -1,6 +1,6 @@
 /**
- * The small framework of the public pages. They must load at once, so they use none of `parts/` or the API client, and
- * have their own short `send`, `newId` and `linkValue`.
+ * The small framework of the public pages. They must load at once, so they use none of `ui/` or the API client, and
+ * have their own short `callApi`, `newId` and `getHashParam`.
  *
  * The server has rendered every text, in `services/access/public_pages/templates`. A page shows one step at a time: first
  * its form, and then a `<template>`, such as the one that thanks the visitor. `show` changes the step, and `update` fills
@@ -37,7 +37,7 @@ const TIMEOUT_MS = 15_000;
 /** @typedef {HTMLInputElement | HTMLSelectElement} Field */
 
 /** @type {Page} */
-export const page = JSON.parse(document.querySelector("#page")?.textContent ?? "");
+export const pageData = JSON.parse(document.querySelector("#page")?.textContent ?? "");
 
 /** What a tap on `data-action` does. @type {Record<string, (button: HTMLElement) => unknown>} */
 export const actions = {};
@@ -58,10 +58,10 @@ export const fieldOf = (form, name) => /** @type {Field | null} */ (form?.elemen
 export const textOf = (form, name) => fieldOf(form, name)?.value.trim() ?? "";
 
 /** @type {(form: HTMLFormElement, name: string) => boolean} */
-export const isTicked = (form, name) => new FormData(form).has(name);
+export const isChecked = (form, name) => new FormData(form).has(name);
 
 /** Returns the name of a branch that the form offers. @type {(form: HTMLFormElement, unit: string) => string} */
-export const placeOf = (form, unit) =>
+export const offeredBranchName = (form, unit) =>
   all("[name=unit] option", form).find((option) => option.getAttribute("value") === unit)?.textContent ?? "";
 
 /** @param {string} name */
@@ -95,14 +95,14 @@ const state = {};
 
 /** Changes values, and brings the visible step up to date. @param {Values} [values] */
 export function update(values = {}) {
-  // `interest.js` draws the list of what the visitor has sent anew in `onShow`. Empty it first, or `fill` would change it.
+  // `interest.js` renders the list of what the visitor has sent anew in `onShow`. Empty it first, or `fill` would change it.
   for (const receipts of all("[data-receipts]")) receipts.replaceChildren();
   fill(main, Object.assign(state, values));
   for (const complete of onShow) complete();
 }
 
 /** Shows the step in a template, or with null the first step. @type {(id: string | null, values?: Values) => void} */
-export function show(id, values) {
+export function showStep(id, values) {
   main.replaceChildren(...(id ? [copyOf(id)] : firstStep));
   update(values);
   const [heading] = all("h1");
@@ -125,13 +125,13 @@ export class Refusal extends Error {
 }
 
 /** @type {(error: unknown, code: string) => boolean} */
-export const hasCode = (error, code) => error instanceof Refusal && error.code === code;
+export const hasErrorCode = (error, code) => error instanceof Refusal && error.code === code;
 
 /**
  * Sends a POST, or a GET if there is no body, and returns the response's JSON. Throws a Refusal otherwise.
  * @type {(path: string, body?: object, headers?: Record<string, string>) => Promise<any>}
  */
-export async function send(path, body, headers = {}) {
+export async function callApi(path, body, headers = {}) {
   const timeout = new AbortController();
   setTimeout(() => timeout.abort(), TIMEOUT_MS);
   const response = await fetch(path, {
@@ -171,13 +171,13 @@ function describeInvalid(field) {
 
 /** Moves the focus to an alert that names each faulty field. @type {(form: HTMLFormElement, refusal: Refusal) => void} */
 function explain(form, { code, fields }) {
-  const hasOwnSentence = Boolean(page.errors[code]);
+  const hasOwnSentence = Boolean(pageData.errors[code]);
   const faulty = hasOwnSentence ? [] : fields.flatMap((name) => fieldOf(form, name) ?? []);
   for (const field of faulty) markInvalid(field);
   const sentences = faulty.map(describeInvalid);
   const [alert] = all("[role=alert]", form);
   if (!alert) return;
-  alert.textContent = sentences.join("\n") || (page.errors[code] ?? page.errors.refused ?? "");
+  alert.textContent = sentences.join("\n") || (pageData.errors[code] ?? pageData.errors.refused ?? "");
   alert.hidden = false;
   alert.focus();
 }
@@ -209,7 +209,7 @@ export async function submit(form) {
 }
 
 /** Returns a value after the link's `#`, without what a mail program has added. @param {string} name */
-export const linkValue = (name) =>
+export const getHashParam = (name) =>
   new RegExp(`(?:[#&;]|%26)${name}(?:=|%3D)([\\w-]*)`, "i").exec(location.hash)?.[1] ?? null;
 
 /** Returns a random UUID. Safari 15.0 and pages without TLS lack `crypto.randomUUID`. */
@@ -230,8 +230,8 @@ export function remember(person) {
  * link, and `#c=` the id of a conversation at the door.
  */
 export function readLink() {
-  const token = linkValue("v");
-  const id = linkValue("c")?.toLowerCase();
+  const token = getHashParam("v");
+  const id = getHashParam("c")?.toLowerCase();
   if (token) via.write(token.slice(0, 64));
   if (id && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(id)) conversation.write(id);
 }
@@ -257,11 +257,11 @@ function startAfresh() {
 actions.forget = async () => {
   forgetVisitor();
   try {
-    if (isSignedIn.read()) await send("/access/sign-out", {}).then(forgetPerson);
+    if (isSignedIn.read()) await callApi("/access/sign-out", {}).then(forgetPerson);
     startAfresh();
   } catch {
     // The session is still open, so the page must not look as if the person were forgotten.
-    window.alert(page.errors.still_signed_in);
+    window.alert(pageData.errors.still_signed_in);
   }
 };
 

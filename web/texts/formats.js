@@ -1,4 +1,4 @@
-/** Dates, numbers and sorting in the reader's language. Times are the programme's, whatever the browser's zone. */
+/** Dates, numbers and sorting in the user's language. Times are the programme's, whatever the browser's zone. */
 
 import { locale } from "./language.js";
 import { programme } from "./programme.js";
@@ -78,7 +78,7 @@ export function instantOf(day, time = "00:00") {
   return new Date(wanted - (hasChanged ? after : before)).toISOString();
 }
 
-// The first use of a locale is slow, so these are created when a screen is drawn, after it has requested its data.
+// The first use of a locale is slow, so these are created when a screen is rendered, after it has requested its data.
 /** @type {Intl.NumberFormat | undefined} */
 let numbers;
 /** @type {Intl.Collator | undefined} */
@@ -91,7 +91,7 @@ export function formatNumber(value) {
 }
 
 /** `61 %` for 0.61, and `99 %` for 0.996, because "100 %" would say that nothing is missing. @param {number} share */
-export function formatShare(share) {
+export function formatPercent(share) {
   const shown = share < 1 ? Math.min(share, 0.99) : share;
   return shown.toLocaleString(locale, { style: "percent" });
 }
@@ -106,7 +106,7 @@ export function formatPhone(number) {
 }
 
 /**
- * Names follow the alphabet of the programme's first language, whatever the reader's is.
+ * Names follow the alphabet of the programme's first language, whatever the user's is.
  * @type {(first: string, second: string) => number}
  */
 export function compareTexts(first, second) {
@@ -114,7 +114,7 @@ export function compareTexts(first, second) {
   return collator.compare(first, second);
 }
 
-/** A language's name, in the reader's language. @param {string} code */
+/** A language's name, in the user's language. @param {string} code */
 export const languageName = (code, reader = locale) =>
   capitalise(new Intl.DisplayNames(reader, { type: "language" }).of(code) ?? code);
 

@@ -1,10 +1,10 @@
-/** The reader's language, and texts from a catalogue. */
+/** The user's language, and texts from a catalogue. */
 
 import { programme } from "./programme.js";
 
 const { languages, language_names, locales } = programme;
 
-// A reader who knows none of the languages most likely knows English.
+// A user who knows none of the languages most likely knows English.
 const wishes = [localStorage.getItem("lang"), ...navigator.languages, "en"].map((tag) => tag?.split("-")[0]);
 
 export const language =
@@ -23,7 +23,7 @@ export function switchLanguage() {
   location.reload();
 }
 
-/** Returns one of the programme's texts in the reader's language. @param {Record<string, string> | null | undefined} texts */
+/** Returns one of the programme's texts in the user's language. @param {Record<string, string> | null | undefined} texts */
 export const translate = (texts) => texts?.[language] ?? "";
 
 /**
@@ -31,7 +31,7 @@ export const translate = (texts) => texts?.[language] ?? "";
  * @param {string} subject A level, or `role`.
  * @param {string} form
  */
-function nameOf(subject, form) {
+function programmeName(subject, form) {
   const level = programme.levels[subject];
   if (subject !== "role") return level?.[form] ?? level?.one;
   const roles = Object.values(programme.roles).filter(({ responsibilities }) => responsibilities.includes(form));
@@ -46,7 +46,7 @@ function nameOf(subject, form) {
  */
 export const fillNames = (text, textLanguage = language) =>
   text.replace(/\{(\w+)\.(\w+)\}/g, (_, subject, form) => {
-    const name = nameOf(subject.toLowerCase(), form)?.[textLanguage] ?? "";
+    const name = programmeName(subject.toLowerCase(), form)?.[textLanguage] ?? "";
     return subject === subject.toLowerCase() ? name : name.charAt(0).toUpperCase() + name.slice(1);
   });
 

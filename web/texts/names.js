@@ -10,7 +10,7 @@ export const topicName = (word) => translate(programme.topics[word]) || word.rep
 export const courseKindName = (kind) => translate(programme.course_kinds[kind]);
 
 /**
- * Returns the interests and competences with their labels in the reader's language.
+ * Returns the interests and competences with their labels in the user's language.
  * @template {{kind: string, word: string, label: string}} Word
  * @param {Word[]} words
  */

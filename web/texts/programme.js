@@ -39,7 +39,7 @@
 /** @type {Programme} */
 export const programme = JSON.parse(document.querySelector("#programme")?.textContent ?? "");
 
-export const { addresses } = programme;
+export const { addresses: publicPaths } = programme;
 
 /** Whether a source, group or field applies. A programme can leave out these two. @param {string} name */
 export const isInUse = (name) =>

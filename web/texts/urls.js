@@ -3,7 +3,7 @@ import { programme } from "./programme.js";
 
 /**
  * Returns the URL of the texts that a catalogue will import, or null if the URL is not a catalogue's.
- * For a reader of Swedish, `/web/texts/app/index.js` gives `/web/texts/app/sv.js`.
+ * For a user of Swedish, `/web/texts/app/index.js` gives `/web/texts/app/sv.js`.
  * @param {string} url
  */
 export function textsUrl(url) {

@@ -131,7 +131,7 @@ def cover_svg(colour: str, kind: str, layout: str, seed: str) -> str:
 
 
 def _variant_of(seed: str) -> int:
-    # `web/parts/cover_url.js` does the same.
+    # `web/ui/cover_url.js` does the same.
     return sum(map(ord, seed)) % VARIANTS
 
 

@@ -93,7 +93,7 @@ class PageEntrypoints(Service):
         """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
         logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
         if logo is None:
-            return files.web_files_of(self.settings).find_file("frame/icon.svg")
+            return files.web_files_of(self.settings).find_file("shell/icon.svg")
         return RawResponse.tagged(b64decode(logo[2]), f"image/{logo[1]}")
 
     @http(

@@ -1,8 +1,8 @@
 """The files of the web application, and the page that is served for each URL path.
 
 `web/` has no build step, so this module reads it once, and fills in the party's texts and settings.
-Most URLs get the frame, which is the one HTML page whose script shows the menu and loads a screen.
-The volunteers' page and the sign-in page are separate HTML files, without the frame.
+Most URLs get the app shell: the one HTML page whose script shows the menu and loads a screen.
+The volunteers' page and the sign-in page are separate HTML files, without the app shell.
 """
 
 import hashlib
@@ -53,10 +53,10 @@ CONTENT_TYPES = {
 FOLDER = Path(__file__).resolve().parents[3] / "web"
 WORKER = "screens/volunteer/worker.js"
 VOLUNTEER_PAGE = "screens/volunteer/page.html"
-FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
+STANDALONE_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
 DEMO_PAGES = {"/demo/events": "demo/events/page.html", "/demo/catalogue": "demo/events/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
-MAIN_MODULE = "frame/main.js"
+MAIN_MODULE = "shell/main.js"
 MAP_ROUTE = "doors"
 """The first segment of the URLs whose screens show a street map."""
 DEMO_BAR = "demo/bar.js"
@@ -86,7 +86,7 @@ class WebFiles:
     def find_file(self, name: str) -> RawResponse:
         """Return a file of the web application, or raise NotFound.
 
-        A page asks for `frame/main.js` as `@<version>/frame/main.js`. If that is the current
+        A page asks for `shell/main.js` as `@<version>/shell/main.js`. If that is the current
         version, browsers may cache the file indefinitely. With another version or none, they get
         the current file too, but must revalidate it.
         """
@@ -105,8 +105,8 @@ class WebFiles:
 
         Any other path gets the same page with status 404, which then links to the start page.
         """
-        if path in FRAMELESS_PAGES:
-            return self.by_name[FRAMELESS_PAGES[path]]
+        if path in STANDALONE_PAGES:
+            return self.by_name[STANDALONE_PAGES[path]]
         if self.is_demo and path in DEMO_PAGES:
             return self.by_name[DEMO_PAGES[path]]
         prefix = path.removeprefix("/").partition("/")[0]
@@ -130,7 +130,7 @@ class WebFiles:
             policy = POLICY_WITHOUT_TRUSTED_TYPES.replace(
                 "img-src 'self'", f"img-src 'self' {tiles.origin}"
             )
-        page = text_of(self.by_name["frame/page.html"]).replace(
+        page = text_of(self.by_name["shell/page.html"]).replace(
             "</head>", "\n".join(head) + "</head>"
         )
         page = page.replace('"/web/', f'"/web/@{self.version}/')
@@ -204,13 +204,13 @@ def text_of(file: RawResponse) -> str:
 
 
 def _find_route_prefixes(routes_source: str) -> frozenset[str]:
-    """Return the first segments of the URLs that the frame serves, such as `doors`.
+    """Return the first segments of the URLs that the app shell serves, such as `doors`.
 
     `routes.js` spells most of them out, as in `path: "/doors"`. The paths that depend on the
     party's language, such as `/avregistrera` for unsubscribing, come from ADDRESSES.
     """
     spelt_out = re.findall(r'path: "/([\w-]+)', routes_source)
-    translated = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
+    translated = [path[1:] for path in ADDRESSES.values() if path not in STANDALONE_PAGES]
     return frozenset(spelt_out + translated)
 
 

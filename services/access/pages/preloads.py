@@ -18,7 +18,7 @@ ROUTE = re.compile(r'path: "([^"]+)",.*?screen: \(\) => import\("\./([^"]+)"\)',
 
 
 def find_screen(routes: str, path: str) -> str | None:
-    """Return the module that draws a URL path, given the source of `web/routes.js`, or None."""
+    """Return the module that renders a URL path, given the source of `web/routes.js`, or None."""
     screens = _parse_routes(routes)
     return next((module for pattern, module in screens if pattern.fullmatch(path)), None)
 
@@ -27,7 +27,7 @@ def find_screen(routes: str, path: str) -> str | None:
 def _parse_routes(routes: str) -> list[tuple[re.Pattern[str], str]]:
     screens = []
     for name, address in ADDRESSES.items():
-        routes = routes.replace(f"path: addresses.{name},", f'path: "{address}",')
+        routes = routes.replace(f"path: publicPaths.{name},", f'path: "{address}",')
     for template, module in ROUTE.findall(routes):
         pattern = re.sub(r"\{[a-z]+\}", "[^/]+", template.replace("{id}", r"[\w-]{36}"))
         screens.append((re.compile(pattern), module))

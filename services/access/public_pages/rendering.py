@@ -144,7 +144,7 @@ class Renderer:
 
 def _build_style(web_files: files.WebFiles, colour: str, assets: str) -> str:
     """Return all CSS of a page. It is inlined, because a slow network makes a round trip costly."""
-    sheets = (web_files.find_file(name) for name in ("parts/theme.css", "public/public.css"))
+    sheets = (web_files.find_file(name) for name in ("ui/theme.css", "public/public.css"))
     style = "".join(map(files.text_of, sheets)).replace('url("../', f'url("{assets}/')
     return f"{style}:root {{ --brand: {colour}; --on-brand: {text_colour_on(colour)}; }}"
 

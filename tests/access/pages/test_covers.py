@@ -59,4 +59,4 @@ def test_icon_stands_out_from_its_bubble(colour: str) -> None:
 
 
 def test_browser_has_the_same_number_of_variants() -> None:
-    assert f"VARIANTS = {covers.VARIANTS};" in (PROJECT / "web/parts/cover_url.js").read_text()
+    assert f"VARIANTS = {covers.VARIANTS};" in (PROJECT / "web/ui/cover_url.js").read_text()

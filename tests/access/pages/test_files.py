@@ -67,7 +67,7 @@ def test_public_pages_load_only_their_own_texts() -> None:
         for name in load_web_files().by_name
         if re.fullmatch(r"screens/public/.*page\.js", name)
     ]
-    loaded = set().union(*(files_of(name, STATIC_IMPORT) for name in ["frame/main.js", *screens]))
+    loaded = set().union(*(files_of(name, STATIC_IMPORT) for name in ["shell/main.js", *screens]))
     catalogues = {name for name in loaded if re.fullmatch(r"texts/\w+/index\.js", name)}
     assert catalogues == {"texts/common/index.js", "texts/public/index.js"}
 
@@ -79,16 +79,16 @@ def test_public_pages_load_only_their_own_texts() -> None:
         ("/goals/targets", "screens/goals/targets/page.js"),
         ("/link/1280", "screens/public/links/page.js"),
         ("/svara", "screens/public/answer/page.js"),
-        ("/goals/nowhere", "frame/main.js"),
+        ("/goals/nowhere", "shell/main.js"),
     ],
 )
 def test_page_preloads_the_modules_of_its_screen_and_no_others(path: str, screen: str) -> None:
     page = text_of(load_web_files().find_page(path, None))
     preloaded = re.findall(r'"modulepreload" href="/web/@\w+/([^"]+)"', page)
-    needed = files_of("frame/main.js", STATIC_IMPORT) | files_of(screen, STATIC_IMPORT)
+    needed = files_of("shell/main.js", STATIC_IMPORT) | files_of(screen, STATIC_IMPORT)
     # STATIC_IMPORT does not find the imports of minified libraries.
     needed |= {"lib/lit-html/directive.js", "lib/lit-html/directive-helpers.js"}
-    needed |= files_of("frame/preload.js", STATIC_IMPORT)
+    needed |= files_of("shell/preload.js", STATIC_IMPORT)
     assert set(preloaded) == {name for name in needed if name.endswith("js")}
 
 

@@ -49,7 +49,7 @@ def test_unknown_address_gives_only_browsers_a_page(embedded: System, path: str)
 def test_only_the_current_version_is_cached_for_good(embedded: System) -> None:
     [script] = re.findall(r'<script type="module" src="([^"]+)"', fetch(embedded, "/").text)
     assert "immutable" in fetch(embedded, script).headers["Cache-Control"]
-    for path in ("/", "/web/frame/main.js", "/web/@0123/frame/main.js"):
+    for path in ("/", "/web/shell/main.js", "/web/@0123/shell/main.js"):
         assert fetch(embedded, path).headers["Cache-Control"] == "no-cache"
 
 

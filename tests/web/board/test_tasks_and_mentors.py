@@ -84,7 +84,7 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
     click_and_choose_member(page, "Ge adept", mentee)
     expect(row_of(page, "Mentorer", mentor.name)).to_contain_text("1 adept")
     click_and_choose_member(page, "Ge adept", mentee)
-    expect(page.locator(".notice")).to_contain_text("Medlemmen har redan en mentor")
+    expect(page.locator(".toast")).to_contain_text("Medlemmen har redan en mentor")
 
     choose_list(page, "Adepter")
     expect(page.get_by_role("button", name="Adepter (1)")).to_be_visible()

@@ -80,7 +80,7 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     member = join(embedded, association["code"])
     choose_more(row, "Lägg ner")
     page.get_by_role("dialog").get_by_role("button", name="Lägg ner").click()
-    expect(page.locator(".notice")).to_contain_text("Föreningen har 1 medlem.")
+    expect(page.locator(".toast")).to_contain_text("Föreningen har 1 medlem.")
     expect(page.get_by_role("cell", name="+1")).to_be_visible()
     choose_more(row, "Lägg ner")
     expect(page.get_by_role("link", name="Visa medlemmarna")).to_be_visible()
@@ -121,5 +121,5 @@ def test_party_chair_adds_renames_moves_and_merges_branch(page: Page, embedded: 
     choose("Slå ihop", "Borgholm")
     expect(page.get_by_role("dialog")).to_contain_text("Det går inte att ångra")
     page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()
-    expect(page.locator(".notice")).to_contain_text("Norra Fårö har gått upp i Borgholm")
+    expect(page.locator(".toast")).to_contain_text("Norra Fårö har gått upp i Borgholm")
     assert embedded.call("GET", "membership", f"/members/{member}").json()["unit"] == "0885"

@@ -41,7 +41,7 @@ Until then, it would date a tap by the browser's clock, and campaign could refus
 def webkit(tmp_path: Path, embedded: System) -> Iterator[WebKit]:
     """Return a new browser, whose user has chosen Swedish."""
     with open_webkit(tmp_path) as browser:
-        browser.open(f"{embedded.url('access')}/web/frame/icon.svg")
+        browser.open(f"{embedded.url('access')}/web/shell/icon.svg")
         browser.run("localStorage.setItem('lang', 'sv')")
         yield browser
 

@@ -34,7 +34,7 @@ def just_ended() -> dict[str, str]:
 
 def undo(page: Page) -> None:
     press(page, "Ångra")
-    expect(page.locator(".notice")).to_contain_text("Ångrat")
+    expect(page.locator(".toast")).to_contain_text("Ångrat")
 
 
 def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
@@ -349,7 +349,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     usage = page.locator(".card", has_text="Så har det gått")
     expect(usage.locator("dd")).to_contain_text(["0", "4 av 5"])
     choose_more(page, "Dela med hela partiet")
-    expect(page.locator(".notice")).to_contain_text("delad")
+    expect(page.locator(".toast")).to_contain_text("delad")
     assert call(embedded, path)["shared_at"]
     undo(page)
     assert call(embedded, path)["shared_at"] is None

@@ -57,7 +57,7 @@ def test_petition_is_signed_listed_answered_and_counted(
 
         phone.goto("about:blank")
         phone.goto(signature_link_sent_to(embedded, email))
-        expect(phone.locator(".facts")).to_contain_text("Listan öppnades")
+        expect(phone.locator(".description-list")).to_contain_text("Listan öppnades")
         check_accessibility(phone)
         phone.get_by_role("button", name="Ta bort min underskrift").click()
         phone.get_by_role("dialog").get_by_role("button", name="Ta bort min").click()

@@ -34,7 +34,7 @@ READ_SCREEN = """async () => {
   await new Promise(requestAnimationFrame);
   const client = document.querySelector("[href$='/client.js']").href;
   const { ROUTES } = await import(new URL("../routes.js", client));
-  const { findRoute } = await import(new URL("../parts/address.js", client));
+  const { findRoute } = await import(new URL("../ui/url.js", client));
   const isOffice = (link) => link.origin === location.origin
     && ![undefined, null, "me"].includes(findRoute(ROUTES, link.pathname)?.route.scope);
   const links = [...document.querySelectorAll("a[href]")].filter(isOffice).map((link) => ({

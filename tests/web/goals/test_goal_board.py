@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.panel import answered_wave
 from tests.web.conftest import check_accessibility, new_page, sign_in, wait_until_loaded
-from tests.web.controls import expect_notice, follow, press
+from tests.web.controls import expect_toast, follow, press
 from tests.web.menus import choose_more
 from tests.web.own_installation import embedded
 from tests.web.steps.conversations import report_from_home
@@ -68,7 +68,7 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     page.get_by_role("spinbutton", name="Eget mål: Avslutade kurser").fill("20")
     check_accessibility(page)
     press(page, "Spara")
-    expect_notice(page, "Målen är sparade.")
+    expect_toast(page, "Målen är sparade.")
     follow(page, "Alla mål")
     expect(conversations).to_contain_text("Eget mål: 50")
     expect(page.locator("[data-goal=courses_completed] .figure")).to_have_text("0 av 20")

@@ -10,7 +10,7 @@ from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import click, expect_notice, row_of, row_with
+from tests.web.controls import click, expect_toast, row_of, row_with
 
 YEAR = today().year
 DISTRICT = "blekinge"
@@ -148,7 +148,7 @@ def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) 
     expect(own).to_have_value("")
     own.fill("750")
     click(page, "Spara")
-    expect_notice(page, "Målen är sparade.")
+    expect_toast(page, "Målen är sparade.")
     follow(page, "Utgångslägen och tidigare ändringar")
     expect(row_of(page, "Ändringar", "Väljarsamtal").first).to_contain_text("Eget mål: 750")
     follow(page, "Satta mål")
@@ -167,7 +167,7 @@ def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded:
     page.goto("/goals/targets?unit=2584")
     expect(row_with(page, mark).get_by_label("Tilldelat mål")).to_have_value("23")
     click(page, "Spara")
-    expect_notice(page, "Målen är sparade.")
+    expect_toast(page, "Målen är sparade.")
     expect(row_with(page, mark)).to_have_count(0)
     follow(page, "Utgångslägen och tidigare ändringar")
     expect(page.get_by_text("Mål: 23")).to_be_visible()

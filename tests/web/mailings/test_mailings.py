@@ -10,7 +10,7 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import expect_notice, press
+from tests.web.controls import expect_toast, press
 from tests.web.menus import choose_more
 from tests.web.steps.activities import call, plan_activity
 from tests.web.steps.mailbox import messages_about, recipients
@@ -117,7 +117,7 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     send()
 
     expect(page.get_by_text("Schemalagt")).to_be_visible()
-    expect(page.locator(".facts")).to_contain_text("Dagordning.pdf (1 kB)")
+    expect(page.locator(".description-list")).to_contain_text("Dagordning.pdf (1 kB)")
     expect(page.locator(".text-panel strong")).to_have_text("Kom")
     check_accessibility(page)
     [stored] = embedded.call("GET", "mail", "/messages?unit=2506").json()["items"]
@@ -174,7 +174,7 @@ def test_mailing_to_participants_says_whom_it_leaves_out(page: Page, embedded: S
     write(page, "Ta med ficklampa")
     press(page, "Skicka …")
     press(page, "Skicka till 1")
-    expect_notice(page, "Utskicket har startat.")
+    expect_toast(page, "Utskicket har startat.")
     embedded.settle_mail()
     assert recipients(embedded, "Ta med ficklampa") == [seated.email]
 

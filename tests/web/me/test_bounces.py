@@ -12,7 +12,7 @@ from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import expect_notice, press_action
+from tests.web.controls import expect_toast, press_action
 
 BRANCH = unused_branch()
 WARNING = "har kommit tillbaka flera gånger"
@@ -31,7 +31,7 @@ def test_member_removes_the_flag_with_a_code(page: Page, embedded: System) -> No
     page.get_by_label("Kod", exact=True).fill(address_code_sent_to(embedded, member.email))
     press_action(page, "Bekräfta din adress")
 
-    expect_notice(page, "Du får våra mejl igen.")
+    expect_toast(page, "Du får våra mejl igen.")
     expect(page.get_by_text(WARNING)).to_have_count(0)
 
 
@@ -60,5 +60,5 @@ def test_officer_removes_the_flag(page: Page, embedded: System) -> None:
         check_accessibility(page)
         press_action(page, "Skicka mejl igen")
         press_action(page.get_by_role("dialog"), "Skicka mejl igen")
-        expect_notice(page, "Adressen får mejl igen.")
+        expect_toast(page, "Adressen får mejl igen.")
         expect(page.get_by_text(WARNING)).to_have_count(0)

@@ -9,7 +9,7 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
-from tests.web.controls import expect_notice, press
+from tests.web.controls import expect_toast, press
 from tests.web.steps.conversations import report_from_home
 from tests.web.steps.goal_board import conversations_on_board
 
@@ -85,7 +85,7 @@ def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedd
     report_from_home(page)
     assert conversations_on_board(embedded, unit) == 1
     press(page, "Ångra")
-    expect_notice(page, "Ångrat")
+    expect_toast(page, "Ångrat")
     assert conversations_on_board(embedded, unit) == 0
 
     page.route("**/campaign/me/conversations", lose_response)
@@ -97,7 +97,7 @@ def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedd
     press(dialog, "Avbryt")
     press(page, "Jag har haft ett samtal")
     dialog.get_by_role("button", name="Räkna det").dblclick()
-    expect_notice(page, "Ditt samtal räknas för")
+    expect_toast(page, "Ditt samtal räknas för")
     assert conversations_on_board(embedded, unit) == 1
 
 

@@ -22,7 +22,7 @@ from tests.web.conftest import (
     sign_in,
     wait_until_loaded,
 )
-from tests.web.controls import click, expect_notice, follow, submit
+from tests.web.controls import click, expect_toast, follow, submit
 from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.joining import send, share
 
@@ -46,7 +46,7 @@ def offer_to_host(phone: Page, day: date, place: str) -> None:
     expect(phone.get_by_label("Till", exact=True)).to_have_value("11:30")
     check_accessibility(phone)
     click(phone, "Fråga")
-    expect_notice(phone, "Du får svaret med e-post.")
+    expect_toast(phone, "Du får svaret med e-post.")
     expect(phone.get_by_text("Väntar på svar").first).to_be_visible()
 
 

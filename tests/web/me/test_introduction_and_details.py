@@ -18,7 +18,7 @@ from tests.web.conftest import (
     sign_in,
     wait_until_loaded,
 )
-from tests.web.controls import expect_notice, press_action
+from tests.web.controls import expect_toast, press_action
 from tests.web.steps.goal_board import figures
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
@@ -74,7 +74,7 @@ def take_first_steps(page: Page) -> None:
     expect(step).to_contain_text("6 lediga platser")
     check_accessibility(page)
     press_action(step, "Anmäl mig")
-    expect_notice(page, "Du är anmäld till Medlemsutbildning.")
+    expect_toast(page, "Du är anmäld till Medlemsutbildning.")
     page.get_by_role("link", name="Välj: Ta en syssla").click()
     press_action(page, f"Jag tar det: {TASK}")
     press_action(page, "Ångra")
@@ -88,7 +88,7 @@ def speak_up(page: Page) -> None:
     page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
     page.get_by_label("Förslag", exact=True).fill("Fler bussar på helgen.")
     press_action(page, "Skicka förslaget")
-    expect_notice(page, "Du får ett mejl när styrelsen har behandlat det.")
+    expect_toast(page, "Du får ett mejl när styrelsen har behandlat det.")
     press_action(page.get_by_role("group", name=QUESTION), "Ja")
     press_action(page, "Skicka svaret")
     expect(page.get_by_text("Ditt svar är sparat.")).to_be_visible()
@@ -151,7 +151,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     check_accessibility(page)
     page.get_by_role("textbox", name="Telefon").fill("0701740698")
     press_action(page, "Spara")
-    expect(page.locator(".facts")).to_contain_text("070-174 06 98")
+    expect(page.locator(".description-list")).to_contain_text("070-174 06 98")
     expect(page.get_by_text("Du bor nu i Mora och tillhör fortfarande Orsa")).to_be_visible()
     expect(page.get_by_role("link", name=re.compile("om att bli överflyttad"))).to_be_visible()
 
@@ -166,7 +166,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     page.get_by_label("får spara mitt fackförbund").check()
     press_action(page, "Spara")
     for stated in ("1998", "Kvinna", "Kommunal, har fackligt uppdrag"):
-        expect(page.locator(".facts")).to_contain_text(stated)
+        expect(page.locator(".description-list")).to_contain_text(stated)
 
     press_action(page, "Byt e-postadress")
     page.get_by_label("Ny e-postadress").fill(email)
@@ -177,11 +177,11 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
     enter_sign_in_code(page, code_sent_to(embedded, email))
-    expect(page.locator(".facts")).to_contain_text(email)
+    expect(page.locator(".description-list")).to_contain_text(email)
 
     press_action(page, "Gå ur partiet")
     press_action(page.get_by_role("dialog"), "Gå ur partiet")
-    expect_notice(page, "Du har gått ur partiet.")
+    expect_toast(page, "Du har gått ur partiet.")
     check_accessibility(page)
     assert figures(embedded, OTHER_BRANCH)["members_left"].value == 1
 
@@ -192,7 +192,7 @@ def test_head_office_edits_the_introduction(page: Page, embedded: System) -> Non
     page.get_by_label("Svenska").fill("# Hej <b>\nFörsta raden\n- ett\n- två\n\nSlut")
     check_accessibility(page)
     press_action(page, "Spara")
-    expect_notice(page, "Introduktionen är sparad.")
+    expect_toast(page, "Introduktionen är sparad.")
     page.get_by_role("link", name="Se den som medlem").click()
     parts = page.locator(".article :is(h2, p, li)")
     expect(parts).to_have_text(["Hej <b>", "Första raden", "ett", "två", "Slut"])

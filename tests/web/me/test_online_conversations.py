@@ -47,7 +47,7 @@ def test_online_conversation_counts_for_its_campaign(page: Page, embedded: Syste
         dialog.get_by_label("Gällde det en kampanj?").select_option(label="Simhallen")
         submit_form(page)
         expect(page.get_by_text(f"Du har rapporterat {count} samtal i år.")).to_be_visible()
-        expect(page.locator(".notice")).to_contain_text("Ditt samtal räknas för")
+        expect(page.locator(".toast")).to_contain_text("Ditt samtal räknas för")
     check_accessibility(page)
     press(page, "Ångra")
     expect(page.get_by_text("Du har rapporterat 1 samtal i år.")).to_be_visible()

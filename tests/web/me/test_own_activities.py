@@ -11,7 +11,7 @@ from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
-from tests.web.controls import expect_notice
+from tests.web.controls import expect_toast
 
 BRANCH = "1260"
 LINK = "https://mote.example.se/varden"
@@ -135,7 +135,7 @@ def test_member_signs_up_for_a_series_and_withdraws(page: Page, embedded: System
     page.reload()
     show_all(page)
     rows.get_by_role("button", name="Alla 2 gånger").click()
-    expect_notice(page, "Du är anmäld")
+    expect_toast(page, "Du är anmäld")
     rows.get_by_role("button", name="Visa senare datum").click()
     show_all(page)
     expect(rows.filter(has_text="Anmäld")).to_have_count(3)

@@ -26,7 +26,7 @@ def test_huge_and_wrong_files_are_refused(page: Page, embedded: System, tmp_path
         sparse.truncate(200_000_000)
     upload(page, huge)
     expect(page.get_by_role("alert")).to_contain_text("Filen är på 200 MB, och gränsen är 30 MB")
-    upload(page, PROJECT / "web" / "frame" / "icon.png")
+    upload(page, PROJECT / "web" / "shell" / "icon.png")
     expect(page.get_by_role("alert")).to_contain_text("Filen är inget kalkylblad")
     page.get_by_role("link", name="Välj en annan fil").click()
     expect(row_of(page, "inläsningar", "icon.png")).to_contain_text("Misslyckades")

@@ -29,8 +29,8 @@ BRANCH = "1860"
 
 
 def undo(page: Page) -> None:
-    press(page.locator(".notice"), "Ångra")
-    expect(page.locator(".notice")).to_contain_text("Ångrat.")
+    press(page.locator(".toast"), "Ångra")
+    expect(page.locator(".toast")).to_contain_text("Ångrat.")
 
 
 def end_membership(page: Page, reason: str) -> None:
@@ -40,7 +40,7 @@ def end_membership(page: Page, reason: str) -> None:
 
 
 def details(page: Page) -> Locator:
-    return page.locator("main .facts")
+    return page.locator("main .description-list")
 
 
 def open_member(page: Page, name: str, search: str) -> None:
@@ -226,7 +226,7 @@ def test_registrar_pseudonymises_a_protected_member(page: Page, embedded: System
     press(page.get_by_role("dialog"), "Ta ut ur Samtal")
 
     expect(page.locator("h1")).to_contain_text("Kodnamn")
-    expect(page.locator(".notice")).to_contain_text("Anteckna kodnamnet")
+    expect(page.locator(".toast")).to_contain_text("Anteckna kodnamnet")
     check_accessibility(page)
     assert "Sara" not in page.content()
 

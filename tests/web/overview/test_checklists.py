@@ -50,7 +50,7 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty_installatio
         expect_steps_done(page, empty_installation, 4)
         follow(page, "Till mentorerna")
         click_and_choose_member(page, "Ny mentor", member)
-        expect(page.locator(".notice")).to_contain_text(member.name)
+        expect(page.locator(".toast")).to_contain_text(member.name)
         expect_steps_done(page, empty_installation, 5)
         district = {"email": "distriktet@example.org"}
         assert empty_installation.call(

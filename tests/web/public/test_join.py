@@ -154,7 +154,7 @@ def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, butt
     own = page.context.new_page()
     public = page.context.new_page()
     own.goto("/me/details")
-    expect(own.locator(".facts")).to_contain_text("Bo Ström")
+    expect(own.locator(".description-list")).to_contain_text("Bo Ström")
     public.goto(form)
     expect(public.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
 

@@ -38,7 +38,7 @@ def test_petition_gets_a_picture_and_an_update(page: Page, embedded: System) -> 
     page.get_by_role("button", name="Skriv en uppdatering").click()
     page.get_by_label("Vad har hänt?").fill("Regionen har svarat.")
     page.get_by_role("button", name="Publicera").click()
-    expect(page.locator(".rows")).to_contain_text("Regionen har svarat.")
+    expect(page.locator(".item-list")).to_contain_text("Regionen har svarat.")
     check_accessibility(page)
 
 
@@ -78,7 +78,7 @@ def test_chair_takes_down_a_statement(page: Page, embedded: System) -> None:
     page.get_by_role("button", name="Ta ner").click()
     page.get_by_label("Förtal").check()
     page.get_by_role("dialog").get_by_role("button", name="Ta ner").click()
-    expect(page.locator(".rows")).to_contain_text("Borttaget")
+    expect(page.locator(".item-list")).to_contain_text("Borttaget")
 
 
 def test_repair_of_a_link_stays_on_the_site(page: Page) -> None:

@@ -8,10 +8,10 @@ from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import DESK, check_accessibility, sign_in
-from tests.web.controls import asked_about_input, click, expect_notice
+from tests.web.controls import asked_about_input, click, expect_toast
 from tests.web.menus import choose_list
 
-LOGO = Path(__file__).parents[3] / "web" / "frame" / "icon.png"
+LOGO = Path(__file__).parents[3] / "web" / "shell" / "icon.png"
 INK = "rgb(36, 26, 28)"
 UNSET = {"name": None, "colour": "#0d6b7a", "logo": None}
 
@@ -109,7 +109,7 @@ def test_chair_writes_and_empties_the_harassment_text(page: Page, embedded: Syst
     ):
         field.fill(text)
         click(page, "Spara")
-        expect_notice(page, "Inställningarna är sparade.")
+        expect_toast(page, "Inställningarna är sparade.")
         page.get_by_role("link", name="Se den som medlem").click()
         expect(card).to_contain_text(shown)
         page.go_back()

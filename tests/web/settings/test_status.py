@@ -20,7 +20,7 @@ def test_status_shows_stopped_backup_and_lost_database(page: Page, embedded: Sys
     sign_in(page, embedded, unit="SE")
     page.goto("/settings")
     choose_list(page, "Status")
-    lines = page.locator(".rows").get_by_role("listitem")
+    lines = page.locator(".item-list").get_by_role("listitem")
     expect(page.get_by_text("Något behöver åtgärdas.")).to_be_visible()
     expect(lines.filter(has_text="Problem")).to_contain_text([REMEDY])
     expect(lines.filter(has_text="Certifikat")).to_contain_text("Giltigt till 3 mars 2031")

@@ -27,7 +27,7 @@ def test_link_signs_in_with_one_tap_and_leads_on(page: Page, embedded: System) -
     check_accessibility(page)
     page.get_by_role("button", name="Logga in").click()
 
-    expect(page.locator(".facts")).to_contain_text(member.email)
+    expect(page.locator(".description-list")).to_contain_text(member.email)
     assert page.evaluate("localStorage.getItem('asked_for_code')") is None
 
 
@@ -49,4 +49,4 @@ def test_link_for_a_new_address_survives_signing_in(page: Page, embedded: System
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
     enter_sign_in_code(page, code_sent_to(embedded, email))
-    expect(page.locator(".facts")).to_contain_text(email)
+    expect(page.locator(".description-list")).to_contain_text(email)

@@ -43,7 +43,7 @@ def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
     enter_sign_in_code(page, code_sent_to(embedded, email))
-    expect(page.locator(".facts")).to_contain_text(email)
+    expect(page.locator(".description-list")).to_contain_text(email)
 
 
 def test_fourth_form_says_the_limit_and_first_code_works_elsewhere(

@@ -8,4 +8,4 @@ def report_from_home(page: Page) -> None:
     page.goto("/me")
     page.get_by_role("button", name="Jag har haft ett samtal").click()
     page.get_by_role("button", name="Räkna det").click()
-    expect(page.locator(".notice")).to_contain_text("Ditt samtal räknas för")
+    expect(page.locator(".toast")).to_contain_text("Ditt samtal räknas för")

@@ -47,7 +47,7 @@ def fill_vacancy(page: Page, vacancy: str, name: str, rights: str) -> None:
     expect(dialog).to_contain_text(f"{name} får {rights}")
     expect(dialog).to_contain_text(f"Inbjudan går till {name.split(maxsplit=1)[0].lower()}@")
     click(dialog, "Utse")
-    expect(page.locator(".notice")).to_contain_text(f"{name} är nu")
+    expect(page.locator(".toast")).to_contain_text(f"{name} är nu")
 
 
 def set_up_party(page: Page, system: System, home: Path) -> None:
@@ -62,7 +62,7 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     follow(page, "Ange namn")
     page.get_by_label("Partiets namn").fill("Exempelpartiet")
     click(page, "Spara")
-    expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
+    expect(page.locator(".toast")).to_contain_text("Inställningarna är sparade.")
     expect_steps_done(page, system, 1)
 
 
@@ -104,7 +104,7 @@ def state_fee(page: Page) -> None:
     follow(page, "Ange avgift")
     page.locator("[name=fee_text]").fill("300 kronor om året")
     click(page, "Spara")
-    expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
+    expect(page.locator(".toast")).to_contain_text("Inställningarna är sparade.")
 
 
 def review_privacy_notice(page: Page) -> None:
@@ -114,7 +114,7 @@ def review_privacy_notice(page: Page) -> None:
     expect(page.get_by_role("alert")).to_contain_text("Behåll {retention_periods} i texten")
     page.locator("[name='texts.sv']").fill("# Om oss\n{retention_periods}")
     click(page, "Publicera")
-    expect(page.locator(".notice")).to_contain_text("Version 2 är publicerad.")
+    expect(page.locator(".toast")).to_contain_text("Version 2 är publicerad.")
 
     page.goto("/integritet")
     expect(page.get_by_role("heading", name="Om oss")).to_be_visible()
@@ -150,7 +150,7 @@ def set_targets(page: Page) -> None:
     for goal, target in {"members_recruited": "120", "members_total": "900"}.items():
         page.locator(f"[name={goal}]").fill(target)
     click(page, "Spara")
-    expect(page.locator(".notice")).to_contain_text("Målen är sparade.")
+    expect(page.locator(".toast")).to_contain_text("Målen är sparade.")
     follow(page, "Fördela: Värvade medlemmar")
     expect(page.get_by_text("saknar medlemmar i 287 av 290 arbetarekommuner")).to_be_visible()
     follow(page, "Översikt")

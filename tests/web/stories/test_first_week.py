@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, expect_on_board, new_page, sign_in
-from tests.web.controls import click, expect_notice, follow, press, row_of
+from tests.web.controls import click, expect_toast, follow, press, row_of
 from tests.web.menus import open_place
 from tests.web.steps.first_day import CHECKLIST, expect_steps_done, set_contact_address
 from tests.web.steps.roles import OWN, choose_member
@@ -61,7 +61,7 @@ def set_own_target(page: Page) -> None:
     follow(page, "Ändra mål")
     page.get_by_role("spinbutton", name="Eget mål: Värvade medlemmar").fill("12")
     press(page, "Spara")
-    expect_notice(page, "Målen är sparade.")
+    expect_toast(page, "Målen är sparade.")
     follow(page, "Alla mål")
     recruited = page.locator("[data-goal=members_recruited]")
     expect(recruited.locator(".figure")).to_contain_text("0 av 12")

@@ -63,7 +63,7 @@ class Visitor:
 
     def save(self, button: str, notice: str) -> None:
         self.click(button)
-        expect(self.page.locator(".notice")).to_contain_text(notice)
+        expect(self.page.locator(".toast")).to_contain_text(notice)
 
     def appoint(self, vacancy: str, name: str) -> None:
         self.click(f"Appoint: {vacancy}")

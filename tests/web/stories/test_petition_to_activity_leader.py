@@ -53,7 +53,7 @@ def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
     leaders.choose_representative(chair, REPRESENTATIVE)
     save(chair, "planera")
     leaders.accept_to_lead(phone, FIRST_ACTIVITY, is_public=True)
-    link = chair.locator(".notice").get_by_role("link").get_attribute("href")
+    link = chair.locator(".toast").get_by_role("link").get_attribute("href")
     return str(link).removeprefix("/activities/")
 
 
@@ -93,7 +93,7 @@ def sign_up(phone: Page, member: Member) -> None:
     share_cookies(phone, member)
     phone.goto("/me/calendar")
     phone.get_by_role("button", name=f"Jag kommer: {SECOND_ACTIVITY}").click()
-    expect(phone.locator(".notice")).to_contain_text("anmäld")
+    expect(phone.locator(".toast")).to_contain_text("anmäld")
 
 
 @pytest.mark.story(14)

@@ -43,7 +43,7 @@ def plan(page: Page, kind: str, title: str) -> None:
     field(page, "Plats").fill("Folkets hus")
     field(page, "Dag").fill(str(today() + timedelta(weeks=4)))
     save(page, "Mötet är planerat")
-    page.locator(".notice").get_by_role("link").click()
+    page.locator(".toast").get_by_role("link").click()
 
 
 def invite(page: Page, count: str, submit: str = "Skicka inbjudan") -> None:
@@ -51,7 +51,7 @@ def invite(page: Page, count: str, submit: str = "Skicka inbjudan") -> None:
     expect(page.get_by_role("dialog")).to_contain_text(count)
     check_accessibility(page)
     save(page, "på väg", submit)
-    page.locator(".notice").get_by_role("link").click()
+    page.locator(".toast").get_by_role("link").click()
 
 
 def print_letters(page: Page) -> None:

@@ -100,7 +100,7 @@ def reinstate(page: Page, system: System, treasurer: Member) -> None:
     page.goto("/fees?list=ended")
     page.get_by_role("row", name=NAME).get_by_role("button").click()
     expect(page.get_by_text(f"{NAME} har betalat. Vill du")).to_be_visible()
-    page.locator(".notice").get_by_role("button", name="Återställ").click()
+    page.locator(".toast").get_by_role("button", name="Återställ").click()
     expect(page.get_by_text(f"{NAME} är medlem igen.")).to_be_visible()
     wait_for_mail(system, EMAIL, "du är medlem igen")
     expect_on_board(page, system, members_total=4, members_recruited=0)

@@ -9,29 +9,29 @@ from playwright.sync_api import Browser, Page, Route, expect
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
-from tests.web.controls import asked_about_input, expect_notice, follow, press
+from tests.web.controls import asked_about_input, expect_toast, follow, press
 
 SCREEN = """async () => {
   const main = document.querySelector("script[src]").src;
   const web = (name) => import(new URL(`../${name}.js`, main));
-  const names = ["api/client", "parts/drawing", "frame/frame", "parts/form", "parts/html",
-    "parts/dialog", "parts/layout", "parts/share", "parts/table", "texts/formats"];
+  const names = ["api/client", "ui/render", "shell/shell", "ui/form", "ui/html",
+    "ui/dialog", "ui/layout", "ui/share", "ui/table", "texts/formats"];
   // The dialogs export a `confirm` too, which must not replace the built-in one.
   Object.assign(window, ...(await Promise.all(names.map(web))), { confirm });
   const people = ["Örjan", "Åsa", "Zara", ...Array.from({ length: 57 }, (_, n) => `Ada ${n}`)];
-  window.table = new Table({ label: "People", key: String, selectAs: String, empty: "",
+  window.table = new Table({ label: "People", key: String, checkboxLabel: String, empty: "",
     columns: [{ label: "Namn", cell: String, sortBy: String }] });
-  const add = () => openForm({
+  const add = () => openFormDialog({
     title: "Ny",
-    fields: (f) => html`${f.input("name", "Namn", { invalid: "Namnet är upptaget." })}`,
+    fields: (f) => html`${f.input("name", "Namn", { errorMessage: "Namnet är upptaget." })}`,
     save: async (values) => {
       await post("/saved", { body: { name: values.text("name") }, token: null });
-      return { done: "Sparat.", undo: () => post("/undone", { body: {}, token: null }) };
+      return { successMessage: "Sparat.", undo: () => post("/undone", { body: {}, token: null }) };
     },
   });
-  const more = [false, button("Sällan", add)];
-  const heading = { title: "Test", actions: button("Ny", add), more };
-  show(publicFrame(() => page(heading, table.view(people))));
+  const menuItems = [false, button("Sällan", add)];
+  const heading = { title: "Test", actions: button("Ny", add), menuItems };
+  mount(publicShell(() => page(heading, table.render(people))));
 }"""
 WOULD_ASK = "!dispatchEvent(new Event('beforeunload', { cancelable: true }))"
 
@@ -167,7 +167,7 @@ def test_page_asks_only_between_typing_and_saving(
         expect(target).to_have_value("30")
 
         press(page, "Spara")
-        expect_notice(page, "Målen är sparade.")
+        expect_toast(page, "Målen är sparade.")
         assert not page.evaluate(WOULD_ASK)
 
 
@@ -215,9 +215,10 @@ def test_times_are_stockholms_on_every_day(screen: Page) -> None:
 def test_form_forgets_an_unanswered_attempt_once_it_has_saved(screen: Page) -> None:
     """A later conflict is somebody else's change, and must not be taken for the user's own."""
     screen.evaluate("""() => {
-      const save = () => post("/saved", { body: {}, token: null }).then(() => ({ done: "Klart." }));
+      const result = { successMessage: "Klart." };
+      const save = () => post("/saved", { body: {}, token: null }).then(() => result);
       const form = new Form({ fields: () => "", save });
-      show(publicFrame(() => page({ title: "Test" }, form.view())));
+      mount(publicShell(() => page({ title: "Test" }, form.render())));
     }""")
     save = screen.get_by_role("button", name="Spara")
     problem = screen.locator(".ds-error-summary")
@@ -226,7 +227,7 @@ def test_form_forgets_an_unanswered_attempt_once_it_has_saved(screen: Page) -> N
     expect(problem).to_be_visible()
     screen.route("/saved", lambda route: route.fulfill(json={}))
     save.click()
-    expect_notice(screen, "Klart.")
+    expect_toast(screen, "Klart.")
     conflict = {"type": "stale_revision", "status": 409}
     screen.route("/saved", lambda route: route.fulfill(status=409, json=conflict))
     save.click()

@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readableExport } from "../../../web/subjects/members/export.js";
+import { readableExport } from "../../../web/features/members/export.js";
 
 const exportOf = (member) => readableExport({ member, unit_names: {} });
 

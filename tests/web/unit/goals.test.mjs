@@ -11,7 +11,7 @@ Object.assign(document, {
   head: { append: (link) => queueMicrotask(() => link.onload()) },
 });
 const { behindFirst, expectedText, figureText, hasSomethingToShow } = await import(
-  "../../../web/subjects/goals/goal_card.js"
+  "../../../web/features/goals/goal_card.js"
 );
 
 const WORDINGS = {

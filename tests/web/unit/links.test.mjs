@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { spellOutLinks, withLinks } from "../../../web/parts/links.js";
+import { spellOutLinks, withLinks } from "../../../web/ui/links.js";
 
 /** Returns the text's pieces, with each link as `[url, name]`. */
 const piecesOf = (text) => withLinks(text).map((piece) => piece.values ?? piece);

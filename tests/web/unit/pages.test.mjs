@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { joinShortPages, Pages } from "../../../web/parts/pages.js";
+import { joinShortPages, Pages } from "../../../web/ui/pages.js";
 
 /** A list with a row for each letter, two to a page, with keyset cursors. */
 async function openList(letters, pageCount) {

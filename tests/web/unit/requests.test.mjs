@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readAll, renewToken, send, Unreachable } from "../../../web/api/requests.js";
+import { readAll, renewToken, ServiceUnavailableError, send } from "../../../web/api/requests.js";
 
 const respondWith = (context, body, options) =>
   context.mock.method(globalThis, "fetch", async () => new Response(JSON.stringify(body), options));
@@ -23,7 +23,7 @@ test("rate limit says how long to wait", async (context) => {
 
 test("refusal without a problem document counts as unreachable", async (context) => {
   respondWith(context, { message: "Sign in to the Wi-Fi" }, { status: 403 });
-  await assert.rejects(send("/a"), Unreachable);
+  await assert.rejects(send("/a"), ServiceUnavailableError);
 });
 
 test("parallel renewals share one request", async (context) => {

@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, compareTexts, dayOf, formatPhone, formatShare, instantOf } from "../../../web/texts/formats.js";
+import { addDays, compareTexts, dayOf, formatPercent, formatPhone, instantOf } from "../../../web/texts/formats.js";
 import { translator } from "../../../web/texts/language.js";
 
 const t = translator({ hello: "Hej {name}", doors: { one: "En dörr", other: "{count} dörrar" } });
@@ -49,8 +49,8 @@ test("translator inserts the programme's names, but not into values", () => {
   assert.equal(named("ask", { name: "{branch.the}" }), "Arbetarekommunen och kassör: {branch.the}");
 });
 
-test("formatShare never rounds up to 100 %", () => {
-  assert.equal(formatShare(249 / 250), "99\u00a0%");
-  assert.equal(formatShare(1), "100\u00a0%");
-  assert.equal(formatShare(1.2), "120\u00a0%");
+test("formatPercent never rounds up to 100 %", () => {
+  assert.equal(formatPercent(249 / 250), "99\u00a0%");
+  assert.equal(formatPercent(1), "100\u00a0%");
+  assert.equal(formatPercent(1.2), "120\u00a0%");
 });

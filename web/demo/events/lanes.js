@@ -1,10 +1,10 @@
 /** The diagram, in which each button leads through its service and its event to the counters. */
 
-/** @import { Lane } from "./state.js" */
-import { html, keyed, nothing } from "../../parts/html.js";
-import { button, tag } from "../../parts/layout.js";
 import { t } from "../../texts/demo/index.js";
 import { formatNumber } from "../../texts/formats.js";
+/** @import { Lane } from "./state.js" */
+import { html, keyed, nothing } from "../../ui/html.js";
+import { button, tag } from "../../ui/layout.js";
 import { cause } from "./sending.js";
 import { LANES, state } from "./state.js";
 import { grant } from "./token.js";
@@ -15,11 +15,11 @@ const OBSERVED_STEPS = { sending: 0, failed: 0, stored: 1, published: 2, counted
 const counterOf = (scoreboard, lane) => scoreboard?.goals.find((goal) => goal.key === lane.goal)?.value ?? null;
 
 /** @param {string} name */
-const service = (name) => html`<a class="service ${name}" href="/${name}/docs" title=${t("events.reference")}
+const renderService = (name) => html`<a class="service ${name}" href="/${name}/docs" title=${t("events.reference")}
   ?data-away=${state.away.has(name)}>${name}</a>`;
 
 /** @type {(lane: Lane, level: number) => unknown} */
-function counter(lane, level) {
+function renderCounter(lane, level) {
   const scoreboard = state.scoreboards[level];
   const before = state.baselineScoreboards[level];
   const value = counterOf(scoreboard, lane);
@@ -31,14 +31,14 @@ function counter(lane, level) {
 }
 
 /** @param {Lane} lane */
-function laneView(lane) {
+function renderLaneView(lane) {
   const steps = state.selected?.lane === lane ? OBSERVED_STEPS[state.selected.step] : 0;
   const variant = lane === (state.selected?.lane ?? LANES[1]) ? "primary" : "secondary";
   return html`<div class="lane" data-goal=${lane.goal}>
     ${button(t(`events.action.${lane.service}`), () => cause(lane), { variant, icon: lane.icon })}
     <i class="wire arrow" ?data-lit=${steps >= 1}></i>
     <div class="route">
-      ${service(lane.service)}
+      ${renderService(lane.service)}
       <i class="wire" ?data-lit=${steps >= 2}></i>
       ${tag(html`<code>${lane.event}</code>`, steps >= 2 ? "success" : "neutral")}
       <i class="wire arrow" ?data-lit=${steps >= 3}></i>
@@ -46,9 +46,10 @@ function laneView(lane) {
     <i class="wire arrow last" ?data-lit=${steps >= 3}></i>
     <div class="counters">
       <h2>${t(`events.counter.${lane.service}`)} <span class="soft">${state.scoreboards[0]?.year}</span></h2>
-      <ul>${[0, 1, 2].map((level) => counter(lane, level))}</ul>
+      <ul>${[0, 1, 2].map((level) => renderCounter(lane, level))}</ul>
     </div>
   </div>`;
 }
 
-export const lanes = () => html`<section class="card lanes">${LANES.map(laneView)}${service("metrics")}</section>`;
+export const renderLanes = () =>
+  html`<section class="card lanes">${LANES.map(renderLaneView)}${renderService("metrics")}</section>`;

@@ -2,15 +2,15 @@
 
 /** @import { Lane, Trace } from "./state.js" */
 import { get, post } from "../../api/client.js";
-import { ApiError, hasCode, newId, request, Unreachable } from "../../api/requests.js";
-import { redraw } from "../../parts/drawing.js";
-import { describeFailedChange } from "../../parts/errors.js";
+import { ApiError, hasErrorCode, newId, request, ServiceUnavailableError } from "../../api/requests.js";
 import { t } from "../../texts/demo/index.js";
+import { describeFailedChange } from "../../ui/errors.js";
+import { rerender } from "../../ui/render.js";
 import { COURSE } from "../course.js";
 import { demo } from "../roles.js";
 import { state } from "./state.js";
 import { grant, refreshToken, serverDay, withToken } from "./token.js";
-import { readEvents, wake } from "./watching.js";
+import { fetchEvents, wake } from "./watching.js";
 
 const ATTEMPTS = 4;
 const FIRST_NAMES = ["Alva", "Bashir", "Cornelia", "Dag", "Esra", "Folke", "Greta", "Hugo", "Iris", "Jamal"];
@@ -56,10 +56,10 @@ function enqueue(trace, work) {
       state.failures.push(error instanceof NotPossible ? error.message : describeFailedChange(error));
     });
     state.queued -= 1;
-    redraw();
+    rerender();
   };
   queues.set(trace.lane, Promise.resolve(queues.get(trace.lane)).then(run));
-  redraw();
+  rerender();
 }
 
 /**
@@ -72,7 +72,7 @@ async function withRetries(call) {
     try {
       return await withToken(call);
     } catch (error) {
-      if (!(error instanceof Unreachable) || attempt === ATTEMPTS) throw error;
+      if (!(error instanceof ServiceUnavailableError) || attempt === ATTEMPTS) throw error;
       const { seconds } = error;
       await new Promise((resume) => setTimeout(resume, (seconds || 1) * 1000));
     }
@@ -118,7 +118,8 @@ async function completeCourse(trace) {
     try {
       return await send(trace, `/training/sessions/${COURSE.id}/completions`, { member_id, completed_on: serverDay() });
     } catch (error) {
-      if (!(hasCode(error, "course_completed") || (error instanceof ApiError && error.errors.member_id))) throw error;
+      if (!(hasErrorCode(error, "course_completed") || (error instanceof ApiError && error.errors.member_id)))
+        throw error;
       refused.add(member_id);
       delete trace.request;
     }
@@ -130,7 +131,7 @@ async function createCourse() {
   const body = { ...COURSE, title: t("events.course"), unit: grant.units[0] };
   await withRetries((token) => post("/training/courses", { body, token })).catch((error) => {
     // A page in the other language has created the course with another title.
-    if (!hasCode(error, "id_in_use")) throw error;
+    if (!hasErrorCode(error, "id_in_use")) throw error;
   });
 }
 
@@ -154,7 +155,7 @@ async function listCompleted(lane) {
   const members = new Set();
   const year = serverDay().slice(0, 4);
   for (let after = 0; ; ) {
-    const page = await withRetries(() => readEvents(lane, after));
+    const page = await withRetries(() => fetchEvents(lane, after));
     for (const { data } of page.items) {
       if (data.course_id === COURSE.id && String(data.completed_on).startsWith(year)) members.add(data.member_id);
     }

@@ -1,4 +1,4 @@
-/** What the page has observed. `sending.js` and `watching.js` change it, and the views draw it. */
+/** What the page has observed. `sending.js` and `watching.js` change it, and the views render it. */
 
 /** @import { Content } from "../../types.js" */
 

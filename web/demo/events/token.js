@@ -1,7 +1,7 @@
 /** The page's own token, which has nothing to do with the browser's sessions. */
 
 import { post } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { dayOf } from "../../texts/formats.js";
 
 /** The token is renewed long before it expires, so that a copied command works for most of an hour. */
@@ -41,7 +41,7 @@ export async function withToken(call) {
   try {
     return await call(grant.token);
   } catch (error) {
-    if (!hasCode(error, "unauthorized")) throw error;
+    if (!hasErrorCode(error, "unauthorized")) throw error;
     renewAt = 0;
     await refreshToken();
     return call(grant.token);

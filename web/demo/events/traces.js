@@ -1,11 +1,11 @@
 /** The list of the latest events, and the details of the selected one. */
 
-/** @import { Published, Trace } from "./state.js" */
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing, repeat } from "../../parts/html.js";
-import { button, card, empty, tag } from "../../parts/layout.js";
 import { t } from "../../texts/demo/index.js";
 import { dayOf, formatDate } from "../../texts/formats.js";
+import { html, nothing, repeat } from "../../ui/html.js";
+import { button, card, emptyState, tag } from "../../ui/layout.js";
+/** @import { Published, Trace } from "./state.js" */
+import { rerender } from "../../ui/render.js";
 import { sendAgain } from "./sending.js";
 import { state } from "./state.js";
 import { grant, serverDay } from "./token.js";
@@ -30,12 +30,12 @@ function timeOrDay(time) {
 }
 
 /** @param {Published} trace */
-function row(trace) {
+function renderRow(trace) {
   const { event, lane, step, isKnownUnhandled } = trace;
   const uncounted = isKnownUnhandled ? t("events.uncounted") : nothing;
   const select = () => {
     state.selected = trace;
-    redraw();
+    rerender();
   };
   return html`<li><button class="entry" aria-pressed=${trace === state.selected} @click=${select}>
     <time class="soft" datetime=${event.time}>${timeOrDay(event.time)}</time>
@@ -46,14 +46,14 @@ function row(trace) {
 
 function togglePause() {
   state.pausedList = state.pausedList ? null : [...state.latest];
-  redraw();
+  rerender();
 }
 
-export function latestEvents() {
+export function renderLatestEvents() {
   const traces = state.pausedList ?? state.latest;
   const actions = button(t(state.pausedList ? "events.resume" : "events.pause"), togglePause, { variant: "tertiary" });
-  const list = html`<ul class="latest">${repeat(traces, ({ event }) => event.id, row)}</ul>`;
-  return card({ title: t("events.latest"), actions }, traces.length ? list : empty(t("events.none")));
+  const list = html`<ul class="latest">${repeat(traces, ({ event }) => event.id, renderRow)}</ul>`;
+  return card({ title: t("events.latest"), actions }, traces.length ? list : emptyState(t("events.none")));
 }
 
 /** The token comes last, because it is long and would hide the rest. @type {(path: string, ...options: string[]) => string} */
@@ -61,22 +61,22 @@ const curl = (path, ...options) =>
   [`curl '${location.origin}${path}'`, ...options, `--header 'Authorization: Bearer ${grant.token}'`].join(" \\\n  ");
 
 /** @param {string} text */
-const listing = (text) => html`<pre tabindex="0" role="group" aria-label=${t(`events.tab.${tab}`)}>${text}</pre>`;
+const renderListing = (text) => html`<pre tabindex="0" role="group" aria-label=${t(`events.tab.${tab}`)}>${text}</pre>`;
 
 /** @type {(text: string, note: string) => unknown} */
-function command(text, note) {
+function renderCommand(text, note) {
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(text);
       copied = text;
-      redraw();
+      rerender();
     } catch {
-      // The browser refuses, so select the command for the reader to copy.
+      // The browser refuses, so select the command for the user to copy.
       const shown = document.querySelector(".traces pre");
       if (shown) getSelection()?.selectAllChildren(shown);
     }
   };
-  return html`${listing(text)}<div class="note"><p class="soft">${note}</p>
+  return html`${renderListing(text)}<div class="note"><p class="soft">${note}</p>
     ${button(t(copied === text ? "events.copied" : "events.copy"), copy, { icon: "copy", variant: "tertiary" })}</div>`;
 }
 
@@ -84,35 +84,35 @@ function command(text, note) {
 const PANELS = {
   request({ id, lane, request }) {
     const isCausedElsewhere = !id;
-    if (!request) return empty(t(isCausedElsewhere ? "events.elsewhere" : "events.no_request"));
+    if (!request) return emptyState(t(isCausedElsewhere ? "events.elsewhere" : "events.no_request"));
     const json = JSON.stringify(request.body, null, 2).replaceAll("\n", "\n  ");
     const text = curl(request.path, `--data '${json}'`, "--header 'Content-Type: application/json'");
-    return command(text, t(lane.service === "training" ? "events.note.completion" : "events.note.request"));
+    return renderCommand(text, t(lane.service === "training" ? "events.note.completion" : "events.note.request"));
   },
   event({ event }) {
-    if (!event) return empty(t("events.no_event"));
+    if (!event) return emptyState(t("events.no_event"));
     // The whole event is shown, but the fields that say what happened come first.
     const { type, source, data, ...envelope } = event;
-    return listing(JSON.stringify({ type, source, data, ...envelope }, null, 2));
+    return renderListing(JSON.stringify({ type, source, data, ...envelope }, null, 2));
   },
   subscribe({ lane, event }) {
     const positionBefore = event ? event.position - 1 : 0;
     const text = curl(`/${lane.service}/events?names=${lane.event}&after=${positionBefore}`);
-    return command(text, t("events.note.subscribe", { exchange: `${lane.service}.events`, key: lane.event }));
+    return renderCommand(text, t("events.note.subscribe", { exchange: `${lane.service}.events`, key: lane.event }));
   },
 };
 
 /** @param {typeof TABS[number]} name */
-function tabButton(name) {
+function renderTabButton(name) {
   const open = () => {
     tab = name;
-    redraw();
+    rerender();
   };
   return html`<button aria-pressed=${tab === name} @click=${open}>${t(`events.tab.${name}`)}</button>`;
 }
 
 /** @param {Trace} trace */
-function stepTag({ step, sentAt, countedAt }) {
+function renderStepTag({ step, sentAt, countedAt }) {
   const text =
     sentAt && countedAt
       ? t("events.counted_after", { count: Math.round(countedAt - sentAt) })
@@ -120,16 +120,16 @@ function stepTag({ step, sentAt, countedAt }) {
   return tag(text, COLOURS[step], step === "counted" ? "check" : undefined);
 }
 
-export function details() {
+export function renderDetails() {
   const trace = state.selected;
   if (!trace)
-    return card({ title: t("events.begin") }, html`<div class="panel">${empty(t("events.begin_about"))}</div>`);
+    return card({ title: t("events.begin") }, html`<div class="panel">${emptyState(t("events.begin_about"))}</div>`);
   const isStored = trace.step !== "sending" && trace.step !== "failed";
   const title = t(isStored ? `events.done.${trace.lane.service}` : `events.action.${trace.lane.service}`);
   return card(
-    { title, actions: html`<div class="segments">${TABS.map(tabButton)}</div>` },
+    { title, actions: html`<div class="segments">${TABS.map(renderTabButton)}</div>` },
     html`<div class="outcome">
-        <p role="status">${stepTag(trace)}</p>
+        <p role="status">${renderStepTag(trace)}</p>
         ${trace.request ? button(t("events.repeat"), () => sendAgain(trace), { icon: "repeat" }) : nothing}
       </div>
       ${trace.isRepeated ? html`<p class="ds-alert" data-color="success" role="alert">${t("events.repeated")}</p>` : nothing}

@@ -10,8 +10,8 @@
 
 /** @import { Lane, Published } from "./state.js" */
 import { get } from "../../api/client.js";
-import { ApiError, hasCode, Unreachable } from "../../api/requests.js";
-import { redraw } from "../../parts/drawing.js";
+import { ApiError, hasErrorCode, ServiceUnavailableError } from "../../api/requests.js";
+import { rerender } from "../../ui/render.js";
 import { demo } from "../roles.js";
 import { LANES, state } from "./state.js";
 import { grant, refreshToken, withToken } from "./token.js";
@@ -34,7 +34,7 @@ export const wake = (name) => wakers.get(name)?.();
 
 /**
  * Calls `read` for as long as the page is open and visible. After `wake`, the pauses start short and double.
- * All loops stop if `readAccess` finds that the server is not a local demo.
+ * All loops stop if `fetchAccess` finds that the server is not a local demo.
  * @param {string} name
  * @param {() => Promise<unknown>} read
  */
@@ -46,7 +46,7 @@ async function poll(name, read, longestPauseMs = POLL_MS) {
     resume();
   });
   while (state.isLocal) {
-    if (!document.hidden) await read().then(redraw);
+    if (!document.hidden) await read().then(rerender);
     await new Promise((resolve) => {
       resume = () => resolve(null);
       setTimeout(resolve, pauseMs * (demo.progress < 1 ? FILLING_FACTOR : 1));
@@ -61,23 +61,23 @@ async function noteOutage(service, reading) {
     await reading;
     state.away.delete(service);
   } catch (error) {
-    if (error instanceof Unreachable || error instanceof ApiError) state.away.add(service);
+    if (error instanceof ServiceUnavailableError || error instanceof ApiError) state.away.add(service);
     else reportError(error);
   }
 }
 
 export function watch() {
-  poll("access", () => noteOutage("access", readAccess()));
-  poll("scoreboards", () => noteOutage("metrics", readScoreboards()), SCOREBOARD_POLL_MS);
+  poll("access", () => noteOutage("access", fetchAccess()));
+  poll("scoreboards", () => noteOutage("metrics", fetchScoreboards()), SCOREBOARD_POLL_MS);
   poll("lag", async () => uncounted().length && noteOutage("metrics", confirmCounted()));
-  for (const lane of LANES) poll(lane.service, () => noteOutage(lane.service, readFeed(lane)));
+  for (const lane of LANES) poll(lane.service, () => noteOutage(lane.service, fetchFeed(lane)));
 }
 
 /** Keeps the token fresh, and looks up the names of the units in the list. */
-async function readAccess() {
+async function fetchAccess() {
   await refreshToken().catch((error) => {
     // Only a local demo hands out tokens. Anywhere else, this stops all loops.
-    if (hasCode(error, "not_found")) state.isLocal = false;
+    if (hasErrorCode(error, "not_found")) state.isLocal = false;
     throw error;
   });
   for (const code of [...grant.units, ...state.latest.map(({ event }) => String(event.data.unit))]) {
@@ -91,19 +91,19 @@ async function readAccess() {
 const cursors = new Map();
 
 /** @type {(lane: Lane, after: number) => Promise<Campaign["FeedPage"]>} */
-export const readEvents = (lane, after) =>
+export const fetchEvents = (lane, after) =>
   withToken((token) => get(`/${lane.service}/events`, { query: { after }, token }));
 
 /** @param {Lane} lane */
-async function readFeed(lane) {
+async function fetchFeed(lane) {
   let cursor = cursors.get(lane);
   if (!cursor) {
     // Reading past the end returns no events, but tells the last position.
-    const { head, epoch } = await readEvents(lane, Number.MAX_SAFE_INTEGER);
+    const { head, epoch } = await fetchEvents(lane, Number.MAX_SAFE_INTEGER);
     cursor = { after: Math.max(0, head - HISTORY_POSITIONS), epoch, start: head };
     cursors.set(lane, cursor);
   }
-  const page = await readEvents(lane, cursor.after);
+  const page = await fetchEvents(lane, cursor.after);
   // Another epoch means that a new demo has replaced the one whose events the page shows.
   if (page.epoch !== cursor.epoch) return location.reload();
   cursor.after = page.next;
@@ -158,7 +158,7 @@ function isAwaitingOwn() {
 
 let scoreboardsAskedAt = 0;
 
-async function readScoreboards() {
+async function fetchScoreboards() {
   const askedAt = performance.now();
   // Reading one scoreboard at a time keeps a slow metrics from using up the browser's six connections.
   const scoreboards = await withToken(async (token) => {
@@ -186,7 +186,7 @@ async function confirmCounted() {
   // The list calls an event uncounted only after metrics has said so, and not as soon as it is published.
   for (const trace of traces) trace.isKnownUnhandled = !counted.includes(trace);
   if (!counted.length) return;
-  await readScoreboards();
+  await fetchScoreboards();
   state.scoreboardsAtLastCount = state.scoreboards;
   for (const trace of counted) Object.assign(trace, { step: "counted", countedAt: performance.now() });
 }

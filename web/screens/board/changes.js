@@ -1,16 +1,16 @@
 /** Ends a role, or sends its holder a new invitation. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Holder, NamedUnit } from "../../subjects/roles/holders.js" */
+/** @import { Holder, NamedUnit } from "../../features/roles/holders.js" */
 import { patch, post } from "../../api/client.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { part } from "../../parts/loading.js";
-import { leaveFor } from "../../parts/notice.js";
-import { addressFacts, readAddress } from "../../subjects/roles/address.js";
-import { nameOf, PURPOSE, placeName } from "../../subjects/roles/holders.js";
+import { fetchAddress, renderAddressFacts } from "../../features/roles/address.js";
+import { holderName, placeName, ROLES_PURPOSE } from "../../features/roles/holders.js";
 import { today } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { navigateWithToast } from "../../ui/mutation.js";
+import { renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @param {ApiError} error */
@@ -21,24 +21,24 @@ function explainNoInvitation({ code, errors }) {
 
 /** @param {Holder} holder */
 export function inviteAgain(holder) {
-  const name = nameOf(holder);
-  const address = readAddress(holder.member_id);
+  const name = holderName(holder);
+  const address = fetchAddress(holder.member_id);
   const needsAddress = () => address.value && (address.value.is_shared || !address.value.email);
-  const look = { type: "email", hint: t("roles.own_address_hint"), invalid: t("form.email") };
-  return openForm({
+  const options = { type: "email", hint: t("roles.own_address_hint"), errorMessage: t("form.email") };
+  return openFormDialog({
     title: t("roles.invite_title", { name }),
-    submit: t("roles.invite_submit"),
-    fields: (f) => html`<p>${t("roles.invite_about", { name })}</p>${part(address, addressFacts)}
-      ${needsAddress() ? f.input("email", t("roles.own_address"), look) : nothing}`,
-    explain: explainNoInvitation,
+    submitLabel: t("roles.invite_submit"),
+    fields: (f) => html`<p>${t("roles.invite_about", { name })}</p>${renderResource(address, renderAddressFacts)}
+      ${needsAddress() ? f.input("email", t("roles.own_address"), options) : nothing}`,
+    formatError: explainNoInvitation,
     save: async (values) => {
       const member = { member_id: holder.member_id };
       if (needsAddress()) {
         const body = { email: values.text("email") };
-        await patch("/membership/members/{member_id}", { path: member, body, purpose: PURPOSE });
+        await patch("/membership/members/{member_id}", { path: member, body, purpose: ROLES_PURPOSE });
       }
       await post("/access/invitations", { body: member });
-      return { done: t("roles.invited", { name }) };
+      return { successMessage: t("roles.invited", { name }) };
     },
   });
 }
@@ -49,15 +49,15 @@ export function inviteAgain(holder) {
  * @param {boolean} isOwn
  */
 export function endRole(holder, unit, isOwn) {
-  const words = { name: nameOf(holder), role: roleInSentence(holder.role), unit: placeName(unit) };
-  return openForm({
+  const params = { name: holderName(holder), role: roleInSentence(holder.role), unit: placeName(unit) };
+  return openFormDialog({
     title: t("roles.end_title"),
-    submit: t("roles.end_submit"),
-    fields: () => html`<p>${t(isOwn ? "roles.end_own" : "roles.end_about", words)}</p><p>${t("roles.end_keys")}</p>`,
+    submitLabel: t("roles.end_submit"),
+    fields: () => html`<p>${t(isOwn ? "roles.end_own" : "roles.end_about", params)}</p><p>${t("roles.end_keys")}</p>`,
     save: async () => {
       const body = { ended_on: today() };
       await post("/membership/roles/{role_id}/end", { path: { role_id: holder.id }, body });
-      return isOwn ? leaveFor("/", t("roles.ended_own")) : { done: t("roles.ended", words) };
+      return isOwn ? navigateWithToast("/", t("roles.ended_own")) : { successMessage: t("roles.ended", params) };
     },
   });
 }

@@ -4,14 +4,14 @@
 import { get, getAll } from "../../api/client.js";
 
 /** @param {Unit} unit */
-const readCounts = (unit) => get("/membership/tasks/counts", { query: { unit: unit.code } });
+const fetchCounts = (unit) => get("/membership/tasks/counts", { query: { unit: unit.code } });
 
 /** @param {Unit} unit */
-export const countNominees = async (unit) => (await readCounts(unit)).nominees;
+export const countNominees = async (unit) => (await fetchCounts(unit)).nominees;
 
 /** @param {Unit} unit */
 export async function hasTasks(unit) {
-  const { open_tasks, held_tasks, willing, mentors } = await readCounts(unit);
+  const { open_tasks, held_tasks, willing, mentors } = await fetchCounts(unit);
   return open_tasks + held_tasks + willing + mentors > 0;
 }
 

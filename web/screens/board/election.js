@@ -1,11 +1,11 @@
 /** The form that records that a member has been elected to an office, such as auditor or councillor. */
 
-/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
+/** @import { NamedUnit } from "../../features/roles/holders.js" */
 import { newId } from "../../api/requests.js";
-import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
-import { PURPOSES, shown } from "../../subjects/roles/cells.js";
+import { displayName, ROLE_PURPOSES } from "../../features/roles/cells.js";
 import { firstDay, today } from "../../texts/formats.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html } from "../../ui/html.js";
 import { chooseMember, startRole } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
@@ -13,21 +13,21 @@ const SPHERES = /** @type {const} */ (["party", "off_board", "public"]);
 
 /** @param {NamedUnit} unit */
 export async function recordElection(unit) {
-  const member = await chooseMember(t("nominations.elect"), unit, PURPOSES.nominations);
+  const member = await chooseMember(t("nominations.elect"), unit, ROLE_PURPOSES.nominations);
   if (!member) return;
   const { name } = member.contact;
   const seat = /** @type {const} */ ({ id: newId(), member_id: member.id, unit: unit.code, role: "elected_office" });
   const spheres = SPHERES.map((value) => ({ value, label: t(`nominations.sphere.${value}`) }));
-  const title = { maxLength: 80, hint: t("nominations.title_hint"), invalid: t("tasks.no_contact") };
-  await openForm({
-    title: t("nominations.elect_title", { name: shown(name) }),
+  const title = { maxLength: 80, hint: t("nominations.title_hint"), errorMessage: t("tasks.no_contact") };
+  await openFormDialog({
+    title: t("nominations.elect_title", { name: displayName(name) }),
     fields: (f) => html`
       ${f.input("title", t("roles.role"), title)}
       ${f.choices("sphere", t("nominations.sphere"), spheres, {})}
       ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
-      ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}
+      ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, errorMessage: t("nominations.until_invalid") })}
       <p class="soft">${t("nominations.no_rights")}</p>`,
-    explain: ({ code }) => (code === "role_taken" ? t("nominations.refused.taken") : undefined),
+    formatError: ({ code }) => (code === "role_taken" ? t("nominations.refused.taken") : undefined),
     save: (values) => {
       const sphere = SPHERES.find((knownSphere) => knownSphere === values.text("sphere")) ?? "party";
       const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };

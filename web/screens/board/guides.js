@@ -3,17 +3,17 @@
 /** @import { Context, Screen } from "../../types.js" */
 import { getAll, put } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
-import { addressOf } from "../../parts/address.js";
-import { article } from "../../parts/article.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, page, rows, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { byLanguage, inLanguage } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
 import { ROLES, responsibilitiesOf } from "../../texts/roles.js";
+import { article } from "../../ui/article.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, itemList, page, tag } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["GuideResponse"]} Guide */
@@ -27,9 +27,9 @@ const titleOf = (guide) => translate(guide.title);
 function changeGuide({ word, title, text }) {
   /** @param {Campaign["GuideRequest"]} body */
   const save = (body) => put("/campaign/guides/{word}", { path: { word }, body });
-  const short = { maxLength: 200, invalid: t("activities.impersonal") };
+  const short = { maxLength: 200, errorMessage: t("activities.impersonal") };
   const long = { ...short, maxLength: 10_000, rows: 9, hint: t("guides.format") };
-  return openForm({
+  return openFormDialog({
     title: t("guides.change"),
     isWide: true,
     fields: (fields) => html`
@@ -44,7 +44,7 @@ function changeGuide({ word, title, text }) {
         title: byLanguage((code) => values.text(`title.${code}`)),
         text: byLanguage((code) => values.text(`text.${code}`)),
       });
-      return { done: t("guides.saved"), undo: () => save({ title, text }) };
+      return { successMessage: t("guides.saved"), undo: () => save({ title, text }) };
     },
   });
 }
@@ -53,13 +53,13 @@ function changeGuide({ word, title, text }) {
  * @param {Context} context
  * @param {Guide} guide
  */
-function guidePage({ session }, guide) {
+function renderGuidePage({ session }, guide) {
   const canChange = session.unit.code === PARTY && session.scopes.includes("campaign:write");
   return page(
     {
       title: titleOf(guide),
       subtitle: guide.changed_at ? t("guides.changed_on", { day: formatDay(guide.changed_at) }) : "",
-      back: { label: t("guides.title"), address: addressOf("/guides") },
+      back: { label: t("guides.title"), href: buildUrl("/guides") },
       actions: canChange && button(t("guides.change"), () => changeGuide(guide), { icon: "pencil" }),
     },
     html`<div class="reading anywhere">${card({}, article(translate(guide.text)))}</div>`,
@@ -67,25 +67,25 @@ function guidePage({ session }, guide) {
 }
 
 /**
- * The guides of the reader's own roles come first.
+ * The guides of the user's own roles come first.
  * @param {Context} context
  * @param {Guide[]} guides
  */
-function guideLists({ session }, guides) {
+function renderGuideLists({ session }, guides) {
   const isOwn = (/** @type {Guide} */ guide) => session.roles.some((role) => role.role === guide.word);
   const sorted = [...guides].sort(
     (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareTexts(titleOf(a), titleOf(b)),
   );
   /** @param {Guide} guide */
   const row = (guide) => ({
-    title: html`<a href=${addressOf("/guides", { guide: guide.word })}>${titleOf(guide)}</a>`,
-    end: isOwn(guide) && tag(t("guides.own"), "info"),
+    title: html`<a href=${buildUrl("/guides", { guide: guide.word })}>${titleOf(guide)}</a>`,
+    trailing: isOwn(guide) && tag(t("guides.own"), "info"),
   });
   const methods = sorted.filter(({ word }) => METHODS.includes(word));
   const roles = sorted.filter((guide) => !methods.includes(guide));
   return html`<div class="split">
-    ${roles.length ? card({ title: t("guides.roles", { count: roles.length }) }, rows(roles.map(row))) : nothing}
-    ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row))) : nothing}</div>`;
+    ${roles.length ? card({ title: t("guides.roles", { count: roles.length }) }, itemList(roles.map(row))) : nothing}
+    ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, itemList(methods.map(row))) : nothing}</div>`;
 }
 
 /**
@@ -103,12 +103,12 @@ function guideFor(name) {
 
 /** @type {Screen} */
 export default function guidesScreen(context) {
-  const guides = load(() => getAll("/campaign/guides", {}));
+  const guides = createResource(() => getAll("/campaign/guides", {}));
   const asked = guideFor(context.query.get("guide") ?? "");
   return () => {
     const chosen = guides.value?.find(({ word }) => word === asked);
-    if (chosen) return guidePage(context, chosen);
-    const lists = part(guides, (all) => guideLists(context, all));
+    if (chosen) return renderGuidePage(context, chosen);
+    const lists = renderResource(guides, (all) => renderGuideLists(context, all));
     return page({ title: t("guides.title"), subtitle: t("guides.about") }, lists);
   };
 }

@@ -1,19 +1,19 @@
 /** The columns that show a seat's holder: who it is, whether they can sign in as an officer, and the seat's buttons. */
 
-/** @import { Content, Session } from "../../types.js" */
-/** @import { Resource } from "../../parts/loading.js" */
-/** @import { Column } from "../../parts/table.js" */
-/** @import { Seat } from "../../subjects/roles/holders.js" */
-import { html, nothing } from "../../parts/html.js";
-import { button, tag } from "../../parts/layout.js";
-import { moreMenu } from "../../parts/menus.js";
-import { appoint } from "../../subjects/roles/appoint.js";
-import { personLink } from "../../subjects/roles/cells.js";
-import { nameOf, seatTitle } from "../../subjects/roles/holders.js";
+import { appoint } from "../../features/roles/appoint.js";
+import { renderPersonLink } from "../../features/roles/cells.js";
+import { holderName, seatTitle } from "../../features/roles/holders.js";
 import { formatDay, formatInstant, today } from "../../texts/formats.js";
 import { responsibilitiesOf } from "../../texts/roles.js";
+/** @import { Content, Session } from "../../types.js" */
+/** @import { Resource } from "../../ui/resource.js" */
+/** @import { Column } from "../../ui/table.js" */
+/** @import { Seat } from "../../features/roles/holders.js" */
+import { html, nothing } from "../../ui/html.js";
+import { button, tag } from "../../ui/layout.js";
+import { moreMenu } from "../../ui/menus.js";
 import { endRole, inviteAgain } from "./changes.js";
-import { endMenu } from "./held_roles.js";
+import { renderEndMenu } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Resource<Map<string, Access["Holder"]>>} SignIns How each holder can sign in, by the id of their role. */
@@ -30,11 +30,11 @@ const COLOURS = /** @type {const} */ ({
 const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
 
 /** @param {string | null | undefined} lastDay */
-function termLine(lastDay) {
+function renderTermLine(lastDay) {
   if (!lastDay) return nothing;
-  const words = { day: formatDay(lastDay) };
-  if (lastDay < today()) return tag(t("roles.term_expired", words), "warning");
-  return html`<small class="detail">${t("roles.term_until", words)}</small>`;
+  const params = { day: formatDay(lastDay) };
+  if (lastDay < today()) return tag(t("roles.term_expired", params), "warning");
+  return html`<small class="detail">${t("roles.term_until", params)}</small>`;
 }
 
 /**
@@ -50,16 +50,16 @@ export function signInOf(seat, { value }) {
 }
 
 /** @type {(seat: Seat, session: Session, signIns: SignIns) => Content} */
-function nameCell(seat, session, signIns) {
+function renderNameCell(seat, session, signIns) {
   const { holder } = seat;
   if (!holder) return html`<span class="soft">${t("roles.vacant")}</span>`;
-  return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("roles.you")) : nothing}
+  return html`${renderPersonLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("roles.you")) : nothing}
       ${holder.is_start_known ? html`<small class="detail">${t("roles.since", { day: formatDay(holder.started_on) })}</small>` : nothing}
-      ${termLine(holder.mandate_until)} ${accessLine(seat, signIns)}`;
+      ${renderTermLine(holder.mandate_until)} ${renderAccessLine(seat, signIns)}`;
 }
 
 /** Says why a holder cannot sign in as an officer. Most have a passkey, and need no label. @type {(seat: Seat, signIns: SignIns) => Content} */
-function accessLine(seat, signIns) {
+function renderAccessLine(seat, signIns) {
   if (!givesRights(seat)) return html`<small class="detail">${t("roles.no_rights")}</small>`;
   const { state, invited_until } = signInOf(seat, signIns) ?? {};
   if (!state || state === "passkey") return nothing;
@@ -75,13 +75,14 @@ function accessLine(seat, signIns) {
  * A first invitation is a button in the row, and a repeated one is in the row's menu. Nobody can invite themselves.
  * @type {(seat: Seat, session: Session, signIns: SignIns) => Content}
  */
-function buttonsCell(seat, session, signIns) {
+function renderButtonsCell(seat, session, signIns) {
   const { role, unit, holder } = seat;
   const seatName = `${seatTitle(seat)}, ${unit.name}`;
-  if (!holder) return button(t("roles.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seatName });
-  if (!givesRights(seat)) return endMenu(holder, holder.contact?.name);
+  if (!holder)
+    return button(t("roles.appoint"), () => appoint(unit, role), { variant: "tertiary", ariaContext: seatName });
+  if (!givesRights(seat)) return renderEndMenu(holder, holder.contact?.name);
   const isSelf = holder.member_id === session.subject;
-  const about = `${nameOf(holder)}, ${seatName}`;
+  const ariaContext = `${holderName(holder)}, ${seatName}`;
   const invite = () => inviteAgain(holder);
   const state = signInOf(seat, signIns)?.state;
   const needsFirstInvitation = !isSelf && (state === "uninvited" || state === "no_address");
@@ -90,13 +91,13 @@ function buttonsCell(seat, session, signIns) {
     button(t("roles.end"), () => endRole(holder, unit, isSelf), { isDestructive: true }),
   ];
   return [
-    needsFirstInvitation ? button(t("roles.invite_first"), invite, { variant: "tertiary", about }) : nothing,
-    moreMenu(menuButtons, about),
+    needsFirstInvitation ? button(t("roles.invite_first"), invite, { variant: "tertiary", ariaContext }) : nothing,
+    moreMenu(menuButtons, ariaContext),
   ];
 }
 
 /** @type {(session: Session, signIns: SignIns) => Column<Seat>[]} */
 export const holderColumns = (session, signIns) => [
-  { label: t("roles.who"), cell: (seat) => nameCell(seat, session, signIns), onPhone: "unlabelled" },
-  { cell: (seat) => buttonsCell(seat, session, signIns) },
+  { label: t("roles.who"), cell: (seat) => renderNameCell(seat, session, signIns), onPhone: "unlabelled" },
+  { cell: (seat) => renderButtonsCell(seat, session, signIns) },
 ];

@@ -2,22 +2,22 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, page, tag } from "../../parts/layout.js";
-import { changeCell, changeLog } from "../../subjects/members/changes.js";
-import { placeName } from "../../subjects/roles/holders.js";
+import { createChangeLogView, renderChangeCell } from "../../features/members/changes.js";
+import { placeName } from "../../features/roles/holders.js";
 import { capitalise } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
 import { storedText } from "../../texts/stored/index.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, page, tag } from "../../ui/layout.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["AuditResponse"]} Entry */
 
 /** @param {Entry} entry */
-function sentence(entry) {
+function renderSentence(entry) {
   const { kind, unit, unit_name, role, connection, member_name, actor } = entry;
-  if (kind === "change") return changeCell(entry);
+  if (kind === "change") return renderChangeCell(entry);
   const isLargeRead = kind === "reading_limit_passed";
   const text = t(`log.kind.${kind}`, {
     name: (isLargeRead ? actor?.name : member_name) ?? t(isLargeRead ? "log.somebody" : "log.member"),
@@ -31,17 +31,20 @@ function sentence(entry) {
 /** @type {Screen} */
 export default function log({ unit }) {
   let isIncomplete = false;
-  const entries = changeLog({ label: t("log.title"), none: t("log.none"), describe: sentence }, async (query) => {
-    const purpose = storedText("purpose.change_log");
-    const found = await get("/membership/audit", { query: { ...query, unit: unit.code }, purpose });
-    isIncomplete = found.missing.length > 0 || (isIncomplete && Boolean(query.cursor));
-    return found;
-  });
-  const back = { label: t("place.board"), address: addressOf("/roles") };
+  const renderEntries = createChangeLogView(
+    { label: t("log.title"), none: t("log.none"), describe: renderSentence },
+    async (query) => {
+      const purpose = storedText("purpose.change_log");
+      const found = await get("/membership/audit", { query: { ...query, unit: unit.code }, purpose });
+      isIncomplete = found.missing.length > 0 || (isIncomplete && Boolean(query.cursor));
+      return found;
+    },
+  );
+  const back = { label: t("place.board"), href: buildUrl("/roles") };
   const warning = html`<p class="ds-alert failure" data-color="warning" role="alert">${t("log.missing")}</p>`;
   return () =>
     page(
       { title: t("log.title"), subtitle: t("log.about", { unit: placeName(unit) }), back },
-      card({}, html`${isIncomplete ? warning : nothing}${entries()}`),
+      card({}, html`${isIncomplete ? warning : nothing}${renderEntries()}`),
     );
 }

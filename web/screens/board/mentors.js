@@ -1,80 +1,88 @@
 /** The lists of mentors and mentees. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { listsScreen } from "./sections.js" */
-/** @import { Column } from "../../parts/table.js" */
-/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
+/** @import { createListsScreen } from "./sections.js" */
+/** @import { Column } from "../../ui/table.js" */
+/** @import { NamedUnit } from "../../features/roles/holders.js" */
 import { get, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { button, tag } from "../../parts/layout.js";
-import { moreMenu } from "../../parts/menus.js";
-import { act, askAndAct } from "../../parts/notice.js";
-import { pickMember } from "../../parts/pickers.js";
-import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/roles/cells.js";
+import { displayName, ROLE_PURPOSES, renderDayCell, renderPersonLink, withUnit } from "../../features/roles/cells.js";
 import { today } from "../../texts/formats.js";
-import { addHolder, endMenu } from "./held_roles.js";
-import { pagedList } from "./sections.js";
+import { button, tag } from "../../ui/layout.js";
+import { moreMenu } from "../../ui/menus.js";
+import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
+import { pickMember } from "../../ui/pickers.js";
+import { addHolder, renderEndMenu } from "./held_roles.js";
+import { createPagedList } from "./sections.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["ListedMentor"]} Mentor */
 /** @typedef {Membership["ListedMentorship"]} Mentorship */
 
-const purpose = PURPOSES.mentors;
+const purpose = ROLE_PURPOSES.mentors;
 
-/** @type {(unit: NamedUnit) => Parameters<typeof listsScreen>[2]} */
+/** @type {(unit: NamedUnit) => Parameters<typeof createListsScreen>[2]} */
 export function mentorLists(unit) {
   const actions = button(t("tasks.add.mentor"), () => addHolder("mentor", unit, purpose), {
     variant: "primary",
     icon: "plus",
   });
   return [
-    { name: "mentors", open: () => mentorList(unit), actions },
-    { name: "mentorships", open: () => menteeList(unit), actions },
+    { name: "mentors", open: () => createMentorList(unit), actions },
+    { name: "mentorships", open: () => createMenteeList(unit), actions },
   ];
 }
 
 /** @param {Mentor} mentor */
-const menteesCell = ({ mentees: count }) =>
+const renderMenteesCell = ({ mentees: count }) =>
   count ? t("calls.mentees", { count }) : tag(t("calls.mentor_free"), "success");
 
 /** @param {Mentor} mentor */
-const mentorButtons = (mentor) => [
-  button(t("mentors.add_mentee"), () => addMentee(mentor), { variant: "tertiary", about: shown(mentor.name) }),
-  endMenu({ id: mentor.id, role: "mentor" }, mentor.name),
+const renderMentorButtons = (mentor) => [
+  button(t("mentors.add_mentee"), () => addMentee(mentor), {
+    variant: "tertiary",
+    ariaContext: displayName(mentor.name),
+  }),
+  renderEndMenu({ id: mentor.id, role: "mentor" }, mentor.name),
 ];
 
 /** @param {NamedUnit} unit */
-const mentorList = (unit) =>
-  pagedList("mentors", (paging) => get("/membership/mentors", { query: { unit: unit.code, ...paging }, purpose }), [
-    {
-      label: t("role.mentor"),
-      cell: (mentor) => withUnit(personLink(mentor.member_id, mentor.name), mentor.unit, unit),
-    },
-    { label: t("tasks.list.mentorships"), cell: menteesCell },
-    { label: t("tasks.since"), cell: (mentor) => dayCell(mentor.started_on) },
-    { cell: mentorButtons },
-  ]);
+const createMentorList = (unit) =>
+  createPagedList(
+    "mentors",
+    (paging) => get("/membership/mentors", { query: { unit: unit.code, ...paging }, purpose }),
+    [
+      {
+        label: t("role.mentor"),
+        cell: (mentor) => withUnit(renderPersonLink(mentor.member_id, mentor.name), mentor.unit, unit),
+      },
+      { label: t("tasks.list.mentorships"), cell: renderMenteesCell },
+      { label: t("tasks.since"), cell: (mentor) => renderDayCell(mentor.started_on) },
+      { cell: renderMentorButtons },
+    ],
+  );
 
 /** @type {(unit: NamedUnit) => Column<Mentorship>[]} */
 const menteeColumns = (unit) => [
   {
     label: t("mentors.mentee"),
-    cell: (mentorship) => withUnit(personLink(mentorship.mentee_id, mentorship.mentee_name), mentorship.unit, unit),
+    cell: (mentorship) =>
+      withUnit(renderPersonLink(mentorship.mentee_id, mentorship.mentee_name), mentorship.unit, unit),
   },
-  { label: t("role.mentor"), cell: (mentorship) => personLink(mentorship.mentor_id, mentorship.mentor_name) },
-  { label: t("tasks.since"), cell: (mentorship) => dayCell(mentorship.started_on) },
+  { label: t("role.mentor"), cell: (mentorship) => renderPersonLink(mentorship.mentor_id, mentorship.mentor_name) },
+  { label: t("tasks.since"), cell: (mentorship) => renderDayCell(mentorship.started_on) },
   {
     cell: (mentorship) =>
       moreMenu(
         [button(t("roles.end"), () => askToEnd(mentorship), { isDestructive: true })],
-        shown(mentorship.mentee_name),
+        displayName(mentorship.mentee_name),
       ),
   },
 ];
 
 /** @param {NamedUnit} unit */
-const menteeList = (unit) =>
-  pagedList(
+const createMenteeList = (unit) =>
+  createPagedList(
     "mentorships",
     (paging) => get("/membership/mentorships", { query: { unit: unit.code, open: true, ...paging }, purpose }),
     menteeColumns(unit),
@@ -95,28 +103,28 @@ function explainRefusal({ errors }) {
 
 /** @param {Mentor} mentor */
 async function addMentee({ member_id: mentor_id, unit, name }) {
-  const mentee = await pickMember(t("mentors.mentee_of", { name: shown(name) }), { unit, purpose });
+  const mentee = await pickMember(t("mentors.mentee_of", { name: displayName(name) }), { unit, purpose });
   if (!mentee) return;
   const body = { id: newId(), mentor_id, mentee_id: mentee.id, unit: mentee.unit, started_on: today() };
-  await act(async () => {
+  await runMutation(async () => {
     await post("/membership/mentorships", { body });
-    const started = t("mentors.started", { mentor: shown(name), mentee: shown(mentee.contact.name) });
-    const done = `${started} ${t("mentors.tell")}`;
+    const started = t("mentors.started", { mentor: displayName(name), mentee: displayName(mentee.contact.name) });
+    const successMessage = `${started} ${t("mentors.tell")}`;
     // The undo ends the mentorship on its first day, so that it is never counted.
-    return { done, undo: () => end(body.id, body.started_on) };
+    return { successMessage, undo: () => end(body.id, body.started_on) };
   }, explainRefusal);
 }
 
 /** @param {Mentorship} mentorship */
 function askToEnd({ id, mentor_name, mentee_name }) {
-  const words = { mentor: shown(mentor_name), mentee: shown(mentee_name) };
+  const params = { mentor: displayName(mentor_name), mentee: displayName(mentee_name) };
   const question = {
     title: t("mentors.end_title"),
-    consequence: t("mentors.end_about", words),
-    action: t("roles.end"),
+    message: t("mentors.end_about", params),
+    confirmLabel: t("roles.end"),
   };
-  return askAndAct(question, async () => {
+  return confirmAndMutate(question, async () => {
     await end(id, today());
-    return { done: t("mentors.ended", words), rowId: id };
+    return { successMessage: t("mentors.ended", params), rowId: id };
   });
 }

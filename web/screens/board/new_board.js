@@ -3,30 +3,30 @@
  * officer says whether the holder was re-elected, who succeeds them, or that the seat is vacant. One request saves it all,
  * and the access service then mails invitations to the new officers.
  *
- * Each `Row` holds its decision and successor, because they change what is drawn. The dates are the form's own values.
+ * Each `Row` holds its decision and successor, because they change what is rendered. The dates are the form's own values.
  */
 
 /** @import { Content, Screen } from "../../types.js" */
-/** @import { Fields, Values } from "../../parts/fields.js" */
-/** @import { Holder, NamedUnit, Seat } from "../../subjects/roles/holders.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
+/** @import { Holder, NamedUnit, Seat } from "../../features/roles/holders.js" */
 import { post } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { isSelf } from "../../api/session.js";
-import { addressOf } from "../../parts/address.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { Invalid } from "../../parts/errors.js";
-import { Form, noteChange, openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { icon } from "../../parts/icon.js";
-import { button, card, page } from "../../parts/layout.js";
-import { loadOnce, part } from "../../parts/loading.js";
-import { leaveFor } from "../../parts/notice.js";
-import { addressFacts, readAddress } from "../../subjects/roles/address.js";
-import { shown } from "../../subjects/roles/cells.js";
-import { nameOf, PURPOSE, readOwnSeats } from "../../subjects/roles/holders.js";
+import { fetchAddress, renderAddressFacts } from "../../features/roles/address.js";
+import { displayName } from "../../features/roles/cells.js";
+import { fetchOwnSeats, holderName, ROLES_PURPOSE } from "../../features/roles/holders.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
+import { ValidationError } from "../../ui/errors.js";
+import { Form, markFormDirty, openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { icon } from "../../ui/icon.js";
+import { button, card, page } from "../../ui/layout.js";
+import { navigateWithToast } from "../../ui/mutation.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { chooseMember } from "./held_roles.js";
 import { isTextKey, t } from "./texts/index.js";
 
@@ -41,7 +41,7 @@ await loadStyles(new URL("roles.css", import.meta.url));
  *   (such as auditor) or "public" (such as councillor). The programme's roles have none.
  * @property {Holder | undefined} holder Who had the seat before the meeting.
  * @property {string} decision "same", "new" or "vacant".
- * @property {{id: string, name: string, address: ReturnType<typeof readAddress> | null}} [successor] `address` is the
+ * @property {{id: string, name: string, address: ReturnType<typeof fetchAddress> | null}} [successor] `address` is the
  *   e-mail address for the invitation, which is loaded only for a role that grants permissions.
  */
 
@@ -108,28 +108,28 @@ function lastDayOfMonth(year, month) {
 }
 
 /** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
-function successorField(fields, row, unit) {
+function renderSuccessorField(fields, row, unit) {
   const label = t("board.successor", roleWords(row));
   const field = fields.declare(`member_id-${row.key}`, label, {});
   const choose = async () => {
-    const member = await chooseMember(label, unit, PURPOSE);
+    const member = await chooseMember(label, unit, ROLES_PURPOSE);
     if (!member) return;
-    const address = givesRights(row) ? readAddress(member.id) : null;
-    row.successor = { id: member.id, name: shown(member.contact.name), address };
-    redraw();
+    const address = givesRights(row) ? fetchAddress(member.id) : null;
+    row.successor = { id: member.id, name: displayName(member.contact.name), address };
+    rerender();
   };
   const { id, name = t("board.choose"), address } = row.successor ?? {};
   // The link opens the member's page in another tab. Read the e-mail address again when the officer comes back.
-  const rereadOnReturn = () => addEventListener("focus", () => address?.reload(), { once: true });
-  const remedy = html`<a href=${addressOf(`/members/${id}`)} target="_blank" @click=${rereadOnReturn}>${t("board.add_address")}</a>`;
+  const rereadOnReturn = () => addEventListener("focus", () => address?.refetch(), { once: true });
+  const remedy = html`<a href=${buildUrl(`/members/${id}`)} target="_blank" @click=${rereadOnReturn}>${t("board.add_address")}</a>`;
   return html`<div class="successor stack">
     <div class="buttons"><span class="soft">${label}</span><button class="ds-button" type="button" data-variant="secondary" id=${field.id}
       aria-label="${name}: ${titleOf(row)}" aria-describedby=${field.describedBy} @click=${choose}>${icon("search")}${name}</button></div>
-    ${field.error}${address ? part(address, addressFacts) : nothing}${lacksAddress(row) ? remedy : nothing}</div>`;
+    ${field.error}${address ? renderResource(address, renderAddressFacts) : nothing}${lacksAddress(row) ? remedy : nothing}</div>`;
 }
 
 /** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
-function seatView(fields, row, unit) {
+function renderSeatView(fields, row, unit) {
   const { key, holder, decision } = row;
   const choices = [
     ...(holder ? [{ value: "same", label: t("board.reelected") }] : []),
@@ -138,15 +138,15 @@ function seatView(fields, row, unit) {
   ];
   const onChange = (/** @type {string} */ value) => {
     row.decision = value;
-    redraw();
+    rerender();
   };
   const words = roleWords(row);
   const term = () =>
     fields.input(`mandate_until-${key}`, t("board.until_of", words), { type: "date", value: suggestedEnd(row) });
   return html`<li>
-    <div><b>${titleOf(row)}</b>${holder ? html`<small class="detail">${nameOf(holder)}</small>` : nothing}</div>
+    <div><b>${titleOf(row)}</b>${holder ? html`<small class="detail">${holderName(holder)}</small>` : nothing}</div>
     ${fields.choices(`decision-${key}`, t("board.decision_of", words), choices, { value: decision, onChange })}
-    ${decision === "new" ? successorField(fields, row, unit) : nothing}
+    ${decision === "new" ? renderSuccessorField(fields, row, unit) : nothing}
     ${decision === "vacant" ? nothing : html`<div class="term">${term()}</div>`}
   </li>`;
 }
@@ -166,14 +166,14 @@ async function addSeat(rows) {
   let isAdded = false;
   const onChange = (/** @type {string} */ value) => {
     chosen = choices.find((choice) => choice.value === value) ?? chosen;
-    redraw();
+    rerender();
   };
-  const look = { maxLength: 80, hint: t("board.title_hint") };
-  await openForm({
+  const options = { maxLength: 80, hint: t("board.title_hint") };
+  await openFormDialog({
     title: t("board.add"),
-    submit: t("board.add_submit"),
+    submitLabel: t("board.add_submit"),
     fields: (f) => html`${f.select("role", t("roles.role"), choices, { value: chosen.value, onChange })}
-      ${chosen.sphere ? f.input("title", t("board.title"), look) : nothing}`,
+      ${chosen.sphere ? f.input("title", t("board.title"), options) : nothing}`,
     save: async (values) => {
       const { role, sphere } = chosen;
       const title = values.optional("title");
@@ -182,7 +182,7 @@ async function addSeat(rows) {
     },
   });
   // Now that the dialog has closed, this marks the board's own form as unsaved.
-  if (isAdded) noteChange();
+  if (isAdded) markFormDirty();
 }
 
 /** Returns the holders of the seats that were not vacant before the meeting. @param {Row[]} rows */
@@ -191,7 +191,7 @@ const holdersOf = (rows) => rows.map((row) => row.holder).filter((holder) => hol
 const successorNames = (rows) => rows.map((row) => row.successor?.name).filter((name) => name !== undefined);
 
 /** Says what saving will do. @type {(rows: Row[], electedOn: string) => Content} */
-function summary(rows, electedOn) {
+function renderSummary(rows, electedOn) {
   /** @param {string} decision */
   const count = (decision) => rows.filter((row) => row.decision === decision).length;
   const officers = rows.filter(givesRights);
@@ -200,7 +200,7 @@ function summary(rows, electedOn) {
   const invited = successorNames(incoming.filter((row) => !lacksAddress(row)));
   const uninvited = successorNames(incoming.filter(lacksAddress));
   const leavers = holdersOf(officers).filter((holder) => !staying.has(holder.member_id));
-  const leaving = leavers.map((holder) => nameOf(holder));
+  const leaving = leavers.map((holder) => holderName(holder));
   /** @param {string[]} names */
   const listed = (names) => ({ names: new Intl.ListFormat(document.documentElement.lang).format(new Set(names)) });
   return html`<div aria-live="polite">
@@ -220,10 +220,10 @@ function handsOverLeadership(rows) {
 }
 
 /**
- * Raises Invalid if a successor is not chosen, if there is no chair, or if the user hands over the leadership too late.
+ * Throws ValidationError if a successor is not chosen, if there is no chair, or if the user hands over the leadership too late.
  * For example, Anna enters on 1 May that Bo replaced her as chair on 10 March. That is too long ago for an automatic
  * invitation, and saving would end Anna's right to invite him. So she must first appoint and invite him by hand.
- * A successor without a working e-mail address is accepted, and `summary` only warns of that.
+ * A successor without a working e-mail address is accepted, and `renderSummary` only warns of that.
  * @type {(rows: Row[], electedOn: string) => void}
  */
 function checkBoard(rows, electedOn) {
@@ -234,7 +234,7 @@ function checkBoard(rows, electedOn) {
   if (chairs.every(({ decision }) => decision === "vacant"))
     errors.push([`decision-${chairs[0]?.key}`, t("board.refused.no_chair")]);
   if (handsOverLeadership(rows) && !sendsInvitations(electedOn)) errors.push(["elected_on", t("board.refused.late")]);
-  if (errors.length) throw new Invalid(Object.fromEntries(errors));
+  if (errors.length) throw new ValidationError(Object.fromEntries(errors));
 }
 
 /** Returns the API's refusal of a seat as an error at that row's field. @type {(error: unknown, sent: Row[]) => unknown} */
@@ -244,9 +244,10 @@ function atField(error, sent) {
   const [list, index, apiField] = Object.keys(error.errors)[0]?.split(".") ?? [];
   const row = list === "seats" ? sent[Number(index)] : undefined;
   if (!row) return error;
-  if (apiField === "mandate_until") return new Invalid({ [`mandate_until-${row.key}`]: t("board.refused.term") });
+  if (apiField === "mandate_until")
+    return new ValidationError({ [`mandate_until-${row.key}`]: t("board.refused.term") });
   const formField = row.decision === "new" ? `member_id-${row.key}` : `decision-${row.key}`;
-  return new Invalid({ [formField]: describeRefusal(error, apiField) });
+  return new ValidationError({ [formField]: describeRefusal(error, apiField) });
 }
 
 /** Returns the error code's own text, or else a text for the refused field. @type {(error: ApiError, apiField?: string) => string} */
@@ -275,19 +276,19 @@ async function saveBoard(rows, unit, values) {
     throw atField(error, sent);
   });
   const isOwn = ending.some(({ member_id }) => isSelf(member_id));
-  // A user whose own role has ended may no longer open the board's screen, so they get the notice on their own page.
-  return leaveFor(isOwn ? "/me" : addressOf("/roles"), t("board.saved"));
+  // A user whose own role has ended may no longer open the board's screen, so they get the toast on their own page.
+  return navigateWithToast(isOwn ? "/me" : buildUrl("/roles"), t("board.saved"));
 }
 
 /** @type {Screen} */
 export default function newBoard(context) {
   const { unit } = context;
-  const seats = loadOnce(async () => (await readOwnSeats(unit)).filter(isUpForElection).map(rowOf));
+  const seats = createStaticResource(async () => (await fetchOwnSeats(unit)).filter(isUpForElection).map(rowOf));
   // A copy of the field `elected_on`, with which the summary is redrawn before anything is saved.
   let electedOn = today();
   const onChange = (/** @type {string} */ value) => {
     electedOn = value;
-    redraw();
+    rerender();
   };
   /** @type {(fields: Fields, rows: Row[]) => Content} */
   const view = (fields, rows) => html`
@@ -296,16 +297,16 @@ export default function newBoard(context) {
     <ul class="seats">
       <li class="soft captions" aria-hidden="true">
         <span>${t("board.seat")}</span><span>${t("board.decision")}</span><span>${t("roles.until")}</span></li>
-      ${rows.map((row) => seatView(fields, row, unit))}
+      ${rows.map((row) => renderSeatView(fields, row, unit))}
     </ul>
     <div class="buttons">${button(t("board.add"), () => addSeat(rows), { variant: "tertiary", icon: "plus" })}</div>
-    ${summary(rows, electedOn)}`;
+    ${renderSummary(rows, electedOn)}`;
   const form = new Form({
-    submit: t("board.save"),
+    submitLabel: t("board.save"),
     fields: (fields) => view(fields, seats.value ?? []),
     save: (values) => saveBoard(seats.value ?? [], unit, values),
   });
-  const back = { label: t("place.board"), address: addressOf("/roles") };
-  const content = () => part(seats, () => form.view());
-  return () => page({ title: t("board.new"), subtitle: t("board.about"), back }, card({}, content()));
+  const back = { label: t("place.board"), href: buildUrl("/roles") };
+  const renderContent = () => renderResource(seats, () => form.render());
+  return () => page({ title: t("board.new"), subtitle: t("board.about"), back }, card({}, renderContent()));
 }

@@ -1,12 +1,12 @@
 /** The mailings that wait for a chair, because their author may no longer send them. */
 
 import { getAll, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { askAndAct } from "../../parts/notice.js";
 import { formatInstant } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, itemList } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {"confirm" | "stop"} Decision */
@@ -14,15 +14,15 @@ import { t } from "./texts/index.js";
 
 /** @type {(decision: Decision, mailings: Mailing[], title: string) => unknown} */
 function decide(decision, mailings, title) {
-  const action = t(`paused.${decision}`);
-  const consequence = t(`paused.${decision}_about`);
-  return askAndAct({ title, action, consequence, isDestructive: decision === "stop" }, async () => {
+  const confirmLabel = t(`paused.${decision}`);
+  const message = t(`paused.${decision}_about`);
+  return confirmAndMutate({ title, confirmLabel, message, isDestructive: decision === "stop" }, async () => {
     for (const { id } of mailings) {
       const request = { path: { message_id: id }, body: {} };
       if (decision === "confirm") await post("/mail/messages/{message_id}/confirm", request);
       else await post("/mail/messages/{message_id}/stop", request);
     }
-    return { done: t(`paused.${decision}_done`) };
+    return { successMessage: t(`paused.${decision}_done`) };
   });
 }
 
@@ -30,24 +30,27 @@ function decide(decision, mailings, title) {
 function rowOf(mailing) {
   const subject = mailing.subject ?? "";
   /** @param {Decision} decision */
-  const choice = (decision) =>
-    button(t(`paused.${decision}`), () => decide(decision, [mailing], subject), { about: subject });
+  const renderChoice = (decision) =>
+    button(t(`paused.${decision}`), () => decide(decision, [mailing], subject), { ariaContext: subject });
   return {
-    title: html`<a href=${addressOf(`/mailings/${mailing.id}`)}>${subject}</a>`,
-    about: t("paused.due", { when: formatInstant(mailing.due_at) }),
-    end: html`<div class="buttons">${choice("confirm")}${choice("stop")}</div>`,
+    title: html`<a href=${buildUrl(`/mailings/${mailing.id}`)}>${subject}</a>`,
+    description: t("paused.due", { when: formatInstant(mailing.due_at) }),
+    trailing: html`<div class="buttons">${renderChoice("confirm")}${renderChoice("stop")}</div>`,
   };
 }
 
-/** Loads the paused mailings, and returns the function that draws them, if there are any. @param {string} unit */
-export function pausedMailingsCard(unit) {
-  const paused = load(() => getAll("/mail/messages", { query: { unit, paused: true } }));
+/** Loads the paused mailings, and returns the function that renders them, if there are any. @param {string} unit */
+export function createPausedMailingsCard(unit) {
+  const paused = createResource(() => getAll("/mail/messages", { query: { unit, paused: true } }));
   return () => {
-    if (paused.error) return part(paused, () => nothing);
+    if (paused.error) return renderResource(paused, () => nothing);
     const mailings = paused.value ?? [];
     if (!mailings.length) return nothing;
     const all = t("paused.confirm_all", { count: mailings.length });
     const actions = mailings.length > 1 ? button(all, () => decide("confirm", mailings, all)) : nothing;
-    return card({ title: t("paused.title"), actions }, html`<p>${t("paused.about")}</p>${rows(mailings.map(rowOf))}`);
+    return card(
+      { title: t("paused.title"), actions },
+      html`<p>${t("paused.about")}</p>${itemList(mailings.map(rowOf))}`,
+    );
   };
 }

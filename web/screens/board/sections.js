@@ -1,15 +1,15 @@
 /** The named lists within a tab of `/roles`. */
 
 /** @import { Content, Context } from "../../types.js" */
-/** @import { Column } from "../../parts/table.js" */
+/** @import { Column } from "../../ui/table.js" */
 import { get } from "../../api/client.js";
-import { addressWith } from "../../parts/address.js";
-import { loadStyles } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, empty, page } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { listMenu } from "../../parts/menus.js";
-import { Table } from "../../parts/table.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, emptyState, page } from "../../ui/layout.js";
+import { listMenu } from "../../ui/menus.js";
+import { loadStyles } from "../../ui/render.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {keyof Membership["TaskCounts"]} ListName */
@@ -25,11 +25,16 @@ await loadStyles(new URL("roles.css", import.meta.url));
  * @param {Column<Row>[]} columns
  * @returns {ListView}
  */
-export function pagedList(name, read, columns) {
-  const rows = loadPages((cursor) => read({ limit: 50, cursor }));
+export function createPagedList(name, read, columns) {
+  const rows = createPagedResource((cursor) => read({ limit: 50, cursor }));
   const key = (/** @type {Row} */ row) => ("id" in row ? row.id : row.member_id);
-  const table = new Table({ label: t(`tasks.list.${name}`), key, columns, empty: empty(t(`tasks.empty.${name}`)) });
-  return (total) => part(rows, ({ items, more }) => table.view(items, { more, total }));
+  const table = new Table({
+    label: t(`tasks.list.${name}`),
+    key,
+    columns,
+    empty: emptyState(t(`tasks.empty.${name}`)),
+  });
+  return (total) => renderResource(rows, ({ items, loadMore }) => table.render(items, { loadMore, total }));
 }
 
 /**
@@ -39,22 +44,22 @@ export function pagedList(name, read, columns) {
  * @param {{name: ListName, open: () => ListView, actions: Content}[]} lists
  * @param {() => Content} [below]
  */
-export function listsScreen({ session, unit, query }, tabTitle, lists, below) {
+export function createListsScreen({ session, unit, query }, tabTitle, lists, below) {
   const chosen = lists.find(({ name }) => name === query.get("list")) ?? lists[0];
   const view = chosen?.open();
   const title = session.scopes.includes("membership:appoint") ? t("place.board") : tabTitle;
-  const counts = load(() => get("/membership/tasks/counts", { query: { unit: unit.code } }));
+  const counts = createResource(() => get("/membership/tasks/counts", { query: { unit: unit.code } }));
   const entries = () =>
     lists.map(({ name }) => ({
       label: t(`tasks.list.${name}`),
-      address: addressWith({ list: name, competence: null }),
+      href: currentUrlWith({ list: name, competence: null }),
       isCurrent: name === chosen?.name,
       count: counts.value?.[name],
     }));
   return () =>
     page(
       { title, tabTitle },
-      html`<div class="toolbar">${listMenu(t("frame.list"), entries())}${chosen?.actions || nothing}</div>
+      html`<div class="toolbar">${listMenu(t("shell.list"), entries())}${chosen?.actions || nothing}</div>
         ${card({}, chosen && view?.(counts.value?.[chosen.name]))}
         ${below?.()}`,
     );

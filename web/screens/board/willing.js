@@ -1,15 +1,22 @@
 /** Members who have said that they want a task, or will stand for election. */
 
-/** @import { Column } from "../../parts/table.js" */
-/** @import { Name } from "../../subjects/roles/cells.js" */
-/** @import { NamedUnit } from "../../subjects/roles/holders.js" */
+/** @import { Column } from "../../ui/table.js" */
+/** @import { Name } from "../../features/roles/cells.js" */
+/** @import { NamedUnit } from "../../features/roles/holders.js" */
 import { get, put } from "../../api/client.js";
-import { Invalid } from "../../parts/errors.js";
-import { openForm } from "../../parts/form.js";
-import { button } from "../../parts/layout.js";
-import { load, loadOnce, part } from "../../parts/loading.js";
-import { dayCell, labelsOf, personLink, readWords, shown, withUnit } from "../../subjects/roles/cells.js";
+import {
+  displayName,
+  fetchVocabularyChoices,
+  labelsOf,
+  renderDayCell,
+  renderPersonLink,
+  withUnit,
+} from "../../features/roles/cells.js";
 import { instantOf, today } from "../../texts/formats.js";
+import { ValidationError } from "../../ui/errors.js";
+import { openFormDialog } from "../../ui/form.js";
+import { button } from "../../ui/layout.js";
+import { createResource, createStaticResource, renderResource } from "../../ui/resource.js";
 import { chooseMember } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
@@ -24,21 +31,24 @@ const WISHES = /** @type {const} */ (["tasks", "offices"]);
  * @returns {Column<Willing>[]}
  */
 export function willingColumns(unit, firstButton) {
-  const interests = load(() => readWords("interest"));
-  const competences = load(() => readWords("competence"));
+  const interests = createResource(() => fetchVocabularyChoices("interest"));
+  const competences = createResource(() => fetchVocabularyChoices("competence"));
   /** @param {Willing} member */
-  const change = (member) =>
+  const renderChange = (member) =>
     button(t("tasks.change"), () => openWishes(member, member.name), {
       variant: "tertiary",
-      about: shown(member.name),
+      ariaContext: displayName(member.name),
     });
   return [
-    { label: t("roles.who"), cell: (member) => withUnit(personLink(member.member_id, member.name), member.unit, unit) },
+    {
+      label: t("roles.who"),
+      cell: (member) => withUnit(renderPersonLink(member.member_id, member.name), member.unit, unit),
+    },
     { label: t("tasks.interests"), cell: (member) => labelsOf(member.interests, interests.value) },
     { label: t("tasks.competences"), cell: (member) => labelsOf(member.competences, competences.value) },
     { label: t("tasks.holds"), cell: ({ held_roles: count }) => (count ? t("tasks.held", { count }) : null) },
-    { label: t("tasks.agreed_on"), cell: (member) => dayCell(member.consent_at) },
-    { cell: (member) => [firstButton?.(member), change(member)] },
+    { label: t("tasks.agreed_on"), cell: (member) => renderDayCell(member.consent_at) },
+    { cell: (member) => [firstButton?.(member), renderChange(member)] },
   ];
 }
 
@@ -55,12 +65,12 @@ export async function addWilling(unit, wish, purpose) {
 /**
  * @param {{member_id: string, unit: string}} member
  * @param {Name} name
- * @param {Wish} [added] A wish that is ticked in advance, besides those that are stored.
+ * @param {Wish} [added] A wish that is checked in advance, besides those that are stored.
  */
 function openWishes({ member_id, unit }, name, added) {
   // The register refuses a consent from the future, and the browser's clock can be fast, so we send the start of today.
   const consent_at = instantOf(today());
-  const stored = loadOnce(async () => {
+  const stored = createStaticResource(async () => {
     const [member] = (await get("/membership/willing-members", { query: { unit, member_id } })).items;
     return {
       tasks: member?.tasks ?? false,
@@ -71,19 +81,19 @@ function openWishes({ member_id, unit }, name, added) {
   /** @param {Membership["WillingnessRequest"]} body */
   const save = (body) => put("/membership/members/{member_id}/willingness", { path: { member_id }, body });
   const choices = WISHES.map((value) => ({ value, label: t(`tasks.wish.${value}`) }));
-  return openForm({
-    title: shown(name),
+  return openFormDialog({
+    title: displayName(name),
     fields: (f) =>
-      part(stored, (before) => {
+      renderResource(stored, (before) => {
         const values = WISHES.filter((wish) => before[wish] || wish === added);
         return f.choices("wishes", t("tasks.wishes"), choices, { values, hint: t("tasks.wishes_hint") });
       }),
     save: async (values) => {
       const before = stored.value;
-      if (!before) throw new Invalid({ wishes: t("error.not_saved") });
+      if (!before) throw new ValidationError({ wishes: t("error.not_saved") });
       const wishes = values.all("wishes");
       await save({ tasks: wishes.includes("tasks"), offices: wishes.includes("offices"), consent_at });
-      return { done: t("tasks.wishes_saved", { name: shown(name) }), undo: () => save(before) };
+      return { successMessage: t("tasks.wishes_saved", { name: displayName(name) }), undo: () => save(before) };
     },
   });
 }

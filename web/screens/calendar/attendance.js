@@ -5,20 +5,20 @@
  * whom two are prospects, shows two ticks and 3 in the field for guests.
  */
 
-/** @import { Fields, Values } from "../../parts/fields.js" */
-/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
+/** @import { Activity } from "../../features/activities/activity_form.js" */
 import { get, post } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { Form, noteChange } from "../../parts/form.js";
-import { html, nothing, repeat } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { loadOnce, part } from "../../parts/loading.js";
-import { hasRule } from "../../subjects/activities/details.js";
+import { hasRule } from "../../features/activities/details.js";
 import { formatLongDay } from "../../texts/formats.js";
+import { openDialog } from "../../ui/dialog.js";
+import { Form, markFormDirty } from "../../ui/form.js";
+import { html, nothing, repeat } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { MemberSearch } from "./member_search.js";
-import { postVoid } from "./outcomes.js";
-import { idsOf, readParticipants, readRegulars } from "./people.js";
+import { voidAttendance } from "./outcomes.js";
+import { fetchActivityParticipants, fetchRegulars, idsOf } from "./people.js";
 import { t } from "./texts/index.js";
 
 await loadStyles(new URL("activities.css", import.meta.url));
@@ -32,7 +32,7 @@ const MAX_GUESTS = 100_000;
  * @property {string} name
  * @property {string} about
  * @property {boolean} came What the service has recorded so far.
- * @property {boolean} isTicked What the dialog shows now.
+ * @property {boolean} isChecked What the dialog shows now.
  * @property {boolean} [isRegular] Whether this is a member who usually comes, but has not signed up.
  */
 
@@ -41,8 +41,8 @@ class AttendanceSheet {
 
   /**
    * @param {Campaign["ActivityResponse"]} activity
-   * @param {Awaited<ReturnType<typeof readParticipants>>} people
-   * @param {Awaited<ReturnType<typeof readRegulars>>} regulars
+   * @param {Awaited<ReturnType<typeof fetchActivityParticipants>>} people
+   * @param {Awaited<ReturnType<typeof fetchRegulars>>} regulars
    */
   constructor(activity, people, regulars) {
     this.activity = activity;
@@ -53,68 +53,68 @@ class AttendanceSheet {
       const signupText = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
       const about = [signupText, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
       const isExpected = person.isMember && status === "signed_up";
-      return { ...person, about, isTicked: this.isCorrection ? person.came : isExpected };
+      return { ...person, about, isChecked: this.isCorrection ? person.came : isExpected };
     });
     for (const regular of regulars.filter(({ id }) => !people.some((person) => person.id === id)))
-      this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
+      this.rows.push({ ...regular, isMember: true, about: "", came: false, isChecked: false, isRegular: true });
     const recorded = idsOf(people.filter((person) => person.came));
     /** How many members came, but have been erased since. They have no row, but still count. */
     this.erasedCount = activity.members - recorded.member_ids.length;
     this.unnamedGuests = Math.max(0, activity.guests - recorded.prospect_ids.length);
-    this.form = new Form({ fields: (fields) => this.#fields(fields), save: (values) => this.#save(values) });
+    this.form = new Form({ fields: (fields) => this.#renderFields(fields), save: (values) => this.#save(values) });
   }
 
   get #count() {
-    return this.erasedCount + this.rows.filter((row) => row.isTicked).length + this.unnamedGuests;
+    return this.erasedCount + this.rows.filter((row) => row.isChecked).length + this.unnamedGuests;
   }
 
   /** @param {() => Promise<unknown>} close */
-  view(close) {
-    this.form.options.submit = t("activities.save_count", { count: this.#count });
-    return html`${this.#search.view()}${this.form.view(close)}`;
+  render(close) {
+    this.form.options.submitLabel = t("activities.save_count", { count: this.#count });
+    return html`${this.#search.render()}${this.form.render(close)}`;
   }
 
   /** @param {{id: string, name: string}} member */
   #add({ id, name }) {
     const row = this.rows.find((candidate) => candidate.id === id);
-    if (row) row.isTicked = true;
-    else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isTicked: true });
-    noteChange();
+    if (row) row.isChecked = true;
+    else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isChecked: true });
+    markFormDirty();
   }
 
   /** @param {Row} row */
-  #tickBox(row) {
+  #checkbox(row) {
     const toggle = () => {
-      row.isTicked = !row.isTicked;
-      redraw();
+      row.isChecked = !row.isChecked;
+      rerender();
     };
-    return html`<li><label><input class="ds-input" type="checkbox" .checked=${row.isTicked} @change=${toggle}>
+    return html`<li><label><input class="ds-input" type="checkbox" .checked=${row.isChecked} @change=${toggle}>
       <span><b>${row.name}</b><small class="detail">${row.about}</small></span></label></li>`;
   }
 
   /** @param {Row[]} rows */
-  #tickList(rows) {
+  #renderTickList(rows) {
     const ticks = repeat(
       rows,
       (row) => row.id,
-      (row) => this.#tickBox(row),
+      (row) => this.#checkbox(row),
     );
     return rows.length ? html`<ul class="ticks">${ticks}</ul>` : nothing;
   }
 
   /** @param {Fields} fields */
-  #fields(fields) {
+  #renderFields(fields) {
     const onChange = (/** @type {string} */ value) => {
       this.unnamedGuests = Math.max(0, Math.floor(Number(value)));
-      redraw();
+      rerender();
     };
     /** @type {(label: string, icon: "plus" | "minus", change: number) => unknown} */
-    const stepButton = (label, icon, change) => {
+    const renderStepButton = (label, icon, change) => {
       const onClick = () => {
         const input = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("guests")));
         input.value = String(Math.max(0, this.unnamedGuests + change));
         onChange(input.value);
-        noteChange();
+        markFormDirty();
       };
       return button(label, onClick, { icon, isIconOnly: true, isRepeatable: true });
     };
@@ -129,11 +129,11 @@ class AttendanceSheet {
     const regulars = this.rows.filter((row) => row.isRegular);
     return html`
       ${this.rows.length ? nothing : html`<p class="soft">${t("activities.add_first")}</p>`}
-      ${this.#tickList(this.rows.filter((row) => !row.isRegular))}
-      ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${this.#tickList(regulars)}` : nothing}
+      ${this.#renderTickList(this.rows.filter((row) => !row.isRegular))}
+      ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${this.#renderTickList(regulars)}` : nothing}
       <div class="stepper">
         ${fields.input("guests", t("activities.guests"), { ...count, value: this.unnamedGuests, onChange })}
-        ${stepButton(t("activities.fewer_guests"), "minus", -1)}${stepButton(t("activities.more_guests"), "plus", 1)}
+        ${renderStepButton(t("activities.fewer_guests"), "minus", -1)}${renderStepButton(t("activities.more_guests"), "plus", 1)}
       </div>
       ${hasRule(this.activity.kind, "signatures") ? fields.input("signatures", t("activities.signatures"), signatures) : nothing}`;
   }
@@ -147,12 +147,12 @@ class AttendanceSheet {
     if (!this.isCorrection) {
       // Somebody else may have reported since the dialog opened. Our undo would then void their report too.
       const { status } = await get("/campaign/activities/{activity_id}", { path });
-      if (status === "held") return { done: t("activities.already_reported") };
+      if (status === "held") return { successMessage: t("activities.already_reported") };
     }
     // The request has only the changes: the ids of those who came, and `absent` for those who no longer count.
-    const added = this.rows.filter((row) => row.isTicked && !row.came);
-    const removed = this.rows.filter((row) => !row.isTicked && row.came);
-    const prospects = this.rows.filter((row) => row.isTicked && !row.isMember);
+    const added = this.rows.filter((row) => row.isChecked && !row.came);
+    const removed = this.rows.filter((row) => !row.isChecked && row.came);
+    const prospects = this.rows.filter((row) => row.isChecked && !row.isMember);
     const guests = this.unnamedGuests + prospects.length;
     const signatures = values.optional("signatures") ? values.number("signatures") : null;
     const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures });
@@ -163,22 +163,22 @@ class AttendanceSheet {
       signatures: earlierSignatures,
     };
     return {
-      done: t("activities.reported", { count: saved.members + saved.guests }),
+      successMessage: t("activities.reported", { count: saved.members + saved.guests }),
       rowId: id,
-      undo: () => (this.isCorrection ? send(reversal) : postVoid(this.activity)),
+      undo: () => (this.isCorrection ? send(reversal) : voidAttendance(this.activity)),
     };
   }
 }
 
 /** @param {Activity} activity */
 export function reportAttendance({ id, title, starts_at }) {
-  const sheet = loadOnce(async () => {
+  const sheet = createStaticResource(async () => {
     const activity = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
-    return new AttendanceSheet(...(await Promise.all([activity, readParticipants(id), readRegulars(id)])));
+    return new AttendanceSheet(...(await Promise.all([activity, fetchActivityParticipants(id), fetchRegulars(id)])));
   });
   return openDialog(
     t("activities.who_came"),
     (close) => html`<p class="soft">${title}, ${formatLongDay(starts_at)}</p>
-      ${part(sheet, (loaded) => loaded.view(close))}`,
+      ${renderResource(sheet, (loaded) => loaded.render(close))}`,
   );
 }

@@ -2,7 +2,7 @@
 import { get } from "../../api/client.js";
 
 /** Returns how many of the unit's activities wait for a report. @param {Unit} unit */
-export async function countUnreported(unit) {
+export async function countUnreportedActivities(unit) {
   const years = await get("/campaign/activities/counts", { query: { unit: unit.code, own: true } });
   return years.items.reduce((sum, year) => sum + year.unreported, 0);
 }

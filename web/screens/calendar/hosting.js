@@ -1,23 +1,23 @@
 /** Members' offers to host an activity. */
 
 /** @import { Unit } from "../../types.js" */
-/** @import { Explain } from "../../parts/errors.js" */
+/** @import { ErrorFormatter } from "../../ui/errors.js" */
 import { get, post } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, dateBadge, facts, rows } from "../../parts/layout.js";
-import { load, loadOnce, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { unitName } from "../../parts/unit_name.js";
-import { hoursOf } from "../../subjects/activities/times.js";
+import { hoursOf } from "../../features/activities/times.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
+import { openDialog } from "../../ui/dialog.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, dateBadge, descriptionList, itemList } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource, createStaticResource, renderResource } from "../../ui/resource.js";
+import { unitName } from "../../ui/unit_name.js";
 import { count } from "./count.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["HostOfferResponse"]} Offer */
 
-/** @type {Explain} */
+/** @type {ErrorFormatter} */
 const explain = ({ code, errors }) => {
   if (code === "not_found") return t("leading.offer_withdrawn");
   if (errors.digest) return t("hosting.changed");
@@ -30,21 +30,21 @@ const undisguised = (link) => Object.assign(document.createElement("a"), { href:
 
 /** @type {(offer: Offer, answer: "accepted" | "declined") => Promise<unknown>} */
 const send = ({ id, digest }, answer) =>
-  act(async () => {
+  runMutation(async () => {
     await post("/campaign/host-offers/{offer_id}/answer", { path: { offer_id: id }, body: { answer, digest } });
-    return { done: t(`hosting.answered.${answer}`) };
+    return { successMessage: t(`hosting.answered.${answer}`) };
   }, explain);
 
 /** The name is read only here, because each reading is logged. @param {Offer} offer */
 function openOffer(offer) {
   const request = { body: { members: [offer.member_id] }, purpose: storedText("purpose.leader") };
-  const names = loadOnce(() => post("/membership/names/search", request));
+  const names = createStaticResource(() => post("/membership/names/search", request));
   const when = `${capitalise(formatLongDay(offer.starts_at))} ${hoursOf({ ...offer, all_day: false })}`;
   return openDialog(offer.title, (close) =>
-    part(
+    renderResource(
       names,
       ({ items: [host] }) => html`
-        ${facts([
+        ${descriptionList([
           [t("hosting.host"), host?.name],
           [t("own_activities.when"), when],
           [t("own_activities.where"), offer.place ?? t("activities.mode.remote")],
@@ -62,15 +62,15 @@ function openOffer(offer) {
 
 /** @param {Offer} offer */
 const offerRow = (offer) => ({
-  lead: dateBadge(offer.starts_at),
+  leading: dateBadge(offer.starts_at),
   title: offer.title,
-  about: offer.place ?? t("activities.mode.remote"),
-  end: button(t("leading.answer"), () => openOffer(offer), { about: offer.title }),
+  description: offer.place ?? t("activities.mode.remote"),
+  trailing: button(t("leading.answer"), () => openOffer(offer), { ariaContext: offer.title }),
 });
 
 /** @param {Unit} unit */
-export function hostingCards(unit) {
-  const waiting = load(async () => {
+export function createHostingCards(unit) {
+  const waiting = createResource(async () => {
     const { offers } = await get("/campaign/hosting", { query: { unit: unit.code } });
     return offers.length ? { offers, total: await count(unit) } : null;
   });
@@ -78,6 +78,6 @@ export function hostingCards(unit) {
     if (!waiting.value) return nothing;
     const { offers, total } = waiting.value;
     const title = t("week.answer_hosts", { count: offers.length });
-    return html`<div class="stack" data-total=${total}>${card({ title }, rows(offers.map(offerRow)))}</div>`;
+    return html`<div class="stack" data-total=${total}>${card({ title }, itemList(offers.map(offerRow)))}</div>`;
   };
 }

@@ -1,25 +1,25 @@
 /** The dialog that invites a list of members, or the prospects, to one activity. */
 
-/** @import { Selection } from "../../subjects/mail/selection.js" */
-/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+/** @import { Selection } from "../../features/mail/selection.js" */
+/** @import { Activity } from "../../features/activities/activity_form.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { addressOf } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
-import { Invalid } from "../../parts/errors.js";
-import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
-import { loadOnce, part } from "../../parts/loading.js";
-import { hasRule } from "../../subjects/activities/details.js";
-import { MessageFields } from "../../subjects/mail/message_fields.js";
+import { hasRule } from "../../features/activities/details.js";
+import { MessageFields } from "../../features/mail/message_fields.js";
 import {
   describeAudience,
   describeLetters,
   listChoices,
   roleField,
   selectionOf,
-} from "../../subjects/mail/selection.js";
-import { readWords } from "../../subjects/roles/cells.js";
+} from "../../features/mail/selection.js";
+import { fetchVocabularyChoices } from "../../features/roles/cells.js";
+import { ValidationError } from "../../ui/errors.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html } from "../../ui/html.js";
+import { rerender } from "../../ui/render.js";
+import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
@@ -30,42 +30,42 @@ export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only,
   const selection = board_only ? { member_list: "board" } : {};
   const sent_as = hasRule(kind, "decides") ? "summons" : "invitation";
   const count = () => post("/mail/audience", { body: { unit, sent_as, ...selection } });
-  const audience = loadOnce(count);
-  const interests = loadOnce(() => readWords("interest"));
-  const summary = (/** @type {Mail["AudienceResponse"]} */ counts) =>
+  const audience = createStaticResource(count);
+  const interests = createStaticResource(() => fetchVocabularyChoices("interest"));
+  const renderSummary = (/** @type {Mail["AudienceResponse"]} */ counts) =>
     html`${describeAudience(counts, selection)}<p>${describeLetters(counts, selection)}</p>`;
   const select = (/** @type {Selection} */ changes) => {
     Object.assign(selection, changes);
     audience.value = undefined;
-    audience.reload();
-    redraw();
+    audience.refetch();
+    rerender();
   };
-  /** @param {import("../../parts/fields.js").Fields} fields */
-  const listFields = (fields) => html`
+  /** @param {import("../../ui/fields.js").Fields} fields */
+  const renderListFields = (fields) => html`
     ${fields.select("member_list", t("mailings.to", { unit: unit_name }), listChoices(open), {
       onChange: (value) => select({ member_list: "all", role: null, ...selectionOf(value) }),
     })}
     ${roleField(fields, selection, select)}
-    ${part(interests, (words) =>
+    ${renderResource(interests, (words) =>
       fields.select("interest", t("members.filter.interest"), [{ value: "", label: "–" }, ...words], {
         isOptional: true,
         onChange: (value) => select({ interest: value || null }),
       }),
     )}`;
-  return openForm({
+  return openFormDialog({
     title: t(board_only ? "activities.call_board" : "invite.title.activity"),
-    submit: t(board_only ? "activities.send_notice" : "activities.send_invitation"),
+    submitLabel: t(board_only ? "activities.send_notice" : "activities.send_invitation"),
     fields: (fields) => html`
-      ${board_only ? html`<p>${t("activities.call_board_about")}</p>` : listFields(fields)}
-      ${message.view(fields)}
-      <div aria-live="polite">${part(audience, summary)}</div>
+      ${board_only ? html`<p>${t("activities.call_board_about")}</p>` : renderListFields(fields)}
+      ${message.render(fields)}
+      <div aria-live="polite">${renderResource(audience, renderSummary)}</div>
       <p class="soft">${t("activities.invitation_about")}</p>`,
     async save() {
       const counts = await count();
       if (!counts.recipients && !describeLetters(counts, selection))
-        throw new Invalid({ member_list: t("mailings.nobody") });
+        throw new ValidationError({ member_list: t("mailings.nobody") });
       await message.invite({ id, unit, kind: "activity", about_id, ...selection });
-      return { done: message.describeSending(t("invite.done")), address: addressOf(`/mailings/${id}`) };
+      return { successMessage: message.describeSending(t("invite.done")), href: buildUrl(`/mailings/${id}`) };
     },
   });
 }

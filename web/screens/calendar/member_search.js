@@ -1,8 +1,8 @@
 /** The search box with which an officer adds a member to an activity's attendance. */
 
-import { redraw } from "../../parts/drawing.js";
-import { describeError } from "../../parts/errors.js";
-import { html } from "../../parts/html.js";
+import { describeError } from "../../ui/errors.js";
+import { html } from "../../ui/html.js";
+import { rerender } from "../../ui/render.js";
 import { findMembers } from "./people.js";
 import { t } from "./texts/index.js";
 
@@ -28,7 +28,7 @@ export class MemberSearch {
     );
     const isStillCurrent = input.value === text;
     if (isStillCurrent) this.#result = result;
-    redraw();
+    rerender();
   }
 
   /** Hands over the member, and empties the box for the next one. @param {{id: string, name: string}} member */
@@ -38,10 +38,10 @@ export class MemberSearch {
     const input = /** @type {HTMLInputElement} */ (document.getElementById("add-member"));
     input.value = "";
     input.focus();
-    redraw();
+    rerender();
   }
 
-  view() {
+  render() {
     const { hits, error } = this.#result;
     const onInput = (/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
       clearTimeout(this.#timer);

@@ -1,19 +1,19 @@
 /** One month of a unit's meetings, courses and canvasses: a table of weeks, or a list on a narrow screen. */
 
+import { planActivity } from "../../features/activities/activity_form.js";
+import { kindWith } from "../../features/activities/details.js";
+import { planSession } from "../../features/courses/session_form.js";
+import { addDays, capitalise, formatDate, formatLongDay, formatNumber, today } from "../../texts/formats.js";
+import { coverTile } from "../../ui/cover.js";
+import { openDialog } from "../../ui/dialog.js";
+import { html, nothing } from "../../ui/html.js";
+import { icon } from "../../ui/icon.js";
+import { button, card, dateBadge, emptyState, itemList } from "../../ui/layout.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { renderResource } from "../../ui/resource.js";
 /** @import { Context } from "../../types.js" */
 /** @import { Entry } from "./month_entries.js" */
-import { addressWith } from "../../parts/address.js";
-import { coverTile } from "../../parts/cover.js";
-import { openDialog } from "../../parts/dialog.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { icon } from "../../parts/icon.js";
-import { button, card, dateBadge, empty, rows } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { planActivity } from "../../subjects/activities/activity_form.js";
-import { kindWith } from "../../subjects/activities/details.js";
-import { planSession } from "../../subjects/courses/session_form.js";
-import { addDays, capitalise, formatDate, formatLongDay, formatNumber, today } from "../../texts/formats.js";
+import { currentUrlWith } from "../../ui/url.js";
 import { entriesOf, ICONS, loadEntries } from "./month_entries.js";
 import { t } from "./texts/index.js";
 
@@ -28,7 +28,7 @@ const ARROW_DAYS = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 
 /** Matches while seven columns fit. */
 export const wideScreen = matchMedia("(min-width: 64rem)");
-wideScreen.addEventListener("change", redraw);
+wideScreen.addEventListener("change", rerender);
 
 /** Returns the weeks that cover a month such as `2027-03`, each with its days from Monday. @param {string} month */
 function weeksOf(month) {
@@ -44,39 +44,40 @@ function weeksOf(month) {
 }
 
 /**
- * Starts to load the month that the address names, or else this month. Returns the function that draws it.
+ * Starts to load the month that the URL names, or else this month. Returns the function that renders it.
  * @param {Context} context
  */
-export function monthView(context) {
+export function createMonthView(context) {
   const { unit, query } = context;
   const month = /^20\d\d-(0[1-9]|1[0-2])$/.exec(query.get("month") ?? "")?.[0] ?? today().slice(0, 7);
   const weeks = weeksOf(month);
   // The branches' activities would hide those of a district or the party, so these show only their `own` unless asked.
   const isAboveBranches = unit.kind === "party" || unit.kind === "district";
   const own = isAboveBranches && !query.has("below");
-  // Each kind of entry is a resource of its own, so the month is drawn as soon as one of them has loaded.
+  // Each kind of entry is a resource of its own, so the month is rendered as soon as one of them has loaded.
   const sources = loadEntries(context, { first: weeks[0][0], last: weeks[weeks.length - 1][6], own });
   const next = loadEntries(context, { first: today(), last: addDays(today(), NEXT_DAYS), own: isAboveBranches });
-  const scopeLink = html`<a href=${addressWith({ month, below: own ? 1 : null })}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
+  const scopeLink = html`<a href=${currentUrlWith({ month, below: own ? 1 : null })}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
   const title = capitalise(formatDate(`${month}-01`, { month: "long", year: "numeric" }));
 
   return () => {
     const entries = entriesOf(sources);
     const ofMonth = entries.filter(({ days }) => days.some((day) => day.startsWith(month)));
-    const days = () => (wideScreen.matches ? weekTable(context, { title, month, weeks }, entries) : list(ofMonth));
-    const loadingOrErrors = sources.map((source) => part(source, () => nothing));
+    const renderDays = () =>
+      wideScreen.matches ? renderWeekTable(context, { title, month, weeks }, entries) : renderList(ofMonth);
+    const loadingOrErrors = sources.map((source) => renderResource(source, () => nothing));
     const content = html`<div class="toolbar month-heading">
-        <h2>${title}</h2>${monthLinks(month)}<span class="buttons">${legend(ofMonth)}${isAboveBranches ? scopeLink : nothing}</span>
+        <h2>${title}</h2>${renderMonthLinks(month)}<span class="buttons">${renderLegend(ofMonth)}${isAboveBranches ? scopeLink : nothing}</span>
       </div>
       ${loadingOrErrors}
-      ${sources.some(({ value }) => value) ? days() : nothing}`;
-    return html`${wideScreen.matches ? nextCards(entriesOf(next)) : nothing}${card({}, content)}`;
+      ${sources.some(({ value }) => value) ? renderDays() : nothing}`;
+    return html`${wideScreen.matches ? renderNextCards(entriesOf(next)) : nothing}${card({}, content)}`;
   };
 }
 
 /** @param {string} month */
-function monthLinks(month) {
-  const addressAt = (/** @type {string} */ day) => addressWith({ month: day.slice(0, 7) });
+function renderMonthLinks(month) {
+  const addressAt = (/** @type {string} */ day) => currentUrlWith({ month: day.slice(0, 7) });
   return html`
     ${button(t("month.previous"), addressAt(addDays(`${month}-01`, -1)), { icon: "chevron-left", isIconOnly: true })}
     ${button(t("month.next"), addressAt(addDays(`${month}-01`, 31)), { icon: "chevron-right", isIconOnly: true })}
@@ -84,7 +85,7 @@ function monthLinks(month) {
 }
 
 /** @param {Entry[]} entries */
-const legend = (entries) =>
+const renderLegend = (entries) =>
   KINDS.map((kind) => {
     const count = entries.filter((entry) => entry.kind === kind).length;
     return count
@@ -93,16 +94,16 @@ const legend = (entries) =>
   });
 
 /** @param {Entry} entry */
-const titleLink = ({ address, title }) => html`<a href=${address}>${title}</a>`;
+const renderTitleLink = ({ href, title }) => html`<a href=${href}>${title}</a>`;
 
 /** The next things that happen, whichever month is shown. A series gets one card. @param {Entry[]} entries */
-function nextCards(entries) {
+function renderNextCards(entries) {
   const coming = entries.filter(({ isOver }) => !isOver);
   const firsts = coming.filter((entry) => coming.find(({ series }) => series === entry.series) === entry);
   const cards = firsts.slice(0, MAX_NEXT).map((entry) => {
     const day = capitalise(formatDate(entry.days[0], { weekday: "short", day: "numeric", month: "short" }));
     return html`<li class="card">${coverTile(entry.series, ICONS[entry.kind], "large")}
-      <div><b>${titleLink(entry)}</b><span class="detail">${day} ${entry.time}</span>${entry.note}</div></li>`;
+      <div><b>${renderTitleLink(entry)}</b><span class="detail">${day} ${entry.time}</span>${entry.note}</div></li>`;
   });
   return cards.length
     ? html`<ul class="month-next" aria-label=${t("activities.stage.upcoming")}>${cards}</ul>`
@@ -110,13 +111,13 @@ function nextCards(entries) {
 }
 
 /** @param {Entry[]} entries */
-function list(entries) {
+function renderList(entries) {
   const listed = entries.map((entry) => {
     const when = `${capitalise(formatDate(entry.days[0], { weekday: "long" }))} ${entry.time}`.trim();
-    const about = [t(`month.kind.${entry.kind}`), when, entry.note].filter(Boolean).join(" · ");
-    return { lead: dateBadge(entry.days[0]), title: titleLink(entry), about };
+    const description = [t(`month.kind.${entry.kind}`), when, entry.note].filter(Boolean).join(" · ");
+    return { leading: dateBadge(entry.days[0]), title: renderTitleLink(entry), description };
   });
-  return listed.length ? rows(listed) : empty(t("month.empty"));
+  return listed.length ? itemList(listed) : emptyState(t("month.empty"));
 }
 
 /**
@@ -124,14 +125,14 @@ function list(entries) {
  * @param {{title: string, month: string, weeks: string[][]}} shown
  * @param {Entry[]} entries
  */
-function weekTable(context, { title, month, weeks }, entries) {
-  const cell = (/** @type {string} */ day) => {
+function renderWeekTable(context, { title, month, weeks }, entries) {
+  const renderCell = (/** @type {string} */ day) => {
     const ofDay = entries.filter(({ days }) => days.includes(day));
-    return html`<td ?data-outside=${!day.startsWith(month)}>${dayButton(context, day)}${dayEntries(day, ofDay)}</td>`;
+    return html`<td ?data-outside=${!day.startsWith(month)}>${renderDayButton(context, day)}${renderDayEntries(day, ofDay)}</td>`;
   };
   return html`<div class="month"><table aria-label=${title}>
       <thead><tr>${weeks[0].map((day) => html`<th scope="col">${capitalise(formatDate(day, { weekday: "short" }))}</th>`)}</tr></thead>
-      <tbody>${weeks.map((week) => html`<tr>${week.map(cell)}</tr>`)}</tbody>
+      <tbody>${weeks.map((week) => html`<tr>${week.map(renderCell)}</tr>`)}</tbody>
     </table></div>
     <p class="soft">${t("month.hint")}</p>`;
 }
@@ -140,7 +141,7 @@ function weekTable(context, { title, month, weeks }, entries) {
  * @param {Context} context
  * @param {string} day
  */
-function dayButton(context, day) {
+function renderDayButton(context, day) {
   const moveFocus = (/** @type {KeyboardEvent} */ event) => {
     const days = ARROW_DAYS[event.key];
     // With Alt or Command, an arrow key goes back or forward in the browser.
@@ -157,19 +158,19 @@ function dayButton(context, day) {
  * @param {string} day
  * @param {Entry[]} entries
  */
-function dayEntries(day, entries) {
+function renderDayEntries(day, entries) {
   // The button for the rest takes the room of one entry.
   const shown = entries.length > MAX_IN_DAY ? entries.slice(0, MAX_IN_DAY - 1) : entries;
   const links = shown.map(
-    (entry) => html`<a href=${entry.address} data-kind=${entry.kind} ?data-over=${entry.isOver}>
+    (entry) => html`<a href=${entry.href} data-kind=${entry.kind} ?data-over=${entry.isOver}>
       <span class="when">${icon(ICONS[entry.kind])}<span class="ds-sr-only">${t(`month.kind.${entry.kind}`)}</span>
         ${day === entry.days[0] ? entry.time : t("month.continues")}</span>
       <b title=${entry.title}>${entry.title}</b> ${entry.note}</a>`,
   );
   const count = entries.length - shown.length;
-  const about = capitalise(formatLongDay(day));
-  const showAll = () => openDialog(about, () => list(entries));
-  return html`${links}${count ? button(t("month.more", { count }), showAll, { variant: "tertiary", about }) : nothing}`;
+  const ariaContext = capitalise(formatLongDay(day));
+  const showAll = () => openDialog(ariaContext, () => renderList(entries));
+  return html`${links}${count ? button(t("month.more", { count }), showAll, { variant: "tertiary", ariaContext }) : nothing}`;
 }
 
 /**
@@ -186,11 +187,11 @@ async function planOn({ session, unit }, day) {
   };
   /** @type {Entry["kind"] | undefined} */
   const chosen = await openDialog(t("month.plan_on", { day: formatLongDay(day) }), (close) => {
-    const choice = (/** @type {Entry["kind"]} */ entryKind) =>
+    const renderChoice = (/** @type {Entry["kind"]} */ entryKind) =>
       forms[entryKind]
         ? button(t(`month.kind.${entryKind}`), () => close(entryKind), { icon: ICONS[entryKind] })
         : nothing;
-    return html`<div class="buttons">${KINDS.map(choice)}</div>`;
+    return html`<div class="buttons">${KINDS.map(renderChoice)}</div>`;
   });
   if (chosen) await forms[chosen]?.();
 }

@@ -1,20 +1,20 @@
 /** Activities and course sessions, in the one form that the month shows. */
 
 /** @import { Context, IconName } from "../../types.js" */
-/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+/** @import { Activity } from "../../features/activities/activity_form.js" */
 import { getAll } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { load } from "../../parts/loading.js";
-import { hasRule } from "../../subjects/activities/details.js";
-import { startTimeOf } from "../../subjects/activities/times.js";
+import { hasRule } from "../../features/activities/details.js";
+import { startTimeOf } from "../../features/activities/times.js";
 import { addDays, dayOf, formatTime, instantOf } from "../../texts/formats.js";
+import { createResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /**
  * @typedef {object} Entry
  * @property {"meeting" | "course" | "canvass"} kind
  * @property {string} title
- * @property {string} address
+ * @property {string} href
  * @property {string} series The id that all dates of a series share.
  * @property {string[]} days The days that it covers, in the programme's time zone.
  * @property {number} start In milliseconds since 1970.
@@ -59,7 +59,7 @@ function fromActivity(activity, unit) {
   return {
     kind: hasRule(activity.kind, "at_doors") ? "canvass" : "meeting",
     title: activity.title,
-    address: addressOf(`/activities/${activity.id}`),
+    href: buildUrl(`/activities/${activity.id}`),
     series: activity.series_id ?? activity.id,
     days: daysOf(activity.held_on, start, end),
     start,
@@ -87,7 +87,7 @@ function fromSession(session) {
   return {
     kind: "course",
     title,
-    address: addressOf(`/courses/sessions/${id}`),
+    href: buildUrl(`/courses/sessions/${id}`),
     series: id,
     days: daysOf(day, start, end),
     start,
@@ -107,16 +107,19 @@ const isSelfPaced = (session) => session.id === session.course_id;
  */
 export function loadEntries({ session, unit }, { first, last, own }) {
   const query = { unit: unit.code, from: addDays(first, -LONGEST_DAYS), to: last };
-  const readActivities = async () =>
+  const fetchActivities = async () =>
     (await getAll("/campaign/activities", { query: { ...query, own } }))
       .filter(({ status }) => status !== "cancelled")
       .map((activity) => fromActivity(activity, unit.code));
-  const readSessions = async () =>
+  const fetchSessions = async () =>
     (await getAll("/training/sessions", { query }))
       .filter((courseSession) => courseSession.status !== "cancelled" && !isSelfPaced(courseSession))
       .filter((courseSession) => !own || courseSession.unit === unit.code)
       .map(fromSession);
-  return [load(readActivities), ...(session.scopes.includes("training:write") ? [load(readSessions)] : [])];
+  return [
+    createResource(fetchActivities),
+    ...(session.scopes.includes("training:write") ? [createResource(fetchSessions)] : []),
+  ];
 }
 
 /** Returns the entries that have arrived, earliest first. @param {ReturnType<typeof loadEntries>} sources */

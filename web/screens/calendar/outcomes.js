@@ -1,13 +1,13 @@
 /** What became of an activity: how it went, or why it was cancelled. */
 
-/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+/** @import { Activity } from "../../features/activities/activity_form.js" */
 import { post } from "../../api/client.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { act, askAndAct } from "../../parts/notice.js";
-import { signupNotice } from "../../subjects/activities/activity_form.js";
-import { REASONS, reasonOf } from "../../subjects/activities/details.js";
-import { reachField, readLaterDates } from "../../subjects/activities/series.js";
+import { renderSignupNotice } from "../../features/activities/activity_form.js";
+import { REASONS, reasonOf } from "../../features/activities/details.js";
+import { fetchLaterDates, reachField } from "../../features/activities/series.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
 const GRADES = /** @type {const} */ ([5, 4, 3, 2, 1]);
@@ -19,7 +19,7 @@ export const gradeChoices = () =>
 const pathOf = (activity) => ({ activity_id: activity.id });
 
 /** @type {(activity: {id: string}) => Promise<unknown>} */
-export const postVoid = (activity) =>
+export const voidAttendance = (activity) =>
   post("/campaign/activities/{activity_id}/attendance/void", { path: pathOf(activity), body: {} });
 
 /** @type {(activity: Activity, body: Campaign["ActivityEvaluationRequest"]) => Promise<unknown>} */
@@ -36,18 +36,21 @@ const postRestore = (activity, link = null) =>
 
 /** @param {Activity} activity */
 export async function removeReport(activity) {
-  const action = t("activities.remove_report");
-  await askAndAct({ title: `${action}?`, consequence: t("activities.remove_report_about"), action }, async () => {
-    await postVoid(activity);
-    return { done: t("activities.report_removed") };
-  });
+  const confirmLabel = t("activities.remove_report");
+  await confirmAndMutate(
+    { title: `${confirmLabel}?`, message: t("activities.remove_report_about"), confirmLabel },
+    async () => {
+      await voidAttendance(activity);
+      return { successMessage: t("activities.report_removed") };
+    },
+  );
 }
 
 /** @param {Activity} activity */
-export function evaluate(activity) {
+export function evaluateActivity(activity) {
   const { grade, worked, improve } = activity;
-  const text = { isOptional: true, maxLength: 1000, invalid: t("activities.impersonal") };
-  return openForm({
+  const text = { isOptional: true, maxLength: 1000, errorMessage: t("activities.impersonal") };
+  return openFormDialog({
     title: t("activities.evaluation"),
     fields: (fields) => html`
       ${fields.choices("grade", t("activities.how"), gradeChoices(), { value: String(grade) })}
@@ -56,7 +59,10 @@ export function evaluate(activity) {
     async save(values) {
       const texts = { worked: values.optional("worked"), improve: values.optional("improve") };
       await postEvaluation(activity, { grade: values.number("grade"), ...texts });
-      return { done: t("activities.evaluated"), undo: () => postEvaluation(activity, { grade, worked, improve }) };
+      return {
+        successMessage: t("activities.evaluated"),
+        undo: () => postEvaluation(activity, { grade, worked, improve }),
+      };
     },
   });
 }
@@ -68,18 +74,18 @@ export function evaluate(activity) {
 export function cancelActivity(activity, hasInvited) {
   const reasons = REASONS.map((value) => ({ value, label: t(`activities.reason.${value}`) }));
   const isOver = Date.parse(activity.ends_at) <= Date.now();
-  return openForm({
+  return openFormDialog({
     title: t(isOver ? "activities.missed" : "activities.cancel_title"),
-    dismiss: t("action.keep"),
-    submit: t(isOver ? "action.save" : "activities.cancel_title"),
+    cancelLabel: t("action.keep"),
+    submitLabel: t(isOver ? "action.save" : "activities.cancel_title"),
     fields: (fields) =>
-      html`${isOver ? nothing : signupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}
+      html`${isOver ? nothing : renderSignupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}
         ${fields.choices("reason", t("activities.reason"), reasons)}`,
     async save(values) {
       // `reachField` asks whether to cancel only this date of a series, or the later dates too.
       if (values.text("reach") === "series") return cancelSeries(activity, values.text("reason"));
       await postCancel(activity, values.text("reason"));
-      return { done: t("activities.cancelled"), undo: () => postRestore(activity, activity.link) };
+      return { successMessage: t("activities.cancelled"), undo: () => postRestore(activity, activity.link) };
     },
   });
 }
@@ -89,11 +95,11 @@ export function cancelActivity(activity, hasInvited) {
  * @param {string} reason
  */
 async function cancelSeries(activity, reason) {
-  const dates = await readLaterDates(activity);
+  const dates = await fetchLaterDates(activity);
   const request = { path: pathOf(activity), body: { reason: reasonOf(reason) } };
   await post("/campaign/activities/{activity_id}/series/cancel", request);
   return {
-    done: t("activities.cancelled_series", { count: dates.length }),
+    successMessage: t("activities.cancelled_series", { count: dates.length }),
     async undo() {
       for (const date of dates) await postRestore(date);
     },
@@ -105,16 +111,16 @@ export function restoreActivity(activity) {
   /** @param {string | null} link */
   async function restore(link) {
     await postRestore(activity, link);
-    return { done: t("activities.restored"), undo: () => postCancel(activity, activity.cancel_reason) };
+    return { successMessage: t("activities.restored"), undo: () => postCancel(activity, activity.cancel_reason) };
   }
   const needsLink = activity.mode !== "physical" && !activity.link;
-  if (!needsLink) return act(() => restore(null));
-  return openForm({
+  if (!needsLink) return runMutation(() => restore(null));
+  return openFormDialog({
     title: t("activities.restore"),
-    submit: t("activities.restore"),
+    submitLabel: t("activities.restore"),
     fields: (fields) =>
       html`<p>${t("activities.restore_link")}</p>
-        ${fields.input("link", t("activities.link"), { maxLength: 500, invalid: t("activities.invalid_link") })}`,
+        ${fields.input("link", t("activities.link"), { maxLength: 500, errorMessage: t("activities.invalid_link") })}`,
     save: (values) => restore(values.text("link")),
   });
 }

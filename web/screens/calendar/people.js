@@ -18,8 +18,8 @@ export const idsOf = (people) => ({
   prospect_ids: people.filter((person) => !person.isMember).map((person) => person.id),
 });
 
-/** Returns the names that the reader may see, by id. @param {Person[]} people */
-async function readNames(people) {
+/** Returns the names that the user may see, by id. @param {Person[]} people */
+async function fetchNames(people) {
   /** @type {Map<string, string>} */
   const names = new Map();
   for (let first = 0; first < people.length; first += NAMES_PER_REQUEST) {
@@ -32,12 +32,12 @@ async function readNames(people) {
 }
 
 /**
- * Adds `name` and `isWithinReach`. People outside the reader's units are numbered instead, so that they can be told apart.
+ * Adds `name` and `isWithinReach`. People outside the user's units are numbered instead, so that they can be told apart.
  * @template {Person} T
  * @param {T[]} people
  */
 async function withNames(people) {
-  const names = await readNames(people);
+  const names = await fetchNames(people);
   let number = 0;
   return people.map((person) => ({
     ...person,
@@ -47,7 +47,7 @@ async function withNames(people) {
 }
 
 /** Returns who has signed up, in their order, and then the others who came. @param {string} activity_id */
-export async function readParticipants(activity_id) {
+export async function fetchActivityParticipants(activity_id) {
   const [{ member_ids, prospect_ids }, signups] = await Promise.all([
     get("/campaign/activities/{activity_id}/attendance", { path: { activity_id } }),
     getAll("/campaign/activities/{activity_id}/signups", { path: { activity_id } }),
@@ -65,9 +65,9 @@ export async function readParticipants(activity_id) {
 }
 
 /** Returns the members who usually come, by name. @param {string} activity_id */
-export async function readRegulars(activity_id) {
+export async function fetchRegulars(activity_id) {
   const { members } = await get("/campaign/activities/{activity_id}/regulars", { path: { activity_id } });
-  const names = await readNames(members.map((id) => ({ id, isMember: true })));
+  const names = await fetchNames(members.map((id) => ({ id, isMember: true })));
   return [...names].map(([id, name]) => ({ id, name })).sort((a, b) => compareTexts(a.name, b.name));
 }
 

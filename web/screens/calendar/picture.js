@@ -1,15 +1,15 @@
 /** The picture of an activity that is open to the public. */
 
 import { get, put, remove } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
-import { load, part } from "../../parts/loading.js";
-import { pictureCard } from "../../subjects/pictures.js";
+import { hasErrorCode } from "../../api/requests.js";
+import { renderPictureCard } from "../../features/pictures.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @param {Campaign["OpenActivity"]} activity */
 function showPicture({ id, series_id, picture, status }) {
   const path = { activity_id: id };
-  return pictureCard(
+  return renderPictureCard(
     {
       picture,
       seed: series_id ?? id,
@@ -22,17 +22,17 @@ function showPicture({ id, series_id, picture, status }) {
   );
 }
 
-/** Starts to load the picture, and returns the function that draws its card. @param {string} activity_id */
-export function activityPicture(activity_id) {
+/** Starts to load the picture, and returns the function that renders its card. @param {string} activity_id */
+export function createActivityPictureView(activity_id) {
   const path = { activity_id };
-  const shown = load(async () => {
+  const shown = createResource(async () => {
     const { open } = await get("/campaign/activities/{activity_id}", { path });
     if (!open) return null;
     return get("/campaign/activities/open/{activity_id}", { path }).catch((error) => {
       // An activity that was cancelled as a mistake is no longer public.
-      if (hasCode(error, "not_found")) return null;
+      if (hasErrorCode(error, "not_found")) return null;
       throw error;
     });
   });
-  return () => part(shown, (activity) => activity && showPicture(activity));
+  return () => renderResource(shown, (activity) => activity && showPicture(activity));
 }

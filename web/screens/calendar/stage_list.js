@@ -1,19 +1,19 @@
 /** The calendar as a list of the activities at one stage: upcoming, unreported (over, but without attendance), held or cancelled. */
 
 /** @import { Context, Unit } from "../../types.js" */
-/** @import { Column } from "../../parts/table.js" */
-/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+/** @import { Column } from "../../ui/table.js" */
+/** @import { Activity } from "../../features/activities/activity_form.js" */
 import { download, get } from "../../api/client.js";
-import { addressOf, addressWith } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, tag } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { listMenu } from "../../parts/menus.js";
-import { act } from "../../parts/notice.js";
-import { Table } from "../../parts/table.js";
-import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/activities/details.js";
-import { startTimeOf } from "../../subjects/activities/times.js";
+import { cancelReasonOf, gradeOf, kindOf, venueOf } from "../../features/activities/details.js";
+import { startTimeOf } from "../../features/activities/times.js";
 import { formatDate, formatNumber } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, tag } from "../../ui/layout.js";
+import { listMenu } from "../../ui/menus.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { reportAttendance } from "./attendance.js";
 import { t } from "./texts/index.js";
 
@@ -24,7 +24,7 @@ const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancell
 /** @typedef {Campaign["StageCounts"][]} CountsByYear */
 
 /**
- * Starts to load the list that the address names. Returns the functions that draw it and the button that downloads it.
+ * Starts to load the list that the URL names. Returns the functions that render it and the button that downloads it.
  * @param {Context} context
  */
 export function stageList({ unit, query }) {
@@ -32,15 +32,15 @@ export function stageList({ unit, query }) {
   const { stage, year, own } = filter;
   const organiser = { unit: unit.code, own };
   const days = year ? { from: `${year}-01-01`, to: `${year}-12-31` } : {};
-  const list = loadPages((cursor) =>
+  const list = createPagedResource((cursor) =>
     get("/campaign/activities", { query: { ...organiser, ...days, stage, limit: 50, cursor } }),
   );
-  const counts = load(async () => (await get("/campaign/activities/counts", { query: organiser })).items);
+  const counts = createResource(async () => (await get("/campaign/activities/counts", { query: organiser })).items);
   const table = new Table({
     label: t(`activities.stage.${stage}`),
     key: (activity) => activity.id,
     columns: columnsOf(stage, unit),
-    empty: empty(t(`activities.empty.${stage}`)),
+    empty: emptyState(t(`activities.empty.${stage}`)),
   });
   const save = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("activities.file"));
@@ -48,12 +48,13 @@ export function stageList({ unit, query }) {
     const listedYears = counts.value?.filter((yearCounts) => !year || yearCounts.year === year);
     return countAtStage(listedYears, stage);
   };
-  const content = () => html`<div class="toolbar">
-      ${stageMenu(filter, counts.value)}${yearMenu(filter, counts.value ?? [])}${organiserLink(unit, filter)}</div>
-    ${part(list, ({ items, more }) => table.view(items, { more, total: total() }))}`;
+  const renderContent = () => html`<div class="toolbar">
+      ${renderStageMenu(filter, counts.value)}${renderYearMenu(filter, counts.value ?? [])}${renderOrganiserLink(unit, filter)}</div>
+    ${renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore, total: total() }))}`;
   return {
-    view: () => card({}, content()),
-    downloadButton: () => Boolean(total()) && button(t("activities.download"), () => act(save), { icon: "download" }),
+    render: () => card({}, renderContent()),
+    downloadButton: () =>
+      Boolean(total()) && button(t("activities.download"), () => runMutation(save), { icon: "download" }),
   };
 }
 
@@ -71,25 +72,25 @@ const countAtStage = (years, stage) => years?.reduce((total, year) => total + ye
  * @param {Filter} filter
  * @param {CountsByYear | undefined} years
  */
-function stageMenu(filter, years) {
+function renderStageMenu(filter, years) {
   const entries = STAGES.map((stage) => ({
     label: t(`activities.stage.${stage}`),
-    address: addressWith({ list: stage, year: null }),
+    href: currentUrlWith({ list: stage, year: null }),
     isCurrent: stage === filter.stage,
     count: countAtStage(years, stage),
   }));
-  return listMenu(t("frame.list"), entries);
+  return listMenu(t("shell.list"), entries);
 }
 
 /**
  * @param {Filter} filter
  * @param {CountsByYear} counts
  */
-function yearMenu({ stage, year: chosen }, counts) {
+function renderYearMenu({ stage, year: chosen }, counts) {
   const years = counts.filter((yearCounts) => yearCounts[stage]).map((yearCounts) => yearCounts.year);
   if (!chosen && (stage === "upcoming" || years.length < 2)) return nothing;
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ { target }) =>
-    location.assign(addressWith({ year: target.value }));
+    location.assign(currentUrlWith({ year: target.value }));
   return html`<select class="ds-input year" aria-label=${t("activities.years")} autocomplete="off" @change=${choose}>
     <option value="">${t("activities.all_years")}</option>
     ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
@@ -100,10 +101,10 @@ function yearMenu({ stage, year: chosen }, counts) {
  * @param {Unit} unit
  * @param {Filter} filter
  */
-function organiserLink(unit, { stage, own }) {
+function renderOrganiserLink(unit, { stage, own }) {
   if (!["party", "district", "branch"].includes(unit.kind)) return nothing;
-  const address = addressWith({ list: stage, own: own ? null : 1 });
-  return html`<a href=${address}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
+  const url = currentUrlWith({ list: stage, own: own ? null : 1 });
+  return html`<a href=${url}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
 }
 
 /**
@@ -113,29 +114,30 @@ function organiserLink(unit, { stage, own }) {
  */
 function columnsOf(stage, unit) {
   const where = (/** @type {Activity} */ activity) =>
-    [activity.unit !== unit.code && activity.unit_name, placeOf(activity)].filter(Boolean).join(", ");
+    [activity.unit !== unit.code && activity.unit_name, venueOf(activity)].filter(Boolean).join(", ");
   const startOf = (/** @type {Activity} */ activity) => Date.parse(activity.starts_at);
   return [
-    { label: t("activities.activity"), cell: titleCell, sortBy: (activity) => activity.title },
-    { label: t("activities.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
+    { label: t("activities.activity"), cell: renderTitleCell, sortBy: (activity) => activity.title },
+    { label: t("activities.when"), cell: renderTimeCell, sortBy: startOf, onPhone: "unlabelled" },
     { label: t("activities.place"), cell: where, sortBy: where, onPhone: "unlabelled" },
     ...STAGE_COLUMNS[stage],
   ];
 }
 
 /** @param {Activity} activity */
-export const titleLink = (activity) => html`<a href=${addressOf(`/activities/${activity.id}`)}>${activity.title}</a>`;
+export const renderTitleLink = (activity) =>
+  html`<a href=${buildUrl(`/activities/${activity.id}`)}>${activity.title}</a>`;
 
 /** @param {Activity} activity */
-export const reportButton = (activity) =>
-  button(t("activities.who_came"), () => reportAttendance(activity), { about: activity.title });
+export const renderWhoCameButton = (activity) =>
+  button(t("activities.who_came"), () => reportAttendance(activity), { ariaContext: activity.title });
 
 /** @param {Activity} activity */
-const titleCell = (activity) => html`${titleLink(activity)}
+const renderTitleCell = (activity) => html`${renderTitleLink(activity)}
   ${activity.open ? nothing : tag(t(activity.board_only ? "activities.board" : "activities.closed"))}`;
 
 /** @param {Activity} activity */
-function timeCell(activity) {
+function renderTimeCell(activity) {
   const day = formatDate(activity.starts_at, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
   return html`<span class="nowrap">${day}</span> <span class="soft">${startTimeOf(activity)}</span>`;
 }
@@ -156,7 +158,7 @@ const signedUp = numberColumn(
 /** @type {Record<Stage, Column<Activity>[]>} */
 const STAGE_COLUMNS = {
   upcoming: [{ label: t("activities.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, signedUp],
-  unreported: [signedUp, { cell: reportButton }],
+  unreported: [signedUp, { cell: renderWhoCameButton }],
   held: [
     numberColumn(t("activities.came"), (activity) => activity.members + activity.guests),
     { label: t("activities.grade"), cell: gradeOf, sortBy: (activity) => activity.grade, isNumber: true },

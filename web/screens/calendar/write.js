@@ -1,16 +1,16 @@
 /** Opens the ordinary form for a mailing, with the members who have a seat at an activity as its selection. */
 
+import { MAX_CHOSEN, writeTo } from "../../features/mail/selection.js";
 /** @import { Session } from "../../types.js" */
-/** @import { LeftOut } from "../../subjects/mail/selection.js" */
-import { describeError } from "../../parts/errors.js";
-import { reportFailure } from "../../parts/notice.js";
-import { MAX_CHOSEN, writeTo } from "../../subjects/mail/selection.js";
-import { readParticipants } from "./people.js";
+/** @import { LeftOut } from "../../features/mail/selection.js" */
+import { describeError } from "../../ui/errors.js";
+import { showErrorToast } from "../../ui/mutation.js";
+import { fetchActivityParticipants } from "./people.js";
 import { t } from "./texts/index.js";
 
 /**
  * Returns the ids of the members to write to, and counts the others who have signed up, each for one reason.
- * @param {Awaited<ReturnType<typeof readParticipants>>} participants
+ * @param {Awaited<ReturnType<typeof fetchActivityParticipants>>} participants
  */
 function selectSeated(participants) {
   const signedUp = participants.filter((person) => person.signup);
@@ -36,10 +36,10 @@ function selectSeated(participants) {
 export async function writeToParticipants(session, activityId) {
   try {
     // Somebody may have signed up since the page was opened, so read the list again.
-    const { memberIds, leftOut } = selectSeated(await readParticipants(activityId));
+    const { memberIds, leftOut } = selectSeated(await fetchActivityParticipants(activityId));
     if (memberIds.length) writeTo(session, session.unit.code, { member_ids: memberIds }, leftOut);
-    else reportFailure(t("activities.write_nobody"));
+    else showErrorToast(t("activities.write_nobody"));
   } catch (error) {
-    reportFailure(describeError(error));
+    showErrorToast(describeError(error));
   }
 }

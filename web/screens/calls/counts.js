@@ -4,7 +4,7 @@
 import { get } from "../../api/client.js";
 
 /** @param {Unit} unit */
-export const readCounts = (unit) => get("/membership/call-list/counts", { query: { unit: unit.code } });
+export const fetchCallCounts = (unit) => get("/membership/call-list/counts", { query: { unit: unit.code } });
 
 /** @param {Unit} unit */
 export const isAboveBranches = ({ kind }) => kind === "party" || kind === "district";
@@ -13,4 +13,4 @@ export const isAboveBranches = ({ kind }) => kind === "party" || kind === "distr
 export const firstList = (unit) => (isAboveBranches(unit) ? "own" : "all");
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await readCounts(unit))[firstList(unit)];
+export const count = async (unit) => (await fetchCallCounts(unit))[firstList(unit)];

@@ -1,24 +1,24 @@
 /** Whom to call, and what came of it. */
 
 /** @import { Content, Screen, Session, Unit } from "../../types.js" */
-/** @import { Column } from "../../parts/table.js" */
-/** @import { Person } from "../../subjects/calls/cells.js" */
+/** @import { Column } from "../../ui/table.js" */
+/** @import { Person } from "../../features/calls/cells.js" */
 import { get } from "../../api/client.js";
-import { addressWith } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { listMenu } from "../../parts/menus.js";
-import { Table } from "../../parts/table.js";
-import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
-import { openPerson } from "../../subjects/calls/person.js";
-import { writeTo } from "../../subjects/mail/selection.js";
-import { addresses, programme } from "../../texts/programme.js";
-import { firstList, isAboveBranches, readCounts } from "./counts.js";
+import { CALL_PURPOSES, COLUMNS, contactName, renderContactCell } from "../../features/calls/cells.js";
+import { openPerson } from "../../features/calls/person.js";
+import { writeTo } from "../../features/mail/selection.js";
+import { programme, publicPaths } from "../../texts/programme.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, page } from "../../ui/layout.js";
+import { listMenu } from "../../ui/menus.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { currentUrlWith } from "../../ui/url.js";
+import { fetchCallCounts, firstList, isAboveBranches } from "./counts.js";
 import { enterPaperList } from "./paper_list.js";
-import { posterButton } from "./poster.js";
+import { renderPosterButton } from "./poster.js";
 import { Search } from "./search.js";
-import { spamScreen } from "./spam.js";
+import { createSpamScreen } from "./spam.js";
 import { t } from "./texts/index.js";
 
 const PAGE_ROWS = 50;
@@ -64,10 +64,13 @@ function peopleTable({ unit, session, list, label, none }) {
   const columns = [
     ...whoColumns(unit),
     ...(FOLLOW_UP_COLUMNS[list] ?? [COLUMNS.reason]),
-    { ...COLUMNS.contact, cell: (person) => html`<span @click=${openOnDial(person)}>${contactCell(person)}</span>` },
+    {
+      ...COLUMNS.contact,
+      cell: (person) => html`<span @click=${openOnDial(person)}>${renderContactCell(person)}</span>`,
+    },
     {
       cell: (person) =>
-        button(action, () => openPerson(person, session), { variant: "tertiary", about: nameOf(person) }),
+        button(action, () => openPerson(person, session), { variant: "tertiary", ariaContext: contactName(person) }),
     },
   ];
   return new Table({ label, key: (person) => person.id, columns, empty: none });
@@ -78,7 +81,7 @@ function peopleTable({ unit, session, list, label, none }) {
  * @param {List | null} current
  * @param {Membership["CallCounts"] | undefined} counts
  */
-function chooseList(unit, current, counts) {
+function renderChooseList(unit, current, counts) {
   const shown = LISTS.filter((list) => {
     if (list === current) return true;
     if (list === "own") return isAboveBranches(unit);
@@ -87,56 +90,57 @@ function chooseList(unit, current, counts) {
   });
   const entry = (/** @type {List} */ list) => ({
     label: t(`calls.list.${list}`),
-    address: addressWith({ list: list === firstList(unit) ? null : list }),
+    href: currentUrlWith({ list: list === firstList(unit) ? null : list }),
     isCurrent: list === current,
     count: counts?.[list],
   });
-  return listMenu(t("frame.list"), shown.map(entry));
+  return listMenu(t("shell.list"), shown.map(entry));
 }
 
 /**
  * @param {Unit} unit
  * @param {List} list
  */
-function emptyList(unit, list) {
-  if (list === "own") return empty(t("calls.empty.own"), button(t("calls.list.all"), addressWith({ list: "all" })));
-  const address = unit.kind === "branch" ? `${addresses.meet}/${unit.code}` : addresses.meet;
-  const action = list === "all" || list === "prospects" ? button(t("calls.public_page"), address) : nothing;
-  return empty(t(`calls.empty.${list}`), action);
+function renderEmptyList(unit, list) {
+  if (list === "own")
+    return emptyState(t("calls.empty.own"), button(t("calls.list.all"), currentUrlWith({ list: "all" })));
+  const url = unit.kind === "branch" ? `${publicPaths.meet}/${unit.code}` : publicPaths.meet;
+  const action = list === "all" || list === "prospects" ? button(t("calls.public_page"), url) : nothing;
+  return emptyState(t(`calls.empty.${list}`), action);
 }
 
 /** @type {Screen} */
 export default function calls({ session, unit, query }) {
-  if (query.get("list") === "requests") return spamScreen(unit, whoColumns(unit));
+  if (query.get("list") === "requests") return createSpamScreen(unit, whoColumns(unit));
   const list = LISTS.find((name) => name === query.get("list")) ?? firstList(unit);
-  const people = loadPages(
+  const people = createPagedResource(
     (cursor) =>
       get("/membership/call-list", {
         query: { unit: unit.code, list, limit: PAGE_ROWS, cursor },
-        purpose: PURPOSES[list],
+        purpose: CALL_PURPOSES[list],
       }),
     { movesChangedRowsUp: list === "done" },
   );
-  const counts = load(() => readCounts(unit));
+  const counts = createResource(() => fetchCallCounts(unit));
   const search = new Search(unit);
   const common = { unit, session };
-  const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
-  const none = empty(t("calls.search_none", { unit: unit.name }));
+  const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: renderEmptyList(unit, list) });
+  const none = emptyState(t("calls.search_none", { unit: unit.name }));
   // Search results have the same columns as the list "done".
   const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });
   const about = list === "all" ? nothing : html`<p class="soft">${t(`calls.about.${list}`)}</p>`;
-  const rows = () =>
-    part(
+  const renderRows = () =>
+    renderResource(
       people,
-      ({ items, more }) =>
-        html`${items.length ? about : nothing}${table.view(items, { more, total: counts.value?.[list] })}`,
+      ({ items, loadMore }) =>
+        html`${items.length ? about : nothing}${table.render(items, { loadMore, total: counts.value?.[list] })}`,
     );
 
   return () => {
     const isSearching = Boolean(search.text);
-    const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash" });
-    const content = html`<div class="toolbar">${chooseList(unit, isSearching ? null : list, counts.value)}${search.box()}</div>
-      ${isSearching ? search.results(hits) : rows()}`;
+    const spam = button(t("calls.spam"), currentUrlWith({ list: "requests" }), { icon: "trash" });
+    const content = html`<div class="toolbar">${renderChooseList(unit, isSearching ? null : list, counts.value)}${search.box()}</div>
+      ${isSearching ? search.results(hits) : renderRows()}`;
     const enter = button(t("paper_list.open"), () => enterPaperList(unit), { icon: "user-plus" });
     const write = () => writeTo(session, unit.code, { member_list: "prospects" });
     const canWrite = list === "prospects" && session.scopes.includes("mail:send");
@@ -149,7 +153,7 @@ export default function calls({ session, unit, query }) {
       {
         title: t("calls.title"),
         actions,
-        more: [mail, enter, posterButton(unit), counts.value?.requests ? spam : null],
+        menuItems: [mail, enter, renderPosterButton(unit), counts.value?.requests ? spam : null],
       },
       html`${card({}, content)}<p class="soft">${t("calls.logged")}</p>`,
     );

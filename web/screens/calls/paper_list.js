@@ -1,18 +1,18 @@
 /** The form that enters people from a paper list, one after the other. */
 
 /** @import { Unit } from "../../types.js" */
-/** @import { Values } from "../../parts/fields.js" */
+/** @import { Values } from "../../ui/fields.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { openDialog } from "../../parts/dialog.js";
-import { redraw } from "../../parts/drawing.js";
-import { Invalid } from "../../parts/errors.js";
-import { Form } from "../../parts/form.js";
-import { html, keyed } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { pickUnit } from "../../parts/pickers.js";
 import { addDays, instantOf, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
+import { openDialog } from "../../ui/dialog.js";
+import { ValidationError } from "../../ui/errors.js";
+import { Form } from "../../ui/form.js";
+import { html, keyed } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { pickUnit } from "../../ui/pickers.js";
+import { rerender } from "../../ui/render.js";
 import { isAboveBranches } from "./counts.js";
 import { t } from "./texts/index.js";
 
@@ -22,8 +22,8 @@ const SOURCES = /** @type {const} */ (["conversation", "activity", "union"]);
 /** @type {(id: string, unit: string, values: Values) => Promise<Membership["ProspectResponse"]>} */
 function register(id, unit, values) {
   const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
-  if (!person.phone && !person.email) throw new Invalid({ phone: t("paper_list.no_contact") });
-  if (!values.isTicked("consent")) throw new Invalid({ consent: t("paper_list.no_consent") });
+  if (!person.phone && !person.email) throw new ValidationError({ phone: t("paper_list.no_contact") });
+  if (!values.isChecked("consent")) throw new ValidationError({ consent: t("paper_list.no_consent") });
   const source = SOURCES.find((knownSource) => knownSource === values.text("source")) ?? "conversation";
   const consent_at = instantOf(values.text("consent_at"));
   return post("/membership/prospects", { body: { id, unit, source, consent_at, ...person } });
@@ -37,14 +37,14 @@ export async function enterPaperList(top) {
   const day = { type: "date", value: today(), min: addDays(today(), -MAX_AGE_DAYS), max: today() };
   const optional = (/** @type {"email" | "phone"} */ name) => ({
     isOptional: true,
-    invalid: t(`members.invalid.${name}`, { example: programme.phones.example }),
+    errorMessage: t(`members.invalid.${name}`, { example: programme.phones.example }),
   });
   let id = newId();
   let status = t("paper_list.about");
   /** @type {(() => unknown) | undefined} */
   let close;
   const form = new Form({
-    submit: t("paper_list.save"),
+    submitLabel: t("paper_list.save"),
     secondary: button(t("paper_list.close"), () => close?.()),
     // A new id empties the person's fields. The day and the occasion stay for the next row.
     fields: (fields) => html`
@@ -63,12 +63,12 @@ export async function enterPaperList(top) {
       const prospect = await register(id, unit.code, values);
       status = t(prospect.id === id ? "paper_list.done" : "paper_list.known", { name: values.text("name") });
       id = newId();
-      redraw();
+      rerender();
       document.querySelector("dialog")?.querySelector("input")?.focus();
     },
   });
   await openDialog(t("paper_list.title", { unit: unit.name }), (closeDialog) => {
     close = closeDialog;
-    return form.view();
+    return form.render();
   });
 }

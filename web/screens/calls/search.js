@@ -1,16 +1,16 @@
 /** Finds members and prospects, also those who are on no list. Each hit is logged, so it searches only when asked. */
 
 /** @import { Unit } from "../../types.js" */
-/** @import { Table } from "../../parts/table.js" */
-/** @import { Person } from "../../subjects/calls/cells.js" */
+/** @import { Table } from "../../ui/table.js" */
+/** @import { Person } from "../../features/calls/cells.js" */
 import { post } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, empty } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { personQuery } from "../../parts/pickers.js";
-import { PURPOSES } from "../../subjects/calls/cells.js";
+import { hasErrorCode } from "../../api/requests.js";
+import { CALL_PURPOSES } from "../../features/calls/cells.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, emptyState } from "../../ui/layout.js";
+import { personQuery } from "../../ui/pickers.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 export class Search {
@@ -19,16 +19,16 @@ export class Search {
   /** @param {Unit} unit */
   constructor(unit) {
     /** Null means that the text cannot be searched for. */
-    this.found = load(async () => {
+    this.found = createResource(async () => {
       const query = personQuery(this.text);
       if (!query) return null;
       try {
         return await post("/membership/call-list/search", {
           body: { ...query, unit: unit.code },
-          purpose: PURPOSES.search,
+          purpose: CALL_PURPOSES.search,
         });
       } catch (error) {
-        if (hasCode(error, "invalid")) return null;
+        if (hasErrorCode(error, "invalid")) return null;
         throw error;
       }
     });
@@ -38,8 +38,8 @@ export class Search {
   #find(text) {
     this.text = text.trim();
     this.found.value = undefined;
-    this.found.reload();
-    redraw();
+    this.found.refetch();
+    rerender();
   }
 
   box() {
@@ -62,10 +62,10 @@ export class Search {
 
   /** @param {Table<Person>} table */
   results(table) {
-    return part(this.found, (found) => {
-      if (!found) return empty(t("calls.search_short"));
+    return renderResource(this.found, (found) => {
+      if (!found) return emptyState(t("calls.search_short"));
       const more = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
-      return html`${found.truncated ? more : nothing}${table.view(found.items)}`;
+      return html`${found.truncated ? more : nothing}${table.render(found.items)}`;
     });
   }
 }

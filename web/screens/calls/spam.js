@@ -1,28 +1,28 @@
 /** The requests from the public page, for discarding those that are spam. */
 
 import { get } from "../../api/client.js";
-import { addressWith } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
-import { COLUMNS, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
+import { CALL_PURPOSES, COLUMNS, contactName } from "../../features/calls/cells.js";
 /** @import { Unit } from "../../types.js" */
-/** @import { Person } from "../../subjects/calls/cells.js" */
-import { discard } from "../../subjects/calls/person.js";
-import { readCounts } from "./counts.js";
+/** @import { Person } from "../../features/calls/cells.js" */
+import { discard } from "../../features/calls/person.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, page } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { currentUrlWith } from "../../ui/url.js";
+import { fetchCallCounts } from "./counts.js";
 import { t } from "./texts/index.js";
 
 /**
  * @param {Set<string>} selected
  * @param {Person[]} people
  */
-function toolbar(selected, people) {
+function renderToolbar(selected, people) {
   const spam = people.filter(({ id }) => selected.has(id));
   const selectAll = () => {
     for (const { id } of people) selected.add(id);
-    redraw();
+    rerender();
   };
   const label = t("calls.spam_selected", { count: spam.length });
   return html`<div class="toolbar">
@@ -33,26 +33,29 @@ function toolbar(selected, people) {
 
 /**
  * @param {Unit} unit
- * @param {import("../../parts/table.js").Column<Person>[]} who The columns that say who a person is.
+ * @param {import("../../ui/table.js").Column<Person>[]} who The columns that say who a person is.
  */
-export function spamScreen(unit, who) {
-  const counts = load(() => readCounts(unit));
-  const requests = loadPages((cursor) =>
-    get("/membership/call-list", { query: { unit: unit.code, list: "requests", cursor }, purpose: PURPOSES.requests }),
+export function createSpamScreen(unit, who) {
+  const counts = createResource(() => fetchCallCounts(unit));
+  const requests = createPagedResource((cursor) =>
+    get("/membership/call-list", {
+      query: { unit: unit.code, list: "requests", cursor },
+      purpose: CALL_PURPOSES.requests,
+    }),
   );
   const table = new Table({
     label: t("calls.spam"),
     key: (/** @type {Person} */ person) => person.id,
     columns: [...who, COLUMNS.contact, COLUMNS.wishes, COLUMNS.since],
-    empty: empty(t("calls.spam_empty")),
-    selectAs: nameOf,
+    empty: emptyState(t("calls.spam_empty")),
+    checkboxLabel: contactName,
   });
-  const back = { label: t("calls.title"), address: addressWith({ list: null }) };
-  const list = () =>
-    part(
+  const back = { label: t("calls.title"), href: currentUrlWith({ list: null }) };
+  const renderList = () =>
+    renderResource(
       requests,
-      ({ items, more }) => html`${items.length ? toolbar(table.selected, items) : nothing}
-      ${table.view(items, { more, total: counts.value?.requests })}`,
+      ({ items, loadMore }) => html`${items.length ? renderToolbar(table.selected, items) : nothing}
+      ${table.render(items, { loadMore, total: counts.value?.requests })}`,
     );
-  return () => page({ title: t("calls.spam"), subtitle: t("calls.spam_about"), back }, card({}, list()));
+  return () => page({ title: t("calls.spam"), subtitle: t("calls.spam_about"), back }, card({}, renderList()));
 }

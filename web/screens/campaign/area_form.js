@@ -5,15 +5,15 @@
  * volunteers report each door. In the mode "tally", they report only totals.
  */
 
-/** @import { Fields, Values } from "../../parts/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Area } from "./status.js" */
 import { get, getAll, patch, post, remove } from "../../api/client.js";
 import { ApiError, newId } from "../../api/requests.js";
-import { redraw } from "../../parts/drawing.js";
-import { Invalid } from "../../parts/errors.js";
-import { difference, openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
+import { ValidationError } from "../../ui/errors.js";
+import { diffValues, openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
 import { readEntrance, writeDoors } from "./floors.js";
 import { t } from "./texts/index.js";
 
@@ -26,11 +26,11 @@ const hasMap = document.querySelector("meta[name=map-tiles]") !== null;
  */
 export function openAreaForm(unit, area) {
   const draft = new Draft(unit, area);
-  return openForm({
+  return openFormDialog({
     title: area ? t("doors.change_title", { name: area.name }) : t("doors.new_area"),
     isWide: true,
-    submit: t("doors.save_area"),
-    fields: (fields) => draft.view(fields),
+    submitLabel: t("doors.save_area"),
+    fields: (fields) => draft.render(fields),
     save: (values) => draft.save(values).catch((error) => draft.raiseAtField(error)),
   });
 }
@@ -55,13 +55,18 @@ class Draft {
   /** @param {Partial<Draft>} changes */
   update(changes) {
     Object.assign(this, changes);
-    redraw();
+    rerender();
   }
 
   /** @param {Fields} f */
-  view(f) {
+  render(f) {
     const { area, hasOnlyDoorCount } = this;
-    const name = { value: area?.name, maxLength: 200, hint: t("doors.name_hint"), invalid: t("doors.invalid_text") };
+    const name = {
+      value: area?.name,
+      maxLength: 200,
+      hint: t("doors.name_hint"),
+      errorMessage: t("doors.invalid_text"),
+    };
     const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
     return html`
       ${f.input("name", t("doors.name"), name)}
@@ -91,7 +96,7 @@ class Draft {
     const isOptional = Boolean(label) && !floors;
     const count = { type: "number", min: 1, max: 50 };
     return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
-      ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, invalid: t("doors.invalid_text") })}
+      ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, errorMessage: t("doors.invalid_text") })}
       ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors, isOptional })}
       ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { value: writeDoors(doors), isOptional })}
     </div>`;
@@ -112,7 +117,7 @@ class Draft {
 
   /** @param {Fields} f */
   borderField(f) {
-    const field = f.declare("polygon", t("doors.border"), { invalid: t("doors.invalid_border") });
+    const field = f.declare("polygon", t("doors.border"), { errorMessage: t("doors.invalid_border") });
     if (this.map) {
       const close = button(t("doors.without_map"), () => this.update({ map: null }), { variant: "tertiary" });
       return html`${field.error}${this.map.view(field.id, close)}`;
@@ -132,7 +137,7 @@ class Draft {
     // This puts the map's element on the page, which `show` needs.
     this.update({ map, hasMapFailed: false });
     const neighbours = areas.filter(({ id }) => id !== this.area?.id);
-    map.show(this.area?.polygon, neighbours);
+    map.showBorder(this.area?.polygon, neighbours);
   }
 
   /**
@@ -147,12 +152,12 @@ class Draft {
       const doors = `entrances.${index}.doors`;
       if (!values.text(floors) && !values.text(doors)) return { label: values.text(label) };
       const entrance = readEntrance(values.text(label), values.number(floors), values.text(doors));
-      if (!entrance) throw new Invalid({ [doors]: t("doors.invalid_doors") });
+      if (!entrance) throw new ValidationError({ [doors]: t("doors.invalid_doors") });
       return entrance;
     });
-    const mode = values.isTicked("mode") ? "visits" : "tally";
+    const mode = values.isChecked("mode") ? "visits" : "tally";
     if (mode === "visits" && entrances.some((entrance) => !("floors" in entrance)))
-      throw new Invalid({ mode: t("doors.count_first") });
+      throw new ValidationError({ mode: t("doors.count_first") });
     return { entrances, mode };
   }
 
@@ -160,7 +165,7 @@ class Draft {
   readBorder() {
     if (!this.map) return undefined;
     const polygon = this.map.finishAndReadBorder();
-    if (!polygon) throw new Invalid({ polygon: t("doors.invalid_border") });
+    if (!polygon) throw new ValidationError({ polygon: t("doors.invalid_border") });
     return polygon;
   }
 
@@ -168,20 +173,20 @@ class Draft {
   async save(values) {
     const polygon = this.readBorder();
     const body = { ...this.readDoors(values), name: values.text("name"), polygon };
-    const done = t("doors.saved", { name: body.name });
+    const successMessage = t("doors.saved", { name: body.name });
     const path = { area_id: this.area?.id ?? this.newAreaId };
     if (!this.area) {
       await post("/campaign/areas", { body: { ...body, id: this.newAreaId, unit: this.unit } });
-      return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
+      return { successMessage, undo: () => remove("/campaign/areas/{area_id}", { path }) };
     }
     const { name, door_count, entrances, mode } = this.area;
     /** @type {Campaign["AreaChange"]} */
     const stored = { name, door_count, entrances, mode, polygon: this.area.polygon };
-    const { changes, earlier } = difference(stored, /** @type {Campaign["AreaChange"]} */ (body));
+    const { changes, earlier } = diffValues(stored, /** @type {Campaign["AreaChange"]} */ (body));
     // If the change gave the area its first entrances, the undo must also restore its number of doors.
     const before = earlier.entrances ? { ...earlier, door_count } : earlier;
     await patch("/campaign/areas/{area_id}", { path, body: changes });
-    return { done, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
+    return { successMessage, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
   }
 
   /**
@@ -191,7 +196,7 @@ class Draft {
   async raiseAtField(error) {
     if (!(error instanceof ApiError)) throw error;
     if (error.errors.entrances) {
-      throw new Invalid({
+      throw new ValidationError({
         "entrances.0.floors": t(error.code === "doors_in_use" ? "refusal.doors_in_use" : "doors.too_many_doors"),
       });
     }
@@ -200,6 +205,6 @@ class Draft {
     if (typeof crossedId !== "string") throw error;
     const crossed = await get("/campaign/areas/{area_id}", { path: { area_id: crossedId } });
     this.map?.showCrossing(crossed);
-    throw new Invalid({ polygon: t("doors.crosses", { name: crossed.name }) });
+    throw new ValidationError({ polygon: t("doors.crosses", { name: crossed.name }) });
   }
 }

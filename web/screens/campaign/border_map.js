@@ -1,9 +1,9 @@
 /** A map of borders that can be zoomed. It needs no server with maps. */
 
 import { project } from "../../canvass/outline.js";
-import { redraw } from "../../parts/drawing.js";
-import { html } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
+import { html } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
 import { t } from "./texts/index.js";
 
 const MAX_ZOOM = 16;
@@ -12,18 +12,18 @@ export class BorderMap {
   #zoom = 1;
 
   buttons() {
-    const look = { isIconOnly: true, isRepeatable: true };
-    return html`${button(t("doors.zoom_in"), () => this.#zoomBy(2), { ...look, icon: "plus" })}
-      ${button(t("doors.zoom_out"), () => this.#zoomBy(0.5), { ...look, icon: "minus" })}`;
+    const options = { isIconOnly: true, isRepeatable: true };
+    return html`${button(t("doors.zoom_in"), () => this.#zoomBy(2), { ...options, icon: "plus" })}
+      ${button(t("doors.zoom_out"), () => this.#zoomBy(0.5), { ...options, icon: "minus" })}`;
   }
 
   /**
-   * Draws the places in their order, so later ones cover earlier ones. At least one must have a border.
+   * Renders the places in their order, so later ones cover earlier ones. At least one must have a border.
    * @template {{borders: Campaign["GeoPolygon"][]}} Place
    * @param {Place[]} places
    * @param {(place: Place, path: string) => unknown} shape Returns the SVG element for a place and its path data.
    */
-  view(places, shape) {
+  render(places, shape) {
     const { width, height, pathOf } = project(places.flatMap(({ borders }) => borders));
     const size = `${this.#zoom * 100}%`;
     return html`<div class="border-map" role="img" tabindex="0" aria-label=${t("doors.map")}>
@@ -38,7 +38,7 @@ export class BorderMap {
     if (!frame || this.#zoom * factor < 1 || this.#zoom * factor > MAX_ZOOM) return;
     const { scrollLeft, scrollTop, clientWidth, clientHeight } = frame;
     this.#zoom *= factor;
-    redraw();
+    rerender();
     const margin = (factor - 1) / 2;
     frame.scrollTo(scrollLeft * factor + clientWidth * margin, scrollTop * factor + clientHeight * margin);
   }

@@ -6,19 +6,19 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
 import { getAll, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { openDialog } from "../../parts/dialog.js";
-import { redraw } from "../../parts/drawing.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { askAndAct } from "../../parts/notice.js";
-import { sharedLink } from "../../parts/share.js";
-import { Table } from "../../parts/table.js";
 import { addDays, dayOf, instantOf, timeOf, today } from "../../texts/formats.js";
+import { openDialog } from "../../ui/dialog.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { sharedLink } from "../../ui/share.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl } from "../../ui/url.js";
 import { phoneName } from "./phone_name.js";
-import { areaLink, formatNear, takeBack } from "./status.js";
+import { formatNear, renderAreaLink, takeBack } from "./status.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals The numbers of areas, once they are loaded. */
@@ -27,7 +27,7 @@ const USUAL_END = "21:00";
 const TWO_HOURS_MS = 2 * 3600_000;
 
 /** @param {string} unit */
-async function readCanvass(unit) {
+async function fetchCanvass(unit) {
   const open = await getAll("/access/canvass-links", { query: { unit, open: true } });
   // `devices` is how many phones may open a link. A link for a single phone is not a canvass.
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
@@ -56,23 +56,23 @@ function suggestEnd() {
   return soonest < Date.parse(instantOf(today(), USUAL_END)) ? USUAL_END : `${timeOf(soonest).slice(0, 2)}:00`;
 }
 
-/** Returns the function that draws the field for the canvass's end, which says what day that is. */
+/** Returns the function that renders the field for the canvass's end, which says what day that is. */
 function endField() {
   const value = suggestEnd();
   let time = value;
   const onChange = (/** @type {string} */ chosen) => {
     time = chosen || time;
-    redraw();
+    rerender();
   };
-  return (/** @type {import("../../parts/fields.js").Fields} */ fields) => {
+  return (/** @type {import("../../ui/fields.js").Fields} */ fields) => {
     const hint = t(dayOf(nextInstant(time)) === today() ? "doors.ends_today" : "doors.ends_tomorrow");
-    const invalid = t("doors.invalid_until");
-    return fields.input("until", t("doors.until"), { type: "time", value, hint, onChange, invalid });
+    const errorMessage = t("doors.invalid_until");
+    return fields.input("until", t("doors.until"), { type: "time", value, hint, onChange, errorMessage });
   };
 }
 
 /** @param {Totals} totals */
-const noFreeAreaWarning = (totals) =>
+const renderNoFreeAreaWarning = (totals) =>
   totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
 
 export class Canvass {
@@ -82,17 +82,17 @@ export class Canvass {
   /** @param {Unit} unit */
   constructor({ code }) {
     this.unit = code;
-    this.state = load(() => readCanvass(code));
+    this.state = createResource(() => fetchCanvass(code));
     /** @type {Table<Access["DeviceResponse"]>} */
     this.table = new Table({
       label: t("doors.phones"),
       key: (phone) => phone.subject,
-      empty: empty(t("doors.no_phones")),
+      empty: emptyState(t("doors.no_phones")),
       columns: [
         { label: t("doors.phone"), cell: (phone) => phoneName(phone.subject) },
-        { label: t("doors.area"), cell: (phone) => this.#areasCell(phone) },
+        { label: t("doors.area"), cell: (phone) => this.#renderAreasCell(phone) },
         { label: t("doors.joined"), cell: (phone) => formatNear(phone.opened_at) },
-        { cell: (phone) => this.#areasOf(phone).map(takeBackButton) },
+        { cell: (phone) => this.#areasOf(phone).map(renderTakeBackButton) },
       ],
     });
   }
@@ -108,24 +108,24 @@ export class Canvass {
   button(variant, totals) {
     if (!this.state.value) return nothing;
     const { links } = this.state.value;
-    const look = /** @type {const} */ ({ variant, icon: "qr-code" });
+    const options = /** @type {const} */ ({ variant, icon: "qr-code" });
     if (links.some((link) => link.id === this.#created?.id)) {
-      return button(t("doors.show_code"), () => this.#showCode(), look);
+      return button(t("doors.show_code"), () => this.#showCode(), options);
     }
-    return button(t(this.isOn ? "doors.new_code" : "doors.start"), () => this.#start(links[0]?.until, totals), look);
+    return button(t(this.isOn ? "doors.new_code" : "doors.start"), () => this.#start(links[0]?.until, totals), options);
   }
 
   /** @param {Totals} totals */
-  view(totals) {
+  render(totals) {
     if (!this.isOn && !this.state.error) return nothing;
-    return part(this.state, ({ links: [link], phones }) => {
+    return renderResource(this.state, ({ links: [link], phones }) => {
       if (!link) return nothing;
       const title = t("doors.canvass_until", { time: formatNear(link.until) });
       const actions = [
-        button(t("results.title"), addressOf("/doors/day")),
+        button(t("results.title"), buildUrl("/doors/day")),
         button(t("doors.end"), () => this.#end(), { variant: "tertiary" }),
       ];
-      return card({ title, actions }, html`${noFreeAreaWarning(totals)}${this.table.view(phones)}`);
+      return card({ title, actions }, html`${renderNoFreeAreaWarning(totals)}${this.table.render(phones)}`);
     });
   }
 
@@ -133,8 +133,8 @@ export class Canvass {
   #areasOf = ({ subject }) => this.state.value?.areas?.filter((area) => area.assignment?.assignee === subject) ?? [];
 
   /** @param {Access["DeviceResponse"]} phone */
-  #areasCell(phone) {
-    const links = this.#areasOf(phone).map((area) => html`<div>${areaLink(area)}</div>`);
+  #renderAreasCell(phone) {
+    const links = this.#areasOf(phone).map((area) => html`<div>${renderAreaLink(area)}</div>`);
     if (links.length) return links;
     return this.state.value?.areas ? html`<span class="soft">${t("doors.without_area")}</span>` : nothing;
   }
@@ -148,12 +148,12 @@ export class Canvass {
     const earlierLink = this.#created;
     const title = t(until ? "doors.new_code" : "doors.start");
     const end = endField();
-    await openForm({
+    await openFormDialog({
       title,
-      submit: title,
+      submitLabel: title,
       fields: (f) => html`
         <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
-        ${noFreeAreaWarning(totals)}
+        ${renderNoFreeAreaWarning(totals)}
         ${until ? nothing : end(f)}
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
       save: async (values) => {
@@ -172,20 +172,20 @@ export class Canvass {
     );
 
   async #end() {
-    const question = { title: t("doors.end_title"), consequence: t("doors.end_about"), action: t("doors.end") };
-    await askAndAct(question, async () => {
-      const { links, phones } = await readCanvass(this.unit);
+    const question = { title: t("doors.end_title"), message: t("doors.end_about"), confirmLabel: t("doors.end") };
+    await confirmAndMutate(question, async () => {
+      const { links, phones } = await fetchCanvass(this.unit);
       // The areas go first: if a step fails, the canvass is still there to be ended.
       for (const { subject } of phones) {
         await post("/campaign/areas/take-back", { body: { unit: this.unit, assignee: subject } });
       }
       for (const { id } of links)
         await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: id }, body: {} });
-      return { done: t("doors.ended") };
+      return { successMessage: t("doors.ended") };
     });
   }
 }
 
 /** @param {Area} area */
-const takeBackButton = (area) =>
-  button(t("doors.take_back_area"), () => takeBack(area), { variant: "tertiary", about: area.name });
+const renderTakeBackButton = (area) =>
+  button(t("doors.take_back_area"), () => takeBack(area), { variant: "tertiary", ariaContext: area.name });

@@ -1,13 +1,13 @@
-import { html, nothing } from "../../parts/html.js";
-import { bar } from "../../parts/layout.js";
 import { formatNumber } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { bar } from "../../ui/layout.js";
 import { t } from "./texts/index.js";
 
 /**
  * The progress of one area, or of all areas of a unit.
  * @param {{door_count: number | null, doors_left: number | null, doors: number, conversations: number}} counts
  */
-export const figures = ({ door_count, doors_left, doors, conversations }) => html`
+export const renderFigures = ({ door_count, doors_left, doors, conversations }) => html`
   <dl class="door-figures">
     <div><dt>${t("doors.knocked")}</dt><dd><b>${formatNumber(doors)}</b></dd></div>
     <div><dt>${t("doors.doors_left")}</dt>
@@ -17,5 +17,5 @@ export const figures = ({ door_count, doors_left, doors, conversations }) => htm
   ${door_count ? bar(1 - (doors_left ?? 0) / door_count) : nothing}`;
 
 /** Large numbers with their labels. @param {[string, number][]} pairs */
-export const numbers = (pairs) => html`<dl class="door-figures wrapping">
+export const renderNumbers = (pairs) => html`<dl class="door-figures wrapping">
   ${pairs.map(([label, value]) => html`<div><dt>${label}</dt><dd><b>${formatNumber(value)}</b></dd></div>`)}</dl>`;

@@ -5,12 +5,12 @@
  * closed, Geoman fires "pm:create", and `startEditing` stores the border and lets the user drag its corners.
  */
 
+import { programme } from "../../texts/programme.js";
+import { html, nothing } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
 /** @import { Content } from "../../types.js" */
 /** @import { Area } from "./status.js" */
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { programme } from "../../texts/programme.js";
+import { loadStyles, rerender } from "../../ui/render.js";
 import { t } from "./texts/index.js";
 
 // Geoman extends Leaflet, so the order matters. Both define globals and export nothing.
@@ -78,7 +78,7 @@ function createMap() {
 /** @param {Partial<typeof state>} changes */
 function update(changes) {
   Object.assign(state, changes);
-  redraw();
+  rerender();
 }
 
 /** @param {Campaign["GeoPolygon"]} polygon */
@@ -89,7 +89,7 @@ const pointsOf = ({ coordinates }) => L.GeoJSON.coordsToLatLngs(coordinates, RIN
  * @param {Area["polygon"] | undefined} polygon
  * @param {Area[]} areas
  */
-export function show(polygon, areas) {
+export function showBorder(polygon, areas) {
   if (!map) createMap();
   map.invalidateSize();
   for (const layer of [...neighbours.values(), state.border]) layer?.remove();

@@ -1,14 +1,14 @@
 /** `/doors/phones`: the volunteers' phones in a unit and below, and the way to withdraw a lost one. */
 
 /** @import { Screen } from "../../types.js" */
-/** @import { Resource } from "../../parts/loading.js" */
+/** @import { Resource } from "../../ui/resource.js" */
 import { get, getAll } from "../../api/client.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
-import { unitName } from "../../parts/unit_name.js";
 import { formatInstant } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, page } from "../../ui/layout.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { unitName } from "../../ui/unit_name.js";
 import { phoneName } from "./phone_name.js";
 import { backTo } from "./sections.js";
 import { t } from "./texts/index.js";
@@ -20,21 +20,26 @@ import { withdrawPhone } from "./withdraw.js";
 export default function phones({ unit }) {
   const query = { unit: unit.code };
   // In an election week, the party has thousands of phones.
-  const devices = loadPages((cursor) => get("/access/sessions", { query: { ...query, limit: 100, cursor } }));
-  const table = deviceTable(load(() => getAll("/campaign/areas", { query: { ...query, status: "assigned" } })));
+  const devices = createPagedResource((cursor) => get("/access/sessions", { query: { ...query, limit: 100, cursor } }));
+  const table = deviceTable(
+    createResource(() => getAll("/campaign/areas", { query: { ...query, status: "assigned" } })),
+  );
   const back = backTo("doors");
   return () =>
     page(
       { title: t("phones.title"), back },
-      card({}, html`<p>${t("phones.lost")}</p>${part(devices, ({ items, more }) => table.view(items, { more }))}`),
+      card(
+        {},
+        html`<p>${t("phones.lost")}</p>${renderResource(devices, ({ items, loadMore }) => table.render(items, { loadMore }))}`,
+      ),
     );
 }
 
 /** @param {Device} device */
-function withdrawButton(device) {
+function renderWithdrawButton(device) {
   const label = t(device.state === "revoked" ? "phones.clean_up" : "phones.withdraw");
-  const about = `${phoneName(device.subject)}, ${unitName(device.unit)}`;
-  return button(label, () => withdrawPhone(device), { variant: "tertiary", about });
+  const ariaContext = `${phoneName(device.subject)}, ${unitName(device.unit)}`;
+  return button(label, () => withdrawPhone(device), { variant: "tertiary", ariaContext });
 }
 
 /**
@@ -43,27 +48,27 @@ function withdrawButton(device) {
  */
 function deviceTable(areas) {
   /** @param {Device} device */
-  function placeCell({ subject, unit }) {
+  function renderPlaceCell({ subject, unit }) {
     const held = areas.value?.filter((area) => area.assignment?.assignee === subject) ?? [];
     return html`${unitName(unit)}${held.map(({ name }) => html`<small class="detail">${name}</small>`)}`;
   }
   return new Table({
     label: t("phones.title"),
     key: (device) => device.id,
-    empty: empty(t("phones.none")),
+    empty: emptyState(t("phones.none")),
     columns: [
       {
         label: t("doors.phone"),
         cell: ({ subject, label }) =>
           html`${phoneName(subject)}${label ? html`<small class="detail">${label}</small>` : nothing}`,
       },
-      { label: t("phones.place"), cell: placeCell },
+      { label: t("phones.place"), cell: renderPlaceCell },
       { label: t("phones.last_used"), cell: ({ used_at }) => formatInstant(used_at) },
       {
         label: t("phones.until"),
         cell: ({ state, until }) => (state === "open" ? formatInstant(until) : t(`phones.state.${state}`)),
       },
-      { cell: withdrawButton },
+      { cell: renderWithdrawButton },
     ],
   });
 }

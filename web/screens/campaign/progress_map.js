@@ -3,16 +3,16 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
 import { get, getAll } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing, svg } from "../../parts/html.js";
-import { button, card, rows } from "../../parts/layout.js";
-import { load, loadOnce, part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
-import { formatShare } from "../../texts/formats.js";
+import { formatPercent } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { html, nothing, svg } from "../../ui/html.js";
+import { button, card, itemList } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, createStaticResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl } from "../../ui/url.js";
 import { BorderMap } from "./border_map.js";
-import { areaLink, statusTag } from "./status.js";
+import { renderAreaLink, renderAreaStatusTag } from "./status.js";
 import { t } from "./texts/index.js";
 
 /**
@@ -57,12 +57,12 @@ function stageOf({ areas }) {
 function describe(region) {
   const stage = t(`doors.level.${stageOf(region)}`);
   const share = knockedShare(region.areas);
-  return share ? `${stage} (${formatShare(share)})` : stage;
+  return share ? `${stage} (${formatPercent(share)})` : stage;
 }
 
 /** An area without a border is not on the map. @type {(area: Area) => Region[]} */
 function regionsOfArea(area) {
-  const open = () => location.assign(addressOf(`/doors/areas/${area.id}`));
+  const open = () => location.assign(buildUrl(`/doors/areas/${area.id}`));
   const { id: key, name, polygon } = area;
   return polygon ? [{ key, name, borders: [polygon], areas: [area], potential: null, open }] : [];
 }
@@ -71,7 +71,9 @@ function regionsOfArea(area) {
 function regionOfDistrict(unit, district, all) {
   const { code, name, borders, potential } = district;
   const areas = all.filter((area) => area.district === code);
-  const list = areas.length ? rows(areas.map((area) => ({ title: areaLink(area), end: statusTag(area) }))) : nothing;
+  const list = areas.length
+    ? itemList(areas.map((area) => ({ title: renderAreaLink(area), trailing: renderAreaStatusTag(area) })))
+    : nothing;
   // The dialog's module needs a programme with elections, so it is loaded only here.
   const open = async () =>
     (await import("./districts/district.js")).openDistrict(unit.code, { ...district, areas: areas.length }, list);
@@ -79,29 +81,29 @@ function regionOfDistrict(unit, district, all) {
 }
 
 /** Above the branches, a map of very many areas would show only specks. @param {Unit} unit */
-async function readAreas({ code: unit, kind }) {
+async function fetchAreas({ code: unit, kind }) {
   const isAbove = kind === "party" || kind === "district";
   if (isAbove && (await get("/campaign/areas/progress", { query: { unit } })).areas > MAX_AREAS) return [];
   return getAll("/campaign/areas", { query: { unit } });
 }
 
 /**
- * Starts to load the borders. Returns the function that draws the map, or nothing if the unit has no borders.
+ * Starts to load the borders. Returns the function that renders the map, or nothing if the unit has no borders.
  * @param {Unit} unit
  */
-export function progressMap(unit) {
-  const areas = load(() => readAreas(unit));
+export function createProgressMap(unit) {
+  const areas = createResource(() => fetchAreas(unit));
   // The borders are large and do not change on this screen, which reloads its data during a canvass.
-  const districts = loadOnce(async () =>
+  const districts = createStaticResource(async () =>
     programme.elections && unit.kind === "branch"
       ? (await get("/campaign/election-districts", { query: { unit: unit.code } })).districts
       : [],
   );
-  const drawCard = mapCard();
+  const renderDrawCard = createMapCard();
   return () => {
     const all = areas.value;
     if (!all) return nothing;
-    return part(districts, (loadedDistricts) => {
+    return renderResource(districts, (loadedDistricts) => {
       // An area that is not `exclusive`, such as a district's outline, can have others inside it. It is drawn first, below them.
       const ordered = [...all].sort((a, b) => Number(a.exclusive) - Number(b.exclusive));
       const regions = [
@@ -110,52 +112,54 @@ export function progressMap(unit) {
       ];
       if (!regions.some(({ borders }) => borders.length)) return nothing;
       const next = regions.filter((region) => region.potential && stageOf(region) !== "done").slice(0, SUGGESTIONS);
-      return next.length ? html`<div class="split">${drawCard(regions)}${nextCard(next)}</div>` : drawCard(regions);
+      return next.length
+        ? html`<div class="split">${renderDrawCard(regions)}${renderNextCard(next)}</div>`
+        : renderDrawCard(regions);
     });
   };
 }
 
-/** Returns the function that draws the regions as a map or, if the reader chooses, as a table. */
-function mapCard() {
+/** Returns the function that renders the regions as a map or, if the user chooses, as a table. */
+function createMapCard() {
   const map = new BorderMap();
   const table = regionTable();
   let isTable = false;
-  const choice = (/** @type {string} */ label, /** @type {boolean} */ value) => {
+  const renderChoice = (/** @type {string} */ label, /** @type {boolean} */ value) => {
     const choose = () => {
       isTable = value;
-      redraw();
+      rerender();
     };
     return html`<button type="button" aria-pressed=${isTable === value} @click=${choose}>${label}</button>`;
   };
-  const shape = (/** @type {Region} */ region, /** @type {string} */ path) =>
+  const renderShape = (/** @type {Region} */ region, /** @type {string} */ path) =>
     svg`<path d=${path} data-level=${stageOf(region)} @click=${region.open}><title>${region.name}: ${describe(region)}</title></path>`;
   return (/** @type {Region[]} */ regions) => {
     const actions = html`${isTable ? nothing : map.buttons()}
-      <div class="segments">${choice(t("doors.map"), false)}${choice(t("doors.as_table"), true)}</div>`;
-    const content = isTable ? table.view(regions) : html`${map.view(regions, shape)}${legend(regions)}`;
+      <div class="segments">${renderChoice(t("doors.map"), false)}${renderChoice(t("doors.as_table"), true)}</div>`;
+    const content = isTable ? table.render(regions) : html`${map.render(regions, renderShape)}${renderLegend(regions)}`;
     return card({ title: t("doors.progress"), actions }, content);
   };
 }
 
 /** The legend has no counts, since the map mixes districts with the areas inside them. @param {Region[]} regions */
-function legend(regions) {
+function renderLegend(regions) {
   const used = STAGES.filter((stage) => regions.some((region) => stageOf(region) === stage));
   const entries = used.map((stage) => html`<li><i data-level=${stage}></i>${t(`doors.level.${stage}`)}</li>`);
   return html`<ul class="levels">${entries}</ul>`;
 }
 
 /** @param {Region} region */
-const openButton = ({ name, open }) => button(t("action.open"), open, { variant: "tertiary", about: name });
+const renderOpenButton = ({ name, open }) => button(t("action.open"), open, { variant: "tertiary", ariaContext: name });
 
 /** @param {Region[]} regions */
-function nextCard(regions) {
+function renderNextCard(regions) {
   const entries = regions.map((region) => ({
     title: region.name,
-    about: `${t("districts.suggestion", { count: region.potential ?? 0 })} · ${describe(region)}`,
-    end: openButton(region),
+    description: `${t("districts.suggestion", { count: region.potential ?? 0 })} · ${describe(region)}`,
+    trailing: renderOpenButton(region),
   }));
   const about = t("districts.potential_about");
-  return card({ title: t("doors.most_to_gain") }, html`${rows(entries)}<p class="soft">${about}</p>`);
+  return card({ title: t("doors.most_to_gain") }, html`${itemList(entries)}<p class="soft">${about}</p>`);
 }
 
 /** @returns {Table<Region>} */
@@ -167,6 +171,6 @@ const regionTable = () =>
     columns: [
       { label: t("doors.name"), cell: (region) => region.name, sortBy: (region) => region.name },
       { label: t("doors.knocked"), cell: describe, sortBy: (region) => STAGES.indexOf(stageOf(region)) },
-      { cell: openButton },
+      { cell: renderOpenButton },
     ],
   });

@@ -1,26 +1,26 @@
 /** What the screens below `/doors` share. */
 
 import { getUnit } from "../../api/session.js";
+import { page } from "../../ui/layout.js";
+import { loadStyles } from "../../ui/render.js";
 /** @import { Content } from "../../types.js" */
-import { addressOf } from "../../parts/address.js";
-import { loadStyles } from "../../parts/drawing.js";
-import { page } from "../../parts/layout.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 await loadStyles(new URL("doors.css", import.meta.url));
 
 /**
  * The page of one tab.
- * @param {{actions: Content, more?: Content[], guide?: string}} buttons
+ * @param {{actions: Content, menuItems?: Content[], guide?: string}} buttons
  * @param {Content} content
  */
-export const sectionPage = (buttons, content) => page({ title: t("place.campaign"), ...buttons }, content);
+export const renderSectionPage = (buttons, content) => page({ title: t("place.campaign"), ...buttons }, content);
 
 /** The way back to a tab. @param {"doors" | "results" | "workplaces"} name */
 export const backTo = (name) =>
   name === "doors"
-    ? { label: t("tab.doors"), address: addressOf("/doors") }
-    : { label: t(`doors.section.${name}`), address: addressOf(`/doors/${name}`) };
+    ? { label: t("tab.doors"), href: buildUrl("/doors") }
+    : { label: t(`doors.section.${name}`), href: buildUrl(`/doors/${name}`) };
 
 /**
  * Whether a unit is the given one or below it. What units above have made can be used, but not changed.

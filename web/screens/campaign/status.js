@@ -1,11 +1,11 @@
 /** An area's status, and the actions that change it. None of them can be undone, so each asks first. */
 
 import { post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html } from "../../parts/html.js";
-import { tag } from "../../parts/layout.js";
-import { askAndAct } from "../../parts/notice.js";
 import { addDays, dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
+import { html } from "../../ui/html.js";
+import { tag } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { buildUrl } from "../../ui/url.js";
 import { phoneName } from "./phone_name.js";
 import { t } from "./texts/index.js";
 
@@ -18,10 +18,10 @@ export function formatNear(when) {
 }
 
 /** @param {Area} area */
-export const areaLink = ({ id, name }) => html`<a href=${addressOf(`/doors/areas/${id}`)}>${name}</a>`;
+export const renderAreaLink = ({ id, name }) => html`<a href=${buildUrl(`/doors/areas/${id}`)}>${name}</a>`;
 
 /** @param {Area} area */
-export function statusTag({ status, doors_left }) {
+export function renderAreaStatusTag({ status, doors_left }) {
   const colours = /** @type {const} */ ({
     free: "neutral",
     assigned: "info",
@@ -35,13 +35,13 @@ export async function takeBack({ id, name, assignment }) {
   if (!assignment) return;
   const question = {
     title: t("doors.take_back_title", { name }),
-    consequence: t("doors.take_back_about", { phone: phoneName(assignment.assignee) }),
-    action: t("doors.take_back"),
+    message: t("doors.take_back_about", { phone: phoneName(assignment.assignee) }),
+    confirmLabel: t("doors.take_back"),
     isDestructive: false,
   };
-  await askAndAct(question, async () => {
+  await confirmAndMutate(question, async () => {
     await post("/campaign/areas/{area_id}/release", { path: { area_id: id }, body: { assignment_id: assignment.id } });
-    return { done: t("doors.is_free", { name }), rowId: id };
+    return { successMessage: t("doors.is_free", { name }), rowId: id };
   });
 }
 
@@ -50,13 +50,13 @@ export async function reopen({ id, name, doors_left, mode }) {
   const left = doors_left ? `${t("doors.doors_left_count", { count: doors_left })}. ` : "";
   const question = {
     title: t("doors.reopen_title", { name }),
-    consequence: left + t(`doors.reopen_about.${mode}`),
-    action: t("doors.reopen"),
+    message: left + t(`doors.reopen_about.${mode}`),
+    confirmLabel: t("doors.reopen"),
     isDestructive: false,
   };
-  await askAndAct(question, async () => {
+  await confirmAndMutate(question, async () => {
     await post("/campaign/areas/{area_id}/reopen", { path: { area_id: id }, body: {} });
-    return { done: t("doors.is_free", { name }), rowId: id };
+    return { successMessage: t("doors.is_free", { name }), rowId: id };
   });
 }
 
@@ -65,12 +65,12 @@ export async function beginRound({ id, name, round: current }) {
   const round = current + 1;
   const question = {
     title: t("doors.next_round_title", { name, round }),
-    consequence: t("doors.next_round_about", { round: current }),
-    action: t("doors.next_round"),
+    message: t("doors.next_round_about", { round: current }),
+    confirmLabel: t("doors.next_round"),
     isDestructive: false,
   };
-  await askAndAct(question, async () => {
+  await confirmAndMutate(question, async () => {
     await post("/campaign/areas/{area_id}/rounds", { path: { area_id: id }, body: { round } });
-    return { done: t("doors.round_begun", { round }) };
+    return { successMessage: t("doors.round_begun", { round }) };
   });
 }

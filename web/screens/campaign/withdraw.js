@@ -1,12 +1,12 @@
 /** Withdraws a volunteer's phone. It can also free its areas and void its reports. */
 
-/** @import { Values } from "../../parts/fields.js" */
+/** @import { Values } from "../../ui/fields.js" */
 /** @import { Device } from "./phones.js" */
 import { getAll, post } from "../../api/client.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { act } from "../../parts/notice.js";
 import { addDays, dayOf, formatDay, today } from "../../texts/formats.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { runMutation } from "../../ui/mutation.js";
 import { phoneName } from "./phone_name.js";
 import { t } from "./texts/index.js";
 
@@ -17,19 +17,19 @@ const revoke = ({ id }) => post("/access/sessions/{session_id}/revoke", { path: 
  * Returns the phones of a device's link by subject. Each has the browser that opened it first, which is listed last.
  * @param {Device} device
  */
-async function readPhones({ unit, link_id }) {
+async function fetchPhones({ unit, link_id }) {
   const devices = await getAll("/access/sessions", { query: { unit, link_id } });
   return new Map(devices.map((device) => [device.subject, device]));
 }
 
 /** @param {Device} device */
 export const withdrawPhone = (device) =>
-  act(async () => {
-    const phones = await readPhones(device);
+  runMutation(async () => {
+    const phones = await fetchPhones(device);
     const day = formatDay((phones.get(device.subject) ?? device).opened_at);
-    openForm({
+    openFormDialog({
       title: t("phones.withdraw_title", { name: phoneName(device.subject) }),
-      submit: t("phones.confirm"),
+      submitLabel: t("phones.confirm"),
       fields: (f) => html`
         <p>${t("phones.consequence")}</p>
         ${f.checkbox("areas", t("phones.free_areas"), { value: true })}
@@ -45,18 +45,18 @@ export const withdrawPhone = (device) =>
  * @param {Values} values
  */
 async function withdrawPhones(device, values) {
-  const isWholeLink = values.isTicked("link");
+  const isWholeLink = values.isChecked("link");
   if (isWholeLink)
     await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: device.link_id }, body: {} });
   else await revoke(device);
   // More phones may have opened the link since the form was opened.
-  const phones = await readPhones(device);
+  const phones = await fetchPhones(device);
   const result = { reports: 0, areas: 0 };
   for (const phone of isWholeLink ? phones.values() : [phones.get(device.subject) ?? device]) {
-    if (values.isTicked("reports")) result.reports += await voidReports(phone);
-    if (values.isTicked("areas")) result.areas += await freeAreas(phone, values.isTicked("reports"));
+    if (values.isChecked("reports")) result.reports += await voidReports(phone);
+    if (values.isChecked("areas")) result.areas += await freeAreas(phone, values.isChecked("reports"));
   }
-  return { done: t("phones.result", result) };
+  return { successMessage: t("phones.result", result) };
 }
 
 /** @param {Device} phone */

@@ -4,21 +4,21 @@
 import { get } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { getUnit } from "../../api/session.js";
-import { addressOf } from "../../parts/address.js";
-import { coverPage } from "../../parts/cover.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, page, rows } from "../../parts/layout.js";
-import { load, part, reloadAll } from "../../parts/loading.js";
-import { boardAnswer, fullResult } from "../../subjects/consultations/result.js";
-import { originLine } from "../../subjects/consultations/statements.js";
-import { formatMoment, nameOfUnit, people, resultBars } from "../../subjects/consultations/views.js";
-import { formatDay, formatNumber, formatShare, today } from "../../texts/formats.js";
-import { actionButtons, takedownButtonFor } from "./consultation_actions.js";
-import { draftPage } from "./draft.js";
-import { dueTag } from "./status.js";
+import { renderBoardAnswer, renderFullResult } from "../../features/consultations/result.js";
+import { renderOriginLine } from "../../features/consultations/statements.js";
+import { formatMoment, nameOfUnit, renderPeople, renderResultBars } from "../../features/consultations/views.js";
+import { formatDay, formatNumber, formatPercent, today } from "../../texts/formats.js";
+import { coverPage } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, itemList, page } from "../../ui/layout.js";
+import { createResource, refetchAll, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
+import { renderActionButtons, renderTakedownButtonFor } from "./consultation_actions.js";
+import { createDraftPage } from "./draft.js";
+import { renderDueTag } from "./status.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
+/** @typedef {Awaited<ReturnType<typeof fetchConsultation>>} Consultation */
 
 const REFRESH_MS = 20_000;
 
@@ -28,7 +28,7 @@ const REFRESH_MS = 20_000;
  * @param {string} id
  * @param {Unit} top The highest unit that the session reaches.
  */
-async function readConsultation(id, top) {
+async function fetchConsultation(id, top) {
   const path = { consultation_id: id };
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
@@ -57,14 +57,14 @@ async function wasMailed(id) {
 }
 
 /** @param {Consultation} consultation */
-function turnout({ memberCount, results }) {
+function renderTurnout({ memberCount, results }) {
   const answerCount = results.answers ?? 0;
   const unit = nameOfUnit(results.unit, results.name);
-  const share = memberCount && formatShare(Math.min(answerCount / memberCount, 1));
+  const share = memberCount && formatPercent(Math.min(answerCount / memberCount, 1));
   const about = memberCount && share ? t("consultations.share", { share, count: memberCount, unit }) : unit;
   return html`<div class="turnout-summary">
     <h2 class="turnout"><b>${formatNumber(answerCount)}</b> ${t("consultations.have_answered")}</h2>
-    <p class="soft">${about}</p>${memberCount ? people(answerCount, memberCount, { showsRest: true }) : nothing}</div>`;
+    <p class="soft">${about}</p>${memberCount ? renderPeople(answerCount, memberCount, { showsRest: true }) : nothing}</div>`;
 }
 
 /** The unit that asks, and where the consultation stands. @param {Consultation} consultation */
@@ -76,19 +76,19 @@ function standing({ status, askerName, opens_at, closes_at }) {
 }
 
 /** The result once it is final, which is shortly after the close. Until then, only what was asked. @param {Consultation} consultation */
-function resultCards({ kind, status, options, statements, results }) {
+function renderResultCards({ kind, status, options, statements, results }) {
   const { statement_result, counts, answers, is_final } = results;
-  if (statement_result) return fullResult({ statements, statement_result });
+  if (statement_result) return renderFullResult({ statements, statement_result });
   const title = t("answer.results");
   if (is_final)
     return card({ title }, [
-      resultBars(options, counts, answers),
+      renderResultBars(options, counts, answers),
       html`<p class="soft">${t("result.self_selected")}</p>`,
     ]);
   const note = html`<p class="soft">${t(status === "closed" ? "answer.results_soon" : "consultations.secret")}</p>`;
-  if (kind === "options") return card({ title }, [note, resultBars(options, [], null)]);
-  const entries = statements.map((statement) => ({ title: statement.text, about: originLine(statement) }));
-  return card({ title: t("result.statements", { count: statements.length }) }, [note, rows(entries)]);
+  if (kind === "options") return card({ title }, [note, renderResultBars(options, [], null)]);
+  const entries = statements.map((statement) => ({ title: statement.text, description: renderOriginLine(statement) }));
+  return card({ title: t("result.statements", { count: statements.length }) }, [note, itemList(entries)]);
 }
 
 /**
@@ -96,42 +96,45 @@ function resultCards({ kind, status, options, statements, results }) {
  * page's button, so they get nothing here until the answer is late.
  * @param {Consultation} consultation
  */
-function boardAnswerOrDeadline(consultation) {
+function renderBoardAnswerOrDeadline(consultation) {
   const { isWithinReach, board_answer, answer_due_on, askerName } = consultation;
-  if (board_answer || !isWithinReach) return boardAnswer(consultation, askerName);
-  return answer_due_on && answer_due_on < today() ? html`<p>${dueTag(consultation)}</p>` : nothing;
+  if (board_answer || !isWithinReach) return renderBoardAnswer(consultation, askerName);
+  return answer_due_on && answer_due_on < today() ? html`<p>${renderDueTag(consultation)}</p>` : nothing;
 }
 
 /** @type {Screen} */
 export default function consultationScreen({ path: { id = "" }, query, session }) {
-  const consultation = load(() => readConsultation(id, session.unit));
-  const mailed = load(() => wasMailed(id));
+  const consultation = createResource(() => fetchConsultation(id, session.unit));
+  const mailed = createResource(() => wasMailed(id));
   const awaitsResult = () => consultation.value?.status !== "draft" && !consultation.value?.results.is_final;
   setInterval(() => {
-    if (!document.hidden && awaitsResult()) reloadAll();
+    if (!document.hidden && awaitsResult()) refetchAll();
   }, REFRESH_MS);
-  /** Created once, because `draftPage` starts to load proposals. @type {ReturnType<typeof draftPage> | undefined} */
+  /** Created once, because `createDraftPage` starts to load proposals. @type {ReturnType<typeof createDraftPage> | undefined} */
   let drawDraft;
-  const back = { label: t("consultations.title"), address: addressOf("/consultations") };
+  const back = { label: t("consultations.title"), href: buildUrl("/consultations") };
 
   /** @param {Consultation} value */
   function view(value) {
     const { status, question, withdrawal_reason } = value;
     if (status === "draft") {
-      drawDraft ??= draftPage(value.unit, query.get("topic") ?? undefined);
+      drawDraft ??= createDraftPage(value.unit, query.get("topic") ?? undefined);
       return drawDraft(value);
     }
-    const above = html`<a href=${back.address}>${back.label}</a> · ${standing(value)}`;
+    const above = html`<a href=${back.href}>${back.label}</a> · ${standing(value)}`;
     const heading = { title: question, tabTitle: t("consultations.title"), above, seed: question };
-    const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionButtons(value, mailed.value)}</div></div>`;
+    const summary = html`<div class="heading">${renderTurnout(value)}<div class="buttons">${renderActionButtons(value, mailed.value)}</div></div>`;
     const withdrawn = card(
-      { title: t("consultations.status.withdrawn"), actions: takedownButtonFor(value) },
+      { title: t("consultations.status.withdrawn"), actions: renderTakedownButtonFor(value) },
       html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`,
     );
-    const content = status === "withdrawn" ? withdrawn : [summary, boardAnswerOrDeadline(value), resultCards(value)];
+    const content =
+      status === "withdrawn" ? withdrawn : [summary, renderBoardAnswerOrDeadline(value), renderResultCards(value)];
     return coverPage({ ...heading, icon: "megaphone" }, content);
   }
-  // `view` draws a whole page. Without a consultation, `part` gives only "Loading" or an error, which need a page around them.
+  // `view` renders a whole page. Without a consultation, `renderResource` gives only "Loading" or an error, which need a page around them.
   return () =>
-    consultation.value ? part(consultation, view) : page({ title: back.label, back }, part(consultation, view));
+    consultation.value
+      ? renderResource(consultation, view)
+      : page({ title: back.label, back }, renderResource(consultation, view));
 }

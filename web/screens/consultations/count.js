@@ -2,8 +2,8 @@
 import { getAll } from "../../api/client.js";
 
 /** Returns the results that wait for the answer of the unit's board. @param {Unit} unit */
-export const readUnanswered = (unit) =>
+export const fetchUnanswered = (unit) =>
   getAll("/campaign/consultations", { query: { unit: unit.code, unanswered: true } });
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await readUnanswered(unit)).length;
+export const count = async (unit) => (await fetchUnanswered(unit)).length;

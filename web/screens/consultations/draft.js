@@ -1,18 +1,18 @@
 /** A consultation's draft: the officer writes statements, includes waiting proposals, and opens it. */
 
-/** @import { Statement } from "../../subjects/consultations/statements.js" */
+/** @import { Statement } from "../../features/consultations/statements.js" */
 import { get, patch, post, remove } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { addressOf, addressWith } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page, rows } from "../../parts/layout.js";
-import { loadPages, part } from "../../parts/loading.js";
-import { act, askAndAct, leaveFor } from "../../parts/notice.js";
-import { announce, openingFields, questionField, readPeriod } from "../../subjects/consultations/asking.js";
-import { originLine } from "../../subjects/consultations/statements.js";
+import { announce, questionField, readPeriod, renderOpeningFields } from "../../features/consultations/asking.js";
+import { renderOriginLine } from "../../features/consultations/statements.js";
 import { capitalise } from "../../texts/formats.js";
 import { topicName } from "../../texts/names.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, itemList, page } from "../../ui/layout.js";
+import { confirmAndMutate, navigateWithToast, runMutation } from "../../ui/mutation.js";
+import { createPagedResource, renderResource } from "../../ui/resource.js";
+import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["ConsultationResponse"] & {askerName: string}} Draft */
@@ -21,13 +21,13 @@ const MIN_STATEMENTS = 3;
 const MAX_STATEMENTS = 40;
 const MAX_STATEMENT_LENGTH = 300;
 
-/** @type {(fields: import("../../parts/fields.js").Fields, value?: string) => unknown} */
+/** @type {(fields: import("../../ui/fields.js").Fields, value?: string) => unknown} */
 const statementField = (fields, value) =>
   fields.textarea("text", t("draft.statement"), {
     value,
     maxLength: MAX_STATEMENT_LENGTH,
     hint: t("draft.statement_hint"),
-    invalid: t("draft.statement_invalid"),
+    errorMessage: t("draft.statement_invalid"),
   });
 
 /** @type {(draft: Draft, statement_id: string) => Promise<unknown>} */
@@ -39,14 +39,14 @@ const removeStatement = ({ id }, statement_id) =>
 /** @param {Draft} draft */
 function write(draft) {
   const id = newId();
-  return openForm({
+  return openFormDialog({
     title: t("draft.write"),
-    submit: t("draft.add"),
+    submitLabel: t("draft.add"),
     fields: (fields) => statementField(fields),
     save: async (values) => {
       const body = { id, text: values.text("text") };
       await post("/campaign/consultations/{consultation_id}/statements", { path: { consultation_id: draft.id }, body });
-      return { done: t("draft.added"), undo: () => removeStatement(draft, id) };
+      return { successMessage: t("draft.added"), undo: () => removeStatement(draft, id) };
     },
   });
 }
@@ -56,13 +56,13 @@ function reword(draft, { id, text, origin }) {
   const path = { consultation_id: draft.id, statement_id: id };
   const save = (/** @type {string} */ text) =>
     patch("/campaign/consultations/{consultation_id}/statements/{statement_id}", { path, body: { text } });
-  return openForm({
+  return openFormDialog({
     title: t("draft.reword"),
     fields: (fields) => html`${statementField(fields, text)}
       ${origin === "member" ? html`<p class="soft">${t("draft.author_sees")}</p>` : nothing}`,
     save: async (values) => {
       await save(values.text("text"));
-      return { done: t("draft.changed"), undo: () => save(text) };
+      return { successMessage: t("draft.changed"), undo: () => save(text) };
     },
   });
 }
@@ -75,9 +75,11 @@ function takeOut(draft, { id, text, origin }) {
   const path = { consultation_id: draft.id };
   const undo = () =>
     post("/campaign/consultations/{consultation_id}/statements", { path, body: { id: newId(), text } });
-  return act(async () => {
+  return runMutation(async () => {
     await removeStatement(draft, id);
-    return origin === "board" ? { done: t("draft.removed"), undo } : { done: t("draft.waits_again") };
+    return origin === "board"
+      ? { successMessage: t("draft.removed"), undo }
+      : { successMessage: t("draft.waits_again") };
   });
 }
 
@@ -85,12 +87,12 @@ function takeOut(draft, { id, text, origin }) {
 function changeQuestion({ id, question }) {
   const save = (/** @type {string} */ question) =>
     patch("/campaign/consultations/{consultation_id}", { path: { consultation_id: id }, body: { question } });
-  return openForm({
+  return openFormDialog({
     title: t("draft.change_question"),
     fields: (fields) => questionField(fields, question),
     save: async (values) => {
       await save(values.text("question"));
-      return { done: t("draft.changed"), undo: () => save(question) };
+      return { successMessage: t("draft.changed"), undo: () => save(question) };
     },
   });
 }
@@ -98,20 +100,20 @@ function changeQuestion({ id, question }) {
 /** @param {Draft} draft */
 function discard({ id }) {
   const title = t("draft.discard");
-  return askAndAct({ title, consequence: t("draft.discard_about"), action: title }, async () => {
+  return confirmAndMutate({ title, message: t("draft.discard_about"), confirmLabel: title }, async () => {
     const body = { reason: t("draft.discarded") };
     await post("/campaign/consultations/{consultation_id}/withdraw", { path: { consultation_id: id }, body });
-    return leaveFor(addressOf("/consultations"), t("draft.discarded"));
+    return navigateWithToast(buildUrl("/consultations"), t("draft.discarded"));
   });
 }
 
 /** @param {Draft} draft */
 const openForAnswers = ({ id, unit, askerName, statements }) =>
-  openForm({
+  openFormDialog({
     title: t("draft.open"),
-    submit: t("draft.open"),
+    submitLabel: t("draft.open"),
     fields: (fields) =>
-      html`<p>${t("draft.open_about", { count: statements.length })}</p>${openingFields(fields, askerName)}`,
+      html`<p>${t("draft.open_about", { count: statements.length })}</p>${renderOpeningFields(fields, askerName)}`,
     save: async (values) => {
       await post("/campaign/consultations/{consultation_id}/open", {
         path: { consultation_id: id },
@@ -122,72 +124,72 @@ const openForAnswers = ({ id, unit, askerName, statements }) =>
   });
 
 /** @param {Draft} draft */
-function statementsCard(draft) {
+function renderStatementsCard(draft) {
   const { length: count } = draft.statements;
   const entries = draft.statements.map((statement) => {
-    const look = /** @type {const} */ ({ variant: "tertiary", isIconOnly: true, about: statement.text });
-    const end = [
-      button(t("draft.reword"), () => reword(draft, statement), { ...look, icon: "pencil" }),
-      button(t("draft.remove"), () => takeOut(draft, statement), { ...look, icon: "trash" }),
+    const options = /** @type {const} */ ({ variant: "tertiary", isIconOnly: true, ariaContext: statement.text });
+    const trailing = [
+      button(t("draft.reword"), () => reword(draft, statement), { ...options, icon: "pencil" }),
+      button(t("draft.remove"), () => takeOut(draft, statement), { ...options, icon: "trash" }),
     ];
-    return { title: statement.text, about: originLine(statement), end };
+    return { title: statement.text, description: renderOriginLine(statement), trailing };
   });
   const variant = count < MIN_STATEMENTS ? "primary" : "secondary";
   const actions = count < MAX_STATEMENTS && button(t("draft.write"), () => write(draft), { variant, icon: "plus" });
   return card(
     { title: t("result.statements", { count }), actions },
-    html`<p class="soft">${t("draft.limits", { low: MIN_STATEMENTS, high: MAX_STATEMENTS })}</p>${count ? rows(entries) : nothing}`,
+    html`<p class="soft">${t("draft.limits", { low: MIN_STATEMENTS, high: MAX_STATEMENTS })}</p>${count ? itemList(entries) : nothing}`,
   );
 }
 
-/** @type {(draft: Draft, proposal: Campaign["ProposalResponse"]) => Parameters<typeof rows>[0][number]} */
+/** @type {(draft: Draft, proposal: Campaign["ProposalResponse"]) => Parameters<typeof itemList>[0][number]} */
 function proposalRow(draft, { id, text, topic, unit_name }) {
   const include = () =>
-    act(async () => {
+    runMutation(async () => {
       await post("/campaign/proposals/include", { body: { ids: [id], consultation_id: draft.id } });
-      return { done: t("draft.added") };
+      return { successMessage: t("draft.added") };
     });
   return {
     title: text,
-    about: `${capitalise(topicName(topic))} · ${unit_name}`,
-    end: draft.statements.length < MAX_STATEMENTS && button(t("draft.include"), include, { about: text }),
+    description: `${capitalise(topicName(topic))} · ${unit_name}`,
+    trailing: draft.statements.length < MAX_STATEMENTS && button(t("draft.include"), include, { ariaContext: text }),
   };
 }
 
 /**
- * Starts to load the proposals that wait for the unit, and returns the function that draws its draft.
+ * Starts to load the proposals that wait for the unit, and returns the function that renders its draft.
  * @param {string} unit
  * @param {string | undefined} topic Limits the proposals to one topic.
  */
-export function draftPage(unit, topic) {
-  const proposals = loadPages((cursor) =>
+export function createDraftPage(unit, topic) {
+  const proposals = createPagedResource((cursor) =>
     get("/campaign/proposals", { query: { unit, view: "waiting", topic, limit: 20 + MAX_STATEMENTS, cursor } }),
   );
   /** @param {Draft} draft */
-  const waiting = (draft) =>
-    part(proposals, ({ items, more }) => {
+  const renderWaiting = (draft) =>
+    renderResource(proposals, ({ items, loadMore }) => {
       const includable = items.filter(({ status }) => status === "waiting");
-      return includable.length || more
-        ? html`${rows(includable.map((proposal) => proposalRow(draft, proposal)))}${more ? button(t("table.more"), more) : nothing}`
-        : empty(t("draft.no_proposals"));
+      return includable.length || loadMore
+        ? html`${itemList(includable.map((proposal) => proposalRow(draft, proposal)))}${loadMore ? button(t("table.more"), loadMore) : nothing}`
+        : emptyState(t("draft.no_proposals"));
     });
   const title = topic ? t("draft.proposals_on", { topic: topicName(topic) }) : t("draft.proposals");
-  const allTopics = topic && html`<a href=${addressWith({ topic: null })}>${t("draft.all_topics")}</a>`;
+  const allTopics = topic && html`<a href=${currentUrlWith({ topic: null })}>${t("draft.all_topics")}</a>`;
   return (/** @type {Draft} */ draft) =>
     page(
       {
         title: draft.question,
         tabTitle: t("consultations.title"),
         subtitle: t("draft.about"),
-        back: { label: t("consultations.title"), address: addressOf("/consultations") },
+        back: { label: t("consultations.title"), href: buildUrl("/consultations") },
         actions:
           draft.statements.length >= MIN_STATEMENTS &&
           button(t("draft.open"), () => openForAnswers(draft), { variant: "primary" }),
-        more: [
+        menuItems: [
           button(t("draft.change_question"), () => changeQuestion(draft)),
           button(t("draft.discard"), () => discard(draft), { isDestructive: true }),
         ],
       },
-      html`<div class="split">${statementsCard(draft)}${card({ title, actions: allTopics }, waiting(draft))}</div>`,
+      html`<div class="split">${renderStatementsCard(draft)}${card({ title, actions: allTopics }, renderWaiting(draft))}</div>`,
     );
 }

@@ -3,15 +3,15 @@
 /** @import { Screen } from "../../types.js" */
 import { get, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { addressOf } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
-import { button, card, empty, page } from "../../parts/layout.js";
-import { loadPages, part } from "../../parts/loading.js";
-import { leaveFor } from "../../parts/notice.js";
-import { Table } from "../../parts/table.js";
 import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../texts/formats.js";
-import { statusTag } from "./status.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html } from "../../ui/html.js";
+import { button, card, emptyState, page } from "../../ui/layout.js";
+import { navigateWithToast } from "../../ui/mutation.js";
+import { createPagedResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl } from "../../ui/url.js";
+import { renderConsultationStatusTag } from "./status.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["WaveResponse"]} Wave */
@@ -28,44 +28,45 @@ function plan() {
   const id = newId();
   const name = capitalise(formatDate(today(), { month: "long", year: "numeric" }));
   const days = { type: "date", min: today(), max: addDays(today(), 360) };
-  return openForm({
+  return openFormDialog({
     title: t("panel.new"),
-    submit: t("panel.plan"),
+    submitLabel: t("panel.plan"),
     fields: (fields) => html`${fields.input("name", t("panel.name"), { value: name, maxLength: 200 })}
       <div class="columns">
         ${fields.input("opens_on", t("panel.opens_on"), { ...days, value: today() })}
-        ${fields.input("closes_on", t("consultations.last_day"), { ...days, value: addDays(today(), OPEN_DAYS), invalid: t("panel.closes_invalid") })}
+        ${fields.input("closes_on", t("consultations.last_day"), { ...days, value: addDays(today(), OPEN_DAYS), errorMessage: t("panel.closes_invalid") })}
       </div>
       <p class="soft">${t("panel.plan_about")}</p>`,
     save: async ({ text }) => {
       const body = { id, name: text("name"), opens_on: text("opens_on"), closes_on: text("closes_on") };
       await post("/membership/panel/waves", { body });
-      return leaveFor(addressOf(`/consultations/panel/${id}`), t("panel.planned"));
+      return navigateWithToast(buildUrl(`/consultations/panel/${id}`), t("panel.planned"));
     },
   });
 }
 
 /** @type {Screen} */
 export default function panel() {
-  const list = loadPages((cursor) => get("/membership/panel/waves", { query: { cursor } }));
+  const list = createPagedResource((cursor) => get("/membership/panel/waves", { query: { cursor } }));
   /** @type {Table<Wave>} */
   const table = new Table({
     label: t("goals.waves"),
     key: ({ id }) => id,
-    empty: empty(t("panel.none")),
+    empty: emptyState(t("panel.none")),
     columns: [
       {
         label: t("panel.wave"),
-        cell: ({ id, name }) => html`<a href=${addressOf(`/consultations/panel/${id}`)}>${name}</a>`,
+        cell: ({ id, name }) => html`<a href=${buildUrl(`/consultations/panel/${id}`)}>${name}</a>`,
       },
       { label: t("panel.opens_on"), cell: (wave) => formatDay(wave.opens_on) },
       { label: t("panel.invited"), cell: (wave) => formatNumber(wave.invited), isNumber: true },
       { label: t("consultations.answers"), cell: (wave) => formatNumber(wave.answered), isNumber: true },
-      { label: t("consultations.status"), cell: (wave) => statusTag({ status: statusOf(wave) }) },
+      { label: t("consultations.status"), cell: (wave) => renderConsultationStatusTag({ status: statusOf(wave) }) },
     ],
   });
   const actions = button(t("panel.new"), plan, { variant: "primary", icon: "plus" });
-  const content = () => html`<p class="soft">${t("panel.about")}</p>
-    ${part(list, ({ items, more }) => table.view(items, { more }))}`;
-  return () => page({ title: t("consultations.title"), tabTitle: t("panel.title"), actions }, card({}, content()));
+  const renderContent = () => html`<p class="soft">${t("panel.about")}</p>
+    ${renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }))}`;
+  return () =>
+    page({ title: t("consultations.title"), tabTitle: t("panel.title"), actions }, card({}, renderContent()));
 }

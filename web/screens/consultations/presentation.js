@@ -2,22 +2,22 @@
 
 /** @import { Content, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf, addressWith } from "../../parts/address.js";
-import { cover } from "../../parts/cover.js";
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, deadEnd, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
 import {
-  agreementList,
   arrange,
-  boardAnswer,
-  sharesWithKey,
-  tooFew,
+  renderAgreementList,
+  renderBoardAnswer,
+  renderSharesWithKey,
+  renderTooFew,
   verdictText,
   verdictTitle,
-} from "../../subjects/consultations/result.js";
-import { nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
+} from "../../features/consultations/result.js";
+import { nameOfUnit, renderResultBars } from "../../features/consultations/views.js";
+import { cover } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, messagePage, page } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["ResultsResponse"] & {askerName: string}} Results */
@@ -28,7 +28,7 @@ const STATEMENTS_SHOWN = 3;
 const STEPS = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
 
 /** @type {(id: string) => Promise<Results>} */
-async function readResults(id) {
+async function fetchResults(id) {
   const path = { consultation_id: id };
   const results = await get("/campaign/consultations/{consultation_id}/results", { path });
   return { ...results, askerName: nameOfUnit(results.unit, results.name) };
@@ -40,28 +40,28 @@ function slidesOf(results) {
   const above = `${nameOfUnit(results.unit, results.name)} · ${t("answer.what_we_said", { count: answers ?? 0 })}`;
   const slide = (/** @type {Content} */ content) => ({ above, title, content });
   const caveat = html`<p class="soft">${t("result.self_selected")}</p>`;
-  const reply = board_answer ? [slide(boardAnswer(results, results.askerName))] : [];
-  if (!statement_result) return [slide([card({}, resultBars(options, counts, answers)), caveat]), ...reply];
+  const reply = board_answer ? [slide(renderBoardAnswer(results, results.askerName))] : [];
+  if (!statement_result) return [slide([card({}, renderResultBars(options, counts, answers)), caveat]), ...reply];
   const result = arrange({ ...results, statement_result });
-  if (!result.hasShares) return [slide(tooFew()), ...reply];
-  const section = (/** @type {"uniting" | "dividing"} */ name, /** @type {Content} */ content) =>
+  if (!result.hasShares) return [slide(renderTooFew()), ...reply];
+  const renderSection = (/** @type {"uniting" | "dividing"} */ name, /** @type {Content} */ content) =>
     card({ title: verdictTitle(name, result) }, html`<p class="soft">${verdictText(name, result)}</p>${content}`);
-  const uniting = result.uniting.length ? agreementList(result.uniting.slice(0, STATEMENTS_SHOWN)) : nothing;
+  const uniting = result.uniting.length ? renderAgreementList(result.uniting.slice(0, STATEMENTS_SHOWN)) : nothing;
   const mostDivisive = result.dividing.slice(0, STATEMENTS_SHOWN);
   const questions = mostDivisive.map((row, index) => ({
     above: t("presentation.question", { number: index + 1, count: mostDivisive.length }),
     title: row.text,
-    content: html`${card({}, html`<div class="columns wide">${sharesWithKey(row, result)}</div>`)}
+    content: html`${card({}, html`<div class="columns wide">${renderSharesWithKey(row, result)}</div>`)}
       ${card({ title: t("presentation.discuss") }, html`<p>${t("presentation.prompts")}</p>`)}`,
   }));
-  const dividing = questions.length ? questions : [slide(section("dividing", nothing))];
-  return [slide([section("uniting", uniting), caveat]), ...dividing, ...reply];
+  const dividing = questions.length ? questions : [slide(renderSection("dividing", nothing))];
+  return [slide([renderSection("uniting", uniting), caveat]), ...dividing, ...reply];
 }
 
 /** @type {Screen} */
 export default function presentation({ path: { id = "" }, query }) {
-  const results = load(() => readResults(id));
-  const close = button(t("action.close"), addressOf(`/consultations/${id}`), { icon: "x", variant: "tertiary" });
+  const results = createResource(() => fetchResults(id));
+  const close = button(t("action.close"), buildUrl(`/consultations/${id}`), { icon: "x", variant: "tertiary" });
   let wanted = Math.trunc(Number(query.get("slide"))) || 1;
   /** Returns the number of the slide to show, which is `wanted` if there is such a slide. @param {Slide[]} slides */
   const numberIn = (slides) => Math.max(1, Math.min(wanted, slides.length));
@@ -70,8 +70,8 @@ export default function presentation({ path: { id = "" }, query }) {
   function move(step) {
     const slides = results.value ? slidesOf(results.value) : [];
     wanted = numberIn(slides) + step;
-    history.replaceState(null, "", addressWith({ slide: numberIn(slides) }));
-    redraw();
+    history.replaceState(null, "", currentUrlWith({ slide: numberIn(slides) }));
+    rerender();
   }
   addEventListener("keydown", ({ key, altKey, metaKey }) => {
     if (key in STEPS && !altKey && !metaKey) move(STEPS[key] ?? 0);
@@ -79,21 +79,24 @@ export default function presentation({ path: { id = "" }, query }) {
 
   /** @param {Results} value */
   function view(value) {
-    if (value.status !== "closed" || !value.is_final) return deadEnd(t("presentation.too_early"), null, close);
+    if (value.status !== "closed" || !value.is_final) return messagePage(t("presentation.too_early"), null, close);
     const slides = slidesOf(value);
     const number = numberIn(slides);
     const { above, title, content } = slides[number - 1] ?? {};
-    const look = { isIconOnly: true, isRepeatable: true };
+    const options = { isIconOnly: true, isRepeatable: true };
     return html`<div class="presentation">
       <div class="stack" aria-live="polite">
         ${cover({ seed: value.question, icon: "megaphone" }, html`<p class="soft">${above}</p><h1>${title}</h1>`)}${content}
       </div>
       <div class="heading">${close}<div class="buttons">
-        ${button(t("presentation.previous"), () => move(-1), { ...look, icon: "chevron-left" })}
+        ${button(t("presentation.previous"), () => move(-1), { ...options, icon: "chevron-left" })}
         <b>${t("ballot.position", { number, count: slides.length })}</b>
-        ${button(t("presentation.next"), () => move(1), { ...look, icon: "chevron-right" })}
+        ${button(t("presentation.next"), () => move(1), { ...options, icon: "chevron-right" })}
       </div></div>
     </div>`;
   }
-  return () => (results.value ? part(results, view) : page({ title: t("presentation.title") }, part(results, view)));
+  return () =>
+    results.value
+      ? renderResource(results, view)
+      : page({ title: t("presentation.title") }, renderResource(results, view));
 }

@@ -1,6 +1,6 @@
-import { nothing } from "../../parts/html.js";
-import { tag } from "../../parts/layout.js";
 import { formatDay, today } from "../../texts/formats.js";
+import { nothing } from "../../ui/html.js";
+import { tag } from "../../ui/layout.js";
 import { t } from "./texts/index.js";
 
 const COLOURS = /** @type {const} */ ({
@@ -13,10 +13,10 @@ const COLOURS = /** @type {const} */ ({
 });
 
 /** @param {{status: keyof typeof COLOURS}} consultation Or a wave. */
-export const statusTag = ({ status }) => tag(t(`consultations.status.${status}`), COLOURS[status]);
+export const renderConsultationStatusTag = ({ status }) => tag(t(`consultations.status.${status}`), COLOURS[status]);
 
 /** Says by when the board must answer, or that it is late. @param {{answer_due_on: string | null}} consultation */
-export function dueTag({ answer_due_on: due }) {
+export function renderDueTag({ answer_due_on: due }) {
   if (!due) return nothing;
   const day = formatDay(due);
   return due < today()

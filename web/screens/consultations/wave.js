@@ -3,19 +3,19 @@
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Wave } from "./panel.js" */
 import { get, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { bar, button, card, facts, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { askAndAct } from "../../parts/notice.js";
-import { nameOfUnit } from "../../subjects/consultations/views.js";
-import { describeChange, formatValue, goalAddress } from "../../subjects/goals/goal_card.js";
-import { poll } from "../../subjects/goals/live_scoreboard.js";
-import { formatDay, formatNumber, formatShare } from "../../texts/formats.js";
+import { nameOfUnit } from "../../features/consultations/views.js";
+import { describeChange, formatValue, goalUrl } from "../../features/goals/goal_card.js";
+import { poll } from "../../features/goals/live_scoreboard.js";
+import { formatDay, formatNumber, formatPercent } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { bar, button, card, descriptionList, page } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { statusOf } from "./panel.js";
-import { statusTag } from "./status.js";
+import { renderConsultationStatusTag } from "./status.js";
 import { t } from "./texts/index.js";
 
 const REFRESH_MS = 3000;
@@ -35,7 +35,7 @@ const QUESTIONS = /** @type {const} */ ([
 ]);
 
 /** Returns each question's result, which is undefined until it is counted. @param {string} id @param {Unit} unit */
-async function readResults(id, unit) {
+async function fetchResults(id, unit) {
   const { items } = await get("/metrics/panel-results", { query: { unit: unit.code } });
   return QUESTIONS.map(([question, measure]) => {
     const result = items.find(({ key }) => key === measure)?.waves.find((wave) => wave.wave_id === id);
@@ -45,7 +45,7 @@ async function readResults(id, unit) {
   });
 }
 
-/** @typedef {Awaited<ReturnType<typeof readResults>>} Results */
+/** @typedef {Awaited<ReturnType<typeof fetchResults>>} Results */
 
 /**
  * Whether metrics has the results of a closed wave. It gets the answers one by one, and hides a share until it has enough
@@ -63,16 +63,18 @@ function drawSample({ id }) {
   // One seed for each form, so that sending it again invites nobody else.
   const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
   const size = { type: "number", min: 1, max: MAX_DRAW_SIZE, value: USUAL_DRAW_SIZE };
-  return openForm({
+  return openFormDialog({
     title: t("panel.draw"),
-    submit: t("panel.draw"),
+    submitLabel: t("panel.draw"),
     fields: (fields) => html`
-      ${fields.input("size", t("panel.size"), { ...size, hint: t("panel.size_hint"), invalid: t("panel.size_invalid") })}
+      ${fields.input("size", t("panel.size"), { ...size, hint: t("panel.size_hint"), errorMessage: t("panel.size_invalid") })}
       <p class="soft">${t("panel.draw_about")}</p>`,
     save: async (values) => {
       const body = { seed, size: values.number("size") };
       const drawn = await post("/membership/panel/waves/{wave_id}/invitations", { path: { wave_id: id }, body });
-      return { done: t(drawn.invited < body.size ? "panel.drawn_few" : "panel.drawn", { count: drawn.invited }) };
+      return {
+        successMessage: t(drawn.invited < body.size ? "panel.drawn_few" : "panel.drawn", { count: drawn.invited }),
+      };
     },
   });
 }
@@ -80,34 +82,34 @@ function drawSample({ id }) {
 /** @param {Wave} wave */
 function close({ id, answered }) {
   const title = t("panel.close");
-  const consequence = t(answered < MIN_ANSWERS ? "panel.close_few" : "panel.close_about");
-  return askAndAct({ title, consequence, action: title }, async () => {
+  const message = t(answered < MIN_ANSWERS ? "panel.close_few" : "panel.close_about");
+  return confirmAndMutate({ title, message, confirmLabel: title }, async () => {
     await post("/membership/panel/waves/{wave_id}/close", { path: { wave_id: id }, body: {} });
-    return { done: t("panel.closed") };
+    return { successMessage: t("panel.closed") };
   });
 }
 
 /** @param {Wave} wave */
 function actionsOf(wave) {
   if (statusOf(wave) === "closed") return {};
-  const look = /** @type {const} */ ({ variant: wave.invited ? "secondary" : "primary", icon: "mail" });
+  const options = /** @type {const} */ ({ variant: wave.invited ? "secondary" : "primary", icon: "mail" });
   return {
-    actions: button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => drawSample(wave), look),
-    more: [button(t("panel.close"), () => close(wave))],
+    actions: button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => drawSample(wave), options),
+    menuItems: [button(t("panel.close"), () => close(wave))],
   };
 }
 
 /** @param {Wave} wave */
-function turnoutCard(wave) {
+function renderTurnoutCard(wave) {
   const { invited, answered, opens_on, closes_on, closed_on } = wave;
   const status = statusOf(wave);
   const share = answered / (invited || 1);
   const turnout = html`<p class="turnout"><b>${formatNumber(answered)}</b> ${t("consultations.have_answered")}</p>
-    ${invited ? html`${bar(share)}<p class="soft">${t("panel.share", { share: formatShare(share), count: invited })}</p>` : nothing}`;
+    ${invited ? html`${bar(share)}<p class="soft">${t("panel.share", { share: formatPercent(share), count: invited })}</p>` : nothing}`;
   return card(
-    { title: t("consultations.turnout_share"), actions: statusTag({ status }) },
+    { title: t("consultations.turnout_share"), actions: renderConsultationStatusTag({ status }) },
     html`${invited || status === "closed" ? turnout : html`<p>${t("panel.nobody")}</p>`}
-      ${facts([
+      ${descriptionList([
         [t("panel.opens_on"), formatDay(opens_on)],
         [t("consultations.last_day"), formatDay(closes_on)],
         [t("panel.closed_on"), closed_on && formatDay(closed_on)],
@@ -116,7 +118,7 @@ function turnoutCard(wave) {
 }
 
 /** @param {string} why */
-const questionsCard = (why) =>
+const renderQuestionsCard = (why) =>
   card(
     { title: t("panel.questions") },
     html`<p class="soft">${why}</p>
@@ -124,25 +126,25 @@ const questionsCard = (why) =>
   );
 
 /** @type {(entry: Results[number], unit: Unit) => unknown} */
-function resultEntry({ question, goalKey, result }, unit) {
+function renderResultEntry({ question, goalKey, result }, unit) {
   const text = t(`answer.panel.${question}`);
   if (!result || result.share === null)
     return html`<li><span>${text}</span><b>–</b><small class="soft">${t("goals.too_few_answers")}</small></li>`;
   const format = (/** @type {number | null} */ share) => formatValue({ kind: "panel" }, share);
-  const address = goalAddress({ unit: unit.code, year: Number(result.closed_on.slice(0, 4)) }, goalKey);
-  const title = goalKey ? html`<a href=${address}>${text}</a>` : html`<span>${text}</span>`;
+  const url = goalUrl({ unit: unit.code, year: Number(result.closed_on.slice(0, 4)) }, goalKey);
+  const title = goalKey ? html`<a href=${url}>${text}</a>` : html`<span>${text}</span>`;
   const details = [`${t("goals.interval")} ${format(result.low)}–${format(result.high)}`, describeChange(result)];
   return html`<li>${title}<b class="nowrap">${format(result.share)}</b>${bar(result.share)}
     <small class="soft">${details.filter(Boolean).join(" · ")}</small></li>`;
 }
 
 /** @type {(results: Results, unit: Unit) => unknown} */
-function resultCard(results, unit) {
-  if (!isCounted(results, unit)) return questionsCard(t("panel.counting"));
+function renderResultCard(results, unit) {
+  if (!isCounted(results, unit)) return renderQuestionsCard(t("panel.counting"));
   return card(
     { title: t("panel.result", { unit: nameOfUnit(unit.code, unit.name) }) },
     html`<p class="soft">${t("panel.result_about")}</p>
-      <ul class="results">${results.map((entry) => resultEntry(entry, unit))}</ul>`,
+      <ul class="results">${results.map((entry) => renderResultEntry(entry, unit))}</ul>`,
   );
 }
 
@@ -150,28 +152,31 @@ function resultCard(results, unit) {
 export default function waveScreen({ path: { id = "" }, unit: chosen, session }) {
   // Only the party and the districts have results.
   const unit = chosen.kind === "district" ? chosen : session.unit;
-  const wave = load(() => get("/membership/panel/waves/{wave_id}", { path: { wave_id: id } }));
-  const results = load(() => readResults(id, unit));
+  const wave = createResource(() => get("/membership/panel/waves/{wave_id}", { path: { wave_id: id } }));
+  const results = createResource(() => fetchResults(id, unit));
   // Follow the turnout while the wave is open, and then wait for its results.
   poll(async () => {
     if (!wave.value) return;
-    if (!wave.value.closed_on) await wave.reload();
+    if (!wave.value.closed_on) await wave.refetch();
     else if (wave.value.answered >= MIN_ANSWERS && results.value && !isCounted(results.value, unit))
-      await results.reload();
+      await results.refetch();
   }, REFRESH_MS);
 
   /** @param {Wave} value */
-  function outcome(value) {
-    if (statusOf(value) !== "closed") return questionsCard(t("panel.secret"));
-    if (value.answered < MIN_ANSWERS) return questionsCard(t("panel.few"));
-    return part(results, (loaded) => resultCard(loaded, unit));
+  function renderOutcome(value) {
+    if (statusOf(value) !== "closed") return renderQuestionsCard(t("panel.secret"));
+    if (value.answered < MIN_ANSWERS) return renderQuestionsCard(t("panel.few"));
+    return renderResource(results, (loaded) => renderResultCard(loaded, unit));
   }
   return () => {
     const tabTitle = t("panel.title");
-    const back = { label: tabTitle, address: addressOf("/consultations/panel") };
+    const back = { label: tabTitle, href: buildUrl("/consultations/panel") };
     return page(
       { title: wave.value?.name ?? tabTitle, tabTitle, back, ...(wave.value && actionsOf(wave.value)) },
-      part(wave, (value) => html`<div class="columns wide wave">${turnoutCard(value)}${outcome(value)}</div>`),
+      renderResource(
+        wave,
+        (value) => html`<div class="columns wide wave">${renderTurnoutCard(value)}${renderOutcome(value)}</div>`,
+      ),
     );
   };
 }

@@ -1,34 +1,35 @@
 /** A goal's results in the units one level down. */
 
-/** @import { Column } from "../../parts/table.js" */
+/** @import { Column } from "../../ui/table.js" */
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { addressWith } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, total } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
 import {
   appliesTo,
   behindFirst,
-  carriedNote,
   counterOf,
-  figure,
-  goalBar,
   isShare,
-  ownTargetNote,
-  statusTag,
-  valueLink,
+  renderCarriedNote,
+  renderFigure,
+  renderGoalBar,
+  renderGoalStatusTag,
+  renderOwnTargetNote,
+  renderValueLink,
   withMembers,
-} from "../../subjects/goals/goal_card.js";
+} from "../../features/goals/goal_card.js";
 import { formatDay, formatNumber } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, total } from "../../ui/layout.js";
+import { renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /**
  * @param {Subject["goal"]} goal
  * @param {Metrics["ChildResponse"]} row
  */
-const unitLink = ({ kind }, row) => valueLink({ ...row, kind }, addressWith({ unit: row.unit }), row.name);
+const renderUnitLink = ({ kind }, row) =>
+  renderValueLink({ ...row, kind }, currentUrlWith({ unit: row.unit }), row.name);
 
 /**
  * @param {Subject["goal"]} goal
@@ -39,30 +40,30 @@ function unitTable(goal, rows) {
   /** @type {Column<Metrics["ChildResponse"]>} */
   const progress = {
     label: t("goals.progress"),
-    cell: (row) => goalBar({ ...row, kind: goal.kind }),
+    cell: (row) => renderGoalBar({ ...row, kind: goal.kind }),
     sortBy: (row) => row.target && (row.value ?? 0) / row.target,
   };
-  const hasBars = rows.some((row) => goalBar(row) !== nothing);
+  const hasBars = rows.some((row) => renderGoalBar(row) !== nothing);
   return new Table({
     label: t("goals.below"),
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("goals.unit"), cell: (row) => unitLink(goal, row), sortBy: (row) => row.name },
+      { label: t("goals.unit"), cell: (row) => renderUnitLink(goal, row), sortBy: (row) => row.name },
       {
         label: t("goals.value"),
         cell: (row) =>
-          html`${figure({ ...row, kind: goal.kind })}${ownTargetNote(row)}${carriedNote(row.carried_from)}`,
+          html`${renderFigure({ ...row, kind: goal.kind })}${renderOwnTargetNote(row)}${renderCarriedNote(row.carried_from)}`,
         sortBy: (row) => row.value,
       },
       ...(hasBars ? [progress] : []),
-      { label: t("goals.status"), cell: (row) => statusTag(row) },
+      { label: t("goals.status"), cell: (row) => renderGoalStatusTag(row) },
     ],
   });
 }
 
 /** @param {Subject} subject */
-export function unitsBelow({ scoreboard, goal, request, load }) {
+export function createUnitsBelowView({ scoreboard, goal, request, load }) {
   const breakdown = load(() => get("/metrics/goals/{key}/breakdown", request));
   /** @type {Table<Metrics["ChildResponse"]> | undefined} */
   let table;
@@ -77,13 +78,13 @@ export function unitsBelow({ scoreboard, goal, request, load }) {
     const target = Math.max(own_part.target ?? 0, 0);
     const isYesOrNo = target === 1 && ["roles", "conference"].includes(counterOf(goal) ?? "");
     const rest = html`<p>${t("goals.remainder", { unit: scoreboard.name })}:
-      ${figure({ ...goal, value: own_part.value, target, yes_or_no: isYesOrNo })}</p>`;
+      ${renderFigure({ ...goal, value: own_part.value, target, yes_or_no: isYesOrNo })}</p>`;
     // What remains of a panel's answers comes from districts that are too small to show, and not from the unit itself.
     const hasRest = goal.kind !== "panel" && (own_part.value || target);
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
     table ??= unitTable(goal, listed);
-    return html`${sum}${hasRest ? rest : nothing}${table.view(listed)}${hidden ? note : nothing}`;
+    return html`${sum}${hasRest ? rest : nothing}${table.render(listed)}${hidden ? note : nothing}`;
   }
-  return () => card({ title: t("goals.below") }, part(breakdown, view));
+  return () => card({ title: t("goals.below") }, renderResource(breakdown, view));
 }

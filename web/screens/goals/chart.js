@@ -2,7 +2,7 @@
 
 /** @import { ChartDataset, ChartOptions } from "chart.js" */
 /** @import { Content } from "../../types.js" */
-import { html } from "../../parts/html.js";
+import { html } from "../../ui/html.js";
 import { t } from "./texts/index.js";
 
 /**
@@ -14,7 +14,7 @@ import { t } from "./texts/index.js";
  * @property {{isShare: boolean, isFromZero: boolean, format: (y: number) => string}} y
  */
 
-/** The lines also differ in width or dashes, for readers who cannot tell the colours apart. */
+/** The lines also differ in width or dashes, for users who cannot tell the colours apart. */
 const LOOKS = {
   main: { colour: "--good", borderWidth: 3 },
   target: { colour: "--ink", borderWidth: 1.5, borderDash: [7, 4] },
@@ -74,11 +74,11 @@ function optionsOf({ x, y }) {
 }
 
 /**
- * Returns the function that draws a chart. `table` has the same values, for readers who cannot see it.
+ * Returns the function that renders a chart. `table` has the same values, for users who cannot see it.
  * @param {string} name
  * @returns {(plot: Plot, table: Content) => Content}
  */
-export function lineChart(name) {
+export function createLineChart(name) {
   const canvas = document.createElement("canvas");
   /** @type {import("chart.js").Chart<"line", Point[]> | undefined} */
   let chart;

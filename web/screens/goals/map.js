@@ -2,52 +2,52 @@
 
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
-import { addressWith } from "../../parts/address.js";
-import { html, nothing, svg } from "../../parts/html.js";
-import { card } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { figureText, STATES, stateOf, withMembers } from "../../subjects/goals/goal_card.js";
-import { readMap } from "../../subjects/goals/map_shapes.js";
+import { figureText, goalState, STATES, withMembers } from "../../features/goals/goal_card.js";
+import { fetchMap } from "../../features/goals/map_shapes.js";
 import { programme } from "../../texts/programme.js";
+import { html, nothing, svg } from "../../ui/html.js";
+import { card } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Omit<Metrics["ChildResponse"], "parent" | "members"> & {members?: number}} Result */
 
 /**
  * Reads the results of all branches, or of all districts for the member panel, which has no figures for branches.
- * Some readers may see departures only in their own district, so a refusal narrows the request to the unit on screen.
+ * Some users may see departures only in their own district, so a refusal narrows the request to the unit on screen.
  * @param {Subject} subject
  * @returns {Promise<Result[]>}
  */
-async function readResults({ scoreboard, goal, request: { path, query } }) {
+async function fetchResults({ scoreboard, goal, request: { path, query } }) {
   const level = goal.kind === "panel" ? "district" : "branch";
-  const read = async (/** @type {string} */ unit) =>
+  const fetchMapOfUnit = async (/** @type {string} */ unit) =>
     (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit, level } })).children;
   try {
-    return await read(PARTY);
+    return await fetchMapOfUnit(PARTY);
   } catch (error) {
-    if (!hasCode(error, "forbidden")) throw error;
-    return read(scoreboard.unit);
+    if (!hasErrorCode(error, "forbidden")) throw error;
+    return fetchMapOfUnit(scoreboard.unit);
   }
 }
 
 /** The districts' results, for municipalities without members. @param {Subject} subject */
-async function readDistricts({ scoreboard, goal, request: { path, query } }) {
+async function fetchDistricts({ scoreboard, goal, request: { path, query } }) {
   try {
     return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
   } catch (error) {
-    if (!hasCode(error, "forbidden")) throw error;
+    if (!hasErrorCode(error, "forbidden")) throw error;
     const isDistrict = scoreboard.above.length === 1;
     return isDistrict ? [{ ...goal, unit: scoreboard.unit, name: scoreboard.name }] : [];
   }
 }
 
 /** @param {Set<Result>} results */
-function legend(results) {
+function renderLegend(results) {
   const entries = STATES.map((state) => {
-    const count = [...results].filter((result) => stateOf(result) === state).length;
+    const count = [...results].filter((result) => goalState(result) === state).length;
     return count ? html`<li data-state=${state}>${t(`goals.state.${state}`)}: ${count}</li>` : nothing;
   });
   return html`<ul class="map-legend">${entries}</ul>`;
@@ -57,10 +57,10 @@ function legend(results) {
  * A shape without a result of its own is pale, and shows its district's result. The legend counts only the results
  * inside the unit on screen.
  * @param {Subject["goal"]} goal
- * @param {Awaited<ReturnType<typeof readMap>>} map
+ * @param {Awaited<ReturnType<typeof fetchMap>>} map
  * @param {[Result[], Result[]]} results Those to show, and those of the districts.
  */
-function drawMap(goal, { shapes, viewBox }, [results, districts]) {
+function renderMap(goal, { shapes, viewBox }, [results, districts]) {
   const byUnit = new Map(withMembers(results).map((result) => [result.unit, result]));
   const byDistrict = new Map(districts.map((result) => [result.unit, result]));
   let hasPale = false;
@@ -73,25 +73,26 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
     const isPale = !own && result && !isOutside;
     if (isPale) hasPale = true;
     const about =
-      result && `${result.name}: ${figureText({ ...result, kind: goal.kind })}. ${t(`goals.state.${stateOf(result)}`)}`;
+      result &&
+      `${result.name}: ${figureText({ ...result, kind: goal.kind })}. ${t(`goals.state.${goalState(result)}`)}`;
     const notStarted = isPale && name ? `${name}: ${t("goals.state.not_started")}. ` : "";
     const insideClass = isPale ? "pale" : nothing;
     return svg`<path d=${path} class=${isOutside ? "outside" : insideClass} data-unit=${code}
-      data-state=${result ? stateOf(result) : nothing}
-      @click=${() => location.assign(addressWith({ unit: result?.unit ?? code }))}><title>${notStarted}${about}</title></path>`;
+      data-state=${result ? goalState(result) : nothing}
+      @click=${() => location.assign(currentUrlWith({ unit: result?.unit ?? code }))}><title>${notStarted}${about}</title></path>`;
   });
   return html`<svg class="map" viewBox=${viewBox} role="img" aria-label=${t("goals.map_about")}>${paths}</svg>
-    ${legend(inside)}<small class="soft">${t("goals.map_help")} ${hasPale ? t("goals.map_pale") : nothing}</small>`;
+    ${renderLegend(inside)}<small class="soft">${t("goals.map_help")} ${hasPale ? t("goals.map_pale") : nothing}</small>`;
 }
 
 /** @param {Subject} subject */
-export function goalMap(subject) {
+export function createGoalMap(subject) {
   if (!programme.has_map) return () => nothing;
-  const map = load(() => readMap([...subject.scoreboard.above, subject.scoreboard].map(({ unit }) => unit)));
-  const results = subject.load(() => Promise.all([readResults(subject), readDistricts(subject)]));
+  const map = createResource(() => fetchMap([...subject.scoreboard.above, subject.scoreboard].map(({ unit }) => unit)));
+  const results = subject.load(() => Promise.all([fetchResults(subject), fetchDistricts(subject)]));
   return () =>
     card(
       { title: t("goals.map") },
-      part(map, (shapes) => part(results, (values) => drawMap(subject.goal, shapes, values))),
+      renderResource(map, (shapes) => renderResource(results, (values) => renderMap(subject.goal, shapes, values))),
     );
 }

@@ -1,16 +1,16 @@
 /** The one button on a goal's page, which leads to the screen where an officer can work towards the goal. */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
-/** @import { Goal } from "../../subjects/goals/goal_card.js" */
+/** @import { Goal } from "../../features/goals/goal_card.js" */
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { counterOf, isOffer } from "../../subjects/goals/goal_card.js";
+import { counterOf, isOffer } from "../../features/goals/goal_card.js";
 import { thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { html, nothing } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { rightsOf } from "./targets/rights.js";
 import { t } from "./texts/index.js";
 
@@ -100,7 +100,7 @@ function mayTake(context, step) {
  * Returns null if nobody is owed the course.
  * @type {(step: Step, goal: Goal, unit: Unit) => Promise<Step | null>}
  */
-async function readInvitationStep(step, goal, unit) {
+async function fetchInvitationStep(step, goal, unit) {
   const kind = /** @type {Training["ObligationResponse"]["kind"]} */ (goal.counts.split(".")[1]);
   const stage = kind === "leader_education" ? "late" : "due_this_year";
   const summary = await get("/training/obligations/summary", { query: { unit: unit.code, kind } });
@@ -111,17 +111,17 @@ async function readInvitationStep(step, goal, unit) {
 }
 
 /** @param {Step} step */
-const stepButton = ({ label, path, query, count }) =>
-  html`<div class="buttons">${button(label, addressOf(path, query), { variant: "primary", count })}</div>`;
+const renderStepButton = ({ label, path, query, count }) =>
+  html`<div class="buttons">${button(label, buildUrl(path, query), { variant: "primary", count })}</div>`;
 
 /**
- * Returns the function that draws the button. Another year's goal has none, since today's work does not move it.
+ * Returns the function that renders the button. Another year's goal has none, since today's work does not move it.
  * @type {(context: Context, subject: Subject) => () => Content}
  */
-export function nextStep(context, { scoreboard, goal, load }) {
+export function createNextStep(context, { scoreboard, goal, load }) {
   const step = stepOf(goal, context.unit);
   if (!step || scoreboard.year !== thisYear() || !mayTake(context, step)) return () => nothing;
-  if (!isOffer(goal)) return () => stepButton(step);
-  const invitation = load(() => readInvitationStep(step, goal, context.unit));
-  return () => part(invitation, (found) => (found ? stepButton(found) : nothing));
+  if (!isOffer(goal)) return () => renderStepButton(step);
+  const invitation = load(() => fetchInvitationStep(step, goal, context.unit));
+  return () => renderResource(invitation, (found) => (found ? renderStepButton(found) : nothing));
 }

@@ -3,12 +3,12 @@
 /** @import { Line, Plot, Point } from "./chart.js" */
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { card, empty } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
-import { formatValue, isShare, isSum, nameOf } from "../../subjects/goals/goal_card.js";
+import { formatValue, goalName, isShare, isSum } from "../../features/goals/goal_card.js";
 import { formatDate, formatDay } from "../../texts/formats.js";
-import { lineChart } from "./chart.js";
+import { card, emptyState } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { createLineChart } from "./chart.js";
 import { t } from "./texts/index.js";
 
 /** Returns a point's day. It uses UTC, because a point lies at midnight in UTC, which is a day earlier further west. @param {number} x */
@@ -20,7 +20,7 @@ const dayAt = (x) => new Date(x).toISOString().slice(0, 10);
  * @param {number} year
  * @returns {Promise<Point[]>}
  */
-async function readPoints({ scoreboard, goal, request: { path } }, year) {
+async function fetchPoints({ scoreboard, goal, request: { path } }, year) {
   // In a week, too few offers are due to give a share.
   const step = goal.kind === "share" ? "month" : "week";
   const series = await get("/metrics/goals/{key}/series", {
@@ -71,11 +71,11 @@ function plotOf({ scoreboard: { year }, goal }, now, before, target) {
 }
 
 /** @param {Subject} subject */
-export function trend(subject) {
+export function createTrendView(subject) {
   const { scoreboard, goal } = subject;
-  const now = subject.load(() => readPoints(subject, scoreboard.year));
-  const before = load(() => readPoints(subject, scoreboard.year - 1));
-  const chart = lineChart(nameOf(goal.key));
+  const now = subject.load(() => fetchPoints(subject, scoreboard.year));
+  const before = createResource(() => fetchPoints(subject, scoreboard.year - 1));
+  const renderChart = createLineChart(goalName(goal.key));
   /** @type {Table<Point>} */
   const table = new Table({
     label: t("goals.over_time"),
@@ -89,9 +89,12 @@ export function trend(subject) {
   return (/** @type {Subject["goal"]} */ latest) =>
     card(
       { title: t("goals.over_time") },
-      part(now, (points) => {
-        if (!points.length) return empty(t("goals.no_values"));
-        return chart(plotOf(subject, points, before.value ?? [], latest.target), table.view([...points].reverse()));
+      renderResource(now, (points) => {
+        if (!points.length) return emptyState(t("goals.no_values"));
+        return renderChart(
+          plotOf(subject, points, before.value ?? [], latest.target),
+          table.render([...points].reverse()),
+        );
       }),
     );
 }

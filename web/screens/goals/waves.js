@@ -1,14 +1,14 @@
 /** A goal of the member panel, wave by wave. */
 
 import { get } from "../../api/client.js";
-import { card, empty } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
 /** @import { Line, Plot } from "./chart.js" */
 /** @import { Subject } from "./detail.js" */
-import { describeChange, formatValue, nameOf } from "../../subjects/goals/goal_card.js";
+import { describeChange, formatValue, goalName } from "../../features/goals/goal_card.js";
 import { formatDay, formatNumber } from "../../texts/formats.js";
-import { lineChart } from "./chart.js";
+import { card, emptyState } from "../../ui/layout.js";
+import { renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { createLineChart } from "./chart.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Metrics["WaveResponse"]} Wave */
@@ -24,7 +24,7 @@ function plotOf(goal, shown) {
   const min = -0.5;
   const max = shown.length - 0.5;
   const point = (/** @type {number} */ x, /** @type {number | null} */ y) => ({ x, y: y ?? Number.NaN });
-  // The chart breaks a line at NaN, so a single line can draw a separate vertical bar for each wave.
+  // The chart breaks a line at NaN, so a single line can render a separate vertical bar for each wave.
   const gap = (/** @type {number} */ x) => ({ x, y: Number.NaN });
   const intervals = shown.flatMap(({ low, high }, x) => [point(x, low), point(x, high), gap(x)]);
   /** @type {Line[]} */
@@ -46,15 +46,15 @@ function plotOf(goal, shown) {
 }
 
 /** A section of a goal's page. The page's own `load` loads again whenever the goal changes. @param {Subject} section */
-export function waves({ scoreboard, goal, request: { path }, load }) {
+export function createWavesView({ scoreboard, goal, request: { path }, load }) {
   const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: scoreboard.unit } }));
-  const chart = lineChart(nameOf(goal.key));
+  const renderChart = createLineChart(goalName(goal.key));
   const format = (/** @type {number | null} */ share) => formatValue(goal, share);
   /** @type {Table<Wave>} */
   const table = new Table({
     label: t("goals.waves"),
     key: (wave) => wave.wave_id,
-    empty: empty(t("goals.no_waves")),
+    empty: emptyState(t("goals.no_waves")),
     columns: [
       { label: t("goals.day"), cell: (wave) => formatDay(wave.closed_on) },
       { label: t("goals.value"), cell: (wave) => (wave.hidden ? t("goals.too_few_answers") : format(wave.share)) },
@@ -66,11 +66,11 @@ export function waves({ scoreboard, goal, request: { path }, load }) {
   return () =>
     card(
       { title: t("goals.waves") },
-      part(all, (response) => {
+      renderResource(all, (response) => {
         const shown = response.waves.filter((wave) => !wave.hidden);
-        // The chart takes the same values as a table, for readers who cannot see it.
-        const asTable = table.view([...response.waves].reverse());
-        return shown.length ? chart(plotOf(goal, shown), asTable) : asTable;
+        // The chart takes the same values as a table, for users who cannot see it.
+        const asTable = table.render([...response.waves].reverse());
+        return shown.length ? renderChart(plotOf(goal, shown), asTable) : asTable;
       }),
     );
 }

@@ -1,39 +1,39 @@
 /**
  * The screen for a new mailing. The officer selects the recipients, writes, can mail a test to themselves, and sends.
  *
- * The selection is usually a named list, such as all new members. An officer can also tick or filter members in
+ * The selection is usually a named list, such as all new members. An officer can also check or filter members in
  * `/members`, or write to an activity's participants. Those screens store their custom selection in the draft, and open
  * this screen. Beside the selection, the screen shows its audience: how many will get the mail, and how many cannot.
  */
 
 /** @import { Context, Screen } from "../../types.js" */
-/** @import { Fields } from "../../parts/fields.js" */
-/** @import { LeftOut, Selection } from "../../subjects/mail/selection.js" */
+/** @import { Fields } from "../../ui/fields.js" */
+/** @import { LeftOut, Selection } from "../../features/mail/selection.js" */
 import { post } from "../../api/client.js";
-import { hasCode, newId } from "../../api/requests.js";
-import { addressOf, addressWith } from "../../parts/address.js";
-import { confirm } from "../../parts/dialog.js";
-import { redraw } from "../../parts/drawing.js";
-import { Declined, Invalid } from "../../parts/errors.js";
-import { Form } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act, leaveFor, reportFailure } from "../../parts/notice.js";
-import { pickUnit } from "../../parts/pickers.js";
-import { MessageFields } from "../../subjects/mail/message_fields.js";
+import { hasErrorCode, newId } from "../../api/requests.js";
+import { MessageFields } from "../../features/mail/message_fields.js";
 import {
   choiceOf,
   describeAudience,
   describeLetters,
   describeSelection,
   draftKey,
+  fetchVocabulary,
   listChoices,
-  readWords,
   roleField,
   selectionOf,
-} from "../../subjects/mail/selection.js";
+} from "../../features/mail/selection.js";
 import { formatNumber } from "../../texts/formats.js";
+import { confirm } from "../../ui/dialog.js";
+import { CancelledError, ValidationError } from "../../ui/errors.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, page } from "../../ui/layout.js";
+import { navigateWithToast, runMutation, showErrorToast } from "../../ui/mutation.js";
+import { pickUnit } from "../../ui/pickers.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 import "./results.js";
 
@@ -45,7 +45,7 @@ const CUSTOM = "custom";
 const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
 
 /** @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
-const summary = (audience, selection) => html`
+const renderSummary = (audience, selection) => html`
   ${describeAudience(audience, selection)}
   ${OBSTACLES.filter((reason) => audience[reason]).map(
     (reason) => html`<p class="soft">${t(`mailings.reason.${reason}`)}: ${formatNumber(audience[reason])}</p>`,
@@ -77,13 +77,13 @@ class Composer {
     /** Stays among the choices while the officer tries a named list. Null if there is none. */
     this.customSelection = member_ids || interest || competence ? this.draft.selection : null;
     /** The names of interests and competences, with which the custom selection is described. */
-    this.vocabulary = load(async () => (interest || competence ? readWords() : []));
-    this.audience = load(() => this.#count());
+    this.vocabulary = createResource(async () => (interest || competence ? fetchVocabulary() : []));
+    this.audience = createResource(() => this.#count());
     const { text, time } = this.draft;
     this.message = new MessageFields(unit.code, { text, time, onChange: (changes) => this.#change(changes) });
     this.form = new Form({
-      fields: (fields) => this.#fields(fields),
-      submit: t("mailings.send"),
+      fields: (fields) => this.#renderFields(fields),
+      submitLabel: t("mailings.send"),
       save: () => this.#send(),
       secondary: button(t("mailings.test"), () => this.#test()),
     });
@@ -108,12 +108,12 @@ class Composer {
     this.#change({ selection });
     // Show "Loading" instead of the previous selection's numbers.
     this.audience.value = undefined;
-    this.audience.reload();
-    redraw();
+    this.audience.refetch();
+    rerender();
   }
 
   /** @param {Fields} fields */
-  #fields(fields) {
+  #renderFields(fields) {
     const { selection, subject } = this.draft;
     const custom = this.customSelection;
     const customChoices = custom ? [{ value: CUSTOM, label: describeSelection(custom, this.vocabulary.value) }] : [];
@@ -127,22 +127,22 @@ class Composer {
             value: choice,
             // The API's errors about `member_ids` belong at this field too.
             apiNames: ["member_ids"],
-            invalid: t("invite.not_members"),
+            errorMessage: t("invite.not_members"),
             onChange: (value) => this.#select(selectionOf(value) ?? custom ?? {}),
           })}
           ${roleField(fields, selection, (holders) => this.#select(holders))}
         </div>
-        <div class="audience" aria-live="polite">${part(this.audience, (audience) => summary(audience, selection))}
+        <div class="audience" aria-live="polite">${renderResource(this.audience, (audience) => renderSummary(audience, selection))}
           ${choice === CUSTOM ? describeLeftOut(this.draft.leftOut) : nothing}
           ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
       </div>
       ${fields.input("subject", t("mailings.subject"), {
         value: subject,
         maxLength: 200,
-        invalid: t("mailings.subject_invalid"),
+        errorMessage: t("mailings.subject_invalid"),
         onChange: (subject) => this.#change({ subject }),
       })}
-      ${this.message.view(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
+      ${this.message.render(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
   }
 
   #content() {
@@ -151,30 +151,30 @@ class Composer {
 
   #test() {
     const content = this.#content();
-    if (!content.subject || !content.text) return reportFailure(t("mailings.test_needs"));
-    return act(
+    if (!content.subject || !content.text) return showErrorToast(t("mailings.test_needs"));
+    return runMutation(
       async () => {
         const sent = await post("/mail/mailings/test", { body: { ...content, files: this.message.files } });
-        return { done: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
+        return { successMessage: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
       },
       (error) => this.message.explain(error),
     );
   }
 
-  /** Counts the recipients afresh, and asks the officer. Raises Invalid if there are none. @param {Selection} selection */
+  /** Counts the recipients afresh, and asks the officer. Throws ValidationError if there are none. @param {Selection} selection */
   async #confirmSending(selection) {
     const audience = await this.#count();
     const count = audience.recipients;
     // Members without a working e-mail address can get a printed letter instead.
     const letters = describeLetters(audience, selection);
-    if (!count && !letters) throw new Invalid({ member_list: t("mailings.nobody") });
+    if (!count && !letters) throw new ValidationError({ member_list: t("mailings.nobody") });
     const toProspects = selection.member_list === "prospects";
-    const words = { subject: this.#content().subject, unit: this.unit.name };
-    const about = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", words);
+    const params = { subject: this.#content().subject, unit: this.unit.name };
+    const about = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", params);
     return confirm({
       title: t(toProspects ? "mailings.send_ask_prospects" : "mailings.send_ask", { count }),
-      consequence: `${about} ${letters} ${this.message.summary()}`,
-      action: t("mailings.send_to", { count }),
+      message: `${about} ${letters} ${this.message.summary()}`,
+      confirmLabel: t("mailings.send_to", { count }),
       isDestructive: false,
     });
   }
@@ -182,7 +182,7 @@ class Composer {
   async #send() {
     const { id, selection } = this.draft;
     const isConfirmed = await this.#confirmSending(selection);
-    if (!isConfirmed) throw new Declined();
+    if (!isConfirmed) throw new CancelledError();
     // Store the id before it is used, in case the response is lost.
     this.#storeDraft();
     try {
@@ -190,32 +190,35 @@ class Composer {
         post("/mail/mailings", { body: { id, ...selection, ...values, ...this.#content() } }),
       );
     } catch (error) {
-      if (!hasCode(error, "id_in_use")) throw error;
+      if (!hasErrorCode(error, "id_in_use")) throw error;
       // An earlier attempt went out with other content. Say so, and let a further attempt be a new mailing.
       this.#change({ id: newId() });
-      throw new Invalid({ id: t("mailings.already_sent") });
+      throw new ValidationError({ id: t("mailings.already_sent") });
     }
     sessionStorage.removeItem(this.storageKey);
-    await leaveFor(addressOf(`/mailings/${id}`), this.message.describeSending(t("mailings.send_done")));
+    await navigateWithToast(buildUrl(`/mailings/${id}`), this.message.describeSending(t("mailings.send_done")));
   }
 }
 
 /** @param {Context} context */
 async function chooseUnit({ session }) {
-  const chosen = await pickUnit(t("frame.switch_unit"), session.unit);
-  if (chosen) location.assign(addressWith({ unit: chosen.code }));
+  const chosen = await pickUnit(t("shell.switch_unit"), session.unit);
+  if (chosen) location.assign(currentUrlWith({ unit: chosen.code }));
 }
 
 /** @type {Screen} */
 export default function compose(context) {
   const { form, audience } = new Composer(context);
-  const back = { label: t("mailings.title"), address: addressOf("/mailings") };
+  const back = { label: t("mailings.title"), href: buildUrl("/mailings") };
   const local = html`<p class="ds-alert" data-color="info">${t("mailings.local")}</p>`;
-  const more = [button(t("mailings.other_unit"), () => chooseUnit(context))];
+  const menuItems = [button(t("mailings.other_unit"), () => chooseUnit(context))];
   // Whether this installation keeps its mail in a local mailbox. It is remembered while the audience is being reloaded.
   let isLocal = false;
   return () => {
     isLocal = audience.value?.local_mailbox ?? isLocal;
-    return page({ title: t("mailings.new"), back, more }, html`${isLocal ? local : nothing}${card({}, form.view())}`);
+    return page(
+      { title: t("mailings.new"), back, menuItems },
+      html`${isLocal ? local : nothing}${card({}, form.render())}`,
+    );
   };
 }

@@ -3,24 +3,24 @@
 /** @import { Content, Screen } from "../../types.js" */
 /** @import { Mailing } from "./results.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { Fields } from "../../parts/fields.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { organisation } from "../../parts/organisation.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
-import { formattedText } from "../../subjects/mail/formatted_text.js";
-import { addressLines } from "../../subjects/members/postal_address.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
+import { formattedText } from "../../features/mail/formatted_text.js";
+import { addressLines } from "../../features/members/postal_address.js";
 import { formatDate } from "../../texts/formats.js";
-import { addresses, programme } from "../../texts/programme.js";
+import { programme, publicPaths } from "../../texts/programme.js";
 import { storedText } from "../../texts/stored/index.js";
-import { nameOf, withUnitName } from "./results.js";
+import { Fields } from "../../ui/fields.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, page } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { organisation } from "../../ui/organisation.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
+import { mailingTitle, withUnitName } from "./results.js";
 import { t } from "./texts/index.js";
 
-await Promise.all(["../../parts/sheets.css", "letters.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
+await Promise.all(["../../ui/sheets.css", "letters.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
 /** The side on which the envelope has its window. */
 const SIDES = [
@@ -43,30 +43,30 @@ const [POSTAL_LANGUAGE] = programme.languages;
  * @param {Printout} printout
  * @param {Letter} letter
  */
-function sheet(mailing, printout, letter) {
+function renderSheet(mailing, printout, letter) {
   const { names } = letter;
   // Members at the same postal address share a letter. This replaces it with one letter for each.
   const split = () => {
     printout.letters = printout.letters.flatMap((otherLetter) =>
       otherLetter === letter ? names.map((name) => ({ ...letter, names: [name] })) : [otherLetter],
     );
-    redraw();
+    rerender();
   };
   const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
-  const sender = html`${organisation.name ?? t("frame.party")}<br>${mailing.unit_name}`;
+  const sender = html`${organisation.name ?? t("shell.party")}<br>${mailing.unit_name}`;
   const files = mailing.files.map((file) => file.name).join(", ");
   return html`<article class="sheet">
     <header>
       <p class="sender"><b>${sender}</b><br>${printout.contact ? html`${printout.contact}<br>` : nothing}${day}</p>
       <address>${[...names, ...addressLines(letter, POSTAL_LANGUAGE)].map((line) => html`<div>${line}</div>`)}</address>
     </header>
-    ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
-    <h2>${printout.is_formal ? `${storedText("letter.notice")}: ` : nothing}${nameOf(mailing)}</h2>
+    ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { ariaContext: names.join(", ") })}</div>` : nothing}
+    <h2>${printout.is_formal ? `${storedText("letter.notice")}: ` : nothing}${mailingTitle(mailing)}</h2>
     ${printout.details && !printout.text ? html`<p>${storedText(printout.is_formal ? "letter.summons" : "letter.invitation")}</p>` : nothing}
     ${printout.text?.cloneNode(true) ?? nothing}
     ${printout.details ? html`<p class="details">${printout.details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
     ${files ? html`<p>${storedText("letter.enclosed")}: ${files}</p>` : nothing}
-    <p><small>${storedText("letter.privacy")}: ${location.host}${addresses.privacy}</small></p>
+    <p><small>${storedText("letter.privacy")}: ${location.host}${publicPaths.privacy}</small></p>
   </article>`;
 }
 
@@ -75,7 +75,7 @@ function sheet(mailing, printout, letter) {
  * @param {Printout} printout
  * @param {Content} sideField
  */
-function summary(mailing, { letters, without_address: withoutPostalAddress }, sideField) {
+function renderSummary(mailing, { letters, without_address: withoutPostalAddress }, sideField) {
   // If 10 recipients had no e-mail address, of whom 7 get a letter and 2 have no postal address, 1 is gone from the unit.
   const withoutEmailCount = mailing.without_address;
   const addresseeCount = letters.flatMap((letter) => letter.names).length;
@@ -97,8 +97,8 @@ function summary(mailing, { letters, without_address: withoutPostalAddress }, si
 /** @type {Screen} */
 export default function lettersPage({ path }) {
   const message_id = path.id?.toLowerCase() ?? "";
-  const mailing = load(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
-  /** Undefined until the reader has exported the letters. @type {Printout | undefined} */
+  const mailing = createResource(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
+  /** Undefined until the user has exported the letters. @type {Printout | undefined} */
   let printout;
   let side = "right";
   const fields = new Fields();
@@ -107,16 +107,16 @@ export default function lettersPage({ path }) {
       value: side,
       onChange(value) {
         side = value;
-        redraw();
+        rerender();
       },
     });
 
   /** Each export is reported to a chair, so only the button starts one, and never a reload. @param {Mailing} message */
   const exportLetters = ({ text, unit }) =>
-    act(
+    runMutation(
       async () => {
         const formatted = text ? await formattedText(text) : null;
-        const { email: contact } = await readContactAddress(unit);
+        const { email: contact } = await fetchContactAddress(unit);
         const purpose = storedText("purpose.letters");
         printout = {
           ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })),
@@ -128,11 +128,11 @@ export default function lettersPage({ path }) {
     );
 
   /** @type {(message: Mailing) => Content} */
-  const content = (message) => {
+  const renderContent = (message) => {
     const loaded = printout;
     if (loaded)
-      return html`${summary(message, loaded, sideField())}
-        <div class="sheets window-${side}">${loaded.letters.map((letter) => sheet(message, loaded, letter))}</div>`;
+      return html`${renderSummary(message, loaded, sideField())}
+        <div class="sheets window-${side}">${loaded.letters.map((letter) => renderSheet(message, loaded, letter))}</div>`;
     return card(
       {},
       html`<div class="stack">
@@ -142,9 +142,9 @@ export default function lettersPage({ path }) {
     );
   };
   return () => {
-    const label = mailing.value ? nameOf(mailing.value) : t("mailings.title");
-    const back = { label, address: addressOf(`/mailings/${message_id}`) };
+    const label = mailing.value ? mailingTitle(mailing.value) : t("mailings.title");
+    const back = { label, href: buildUrl(`/mailings/${message_id}`) };
     const actions = printout?.letters.length ? button(t("letters.print"), () => print(), { variant: "primary" }) : null;
-    return page({ title: t("letters.title"), back, actions }, part(mailing, content));
+    return page({ title: t("letters.title"), back, actions }, renderResource(mailing, renderContent));
   };
 }

@@ -3,15 +3,15 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Mailing, State } from "./results.js" */
 import { get, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, facts, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { askAndAct } from "../../parts/notice.js";
-import { describeFile, formattedText } from "../../subjects/mail/formatted_text.js";
-import { describeSelection } from "../../subjects/mail/selection.js";
-import { isRemoved, takedownButton } from "../../subjects/takedown.js";
+import { describeFile, formattedText } from "../../features/mail/formatted_text.js";
+import { describeSelection } from "../../features/mail/selection.js";
+import { isRemoved, renderTakedownButton } from "../../features/takedown.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, descriptionList, page } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { MissedCard } from "./missed.js";
 import { pauseNotice } from "./pause.js";
 import {
@@ -19,11 +19,11 @@ import {
   describeReason,
   isScheduled,
   isSending,
-  nameOf,
+  mailingTitle,
   refreshWhile,
+  renderMailingStatus,
+  renderTally,
   startOf,
-  statusOf,
-  tally,
   withUnitName,
 } from "./results.js";
 import { t } from "./texts/index.js";
@@ -33,10 +33,14 @@ const STATES = ["sent", "waiting", "suppressed", "bounced", "failed", "unknown"]
 
 /** @param {Mailing} mailing */
 function stop({ id }) {
-  const question = { title: t("mailings.stop_ask"), consequence: t("mailings.stop_about"), action: t("mailings.stop") };
-  return askAndAct(question, async () => {
+  const question = {
+    title: t("mailings.stop_ask"),
+    message: t("mailings.stop_about"),
+    confirmLabel: t("mailings.stop"),
+  };
+  return confirmAndMutate(question, async () => {
     await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
-    return { done: t("mailings.stop_done") };
+    return { successMessage: t("mailings.stop_done") };
   });
 }
 
@@ -44,27 +48,29 @@ function stop({ id }) {
 function cancel({ id }) {
   const question = {
     title: t("mailings.cancel_ask"),
-    consequence: t("mailings.cancel_about"),
-    action: t("mailings.cancel"),
-    dismiss: t("action.keep"),
+    message: t("mailings.cancel_about"),
+    confirmLabel: t("mailings.cancel"),
+    cancelLabel: t("action.keep"),
   };
-  return askAndAct(question, async () => {
+  return confirmAndMutate(question, async () => {
     const { deliveries } = await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
-    return { done: t(deliveries.length ? "mailings.cancel_late" : "mailings.cancel_done") };
+    return { successMessage: t(deliveries.length ? "mailings.cancel_late" : "mailings.cancel_done") };
   });
 }
 
 /** @param {Mailing} mailing */
-const schedule = (mailing) => html`<p>${t("mailings.scheduled_about", { when: formatInstant(startOf(mailing)) })}</p>
+const renderSchedule = (
+  mailing,
+) => html`<p>${t("mailings.scheduled_about", { when: formatInstant(startOf(mailing)) })}</p>
   <div>${button(t("mailings.cancel"), () => cancel(mailing), { isDestructive: true })}</div>`;
 
-/** The formatted text is cached, because the page is redrawn often. @type {ReturnType<typeof load<HTMLDivElement>> | undefined} */
+/** The formatted text is cached, because the page is redrawn often. @type {ReturnType<typeof createResource<HTMLDivElement>> | undefined} */
 let formatted;
 
 /** @param {string} text */
-function textPanel(text) {
-  formatted ??= load(() => formattedText(text));
-  return part(formatted, (node) => html`<div class="text-panel">${node}</div>`);
+function renderTextPanel(text) {
+  formatted ??= createResource(() => formattedText(text));
+  return renderResource(formatted, (node) => html`<div class="text-panel">${node}</div>`);
 }
 
 /**
@@ -81,14 +87,14 @@ function explainState(mailing, state) {
 }
 
 /** @param {Mailing} mailing */
-function cards(mailing) {
+function renderCards(mailing) {
   const { member_list, role, interest, competence } = mailing;
   const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
     count: countOf(mailing, state),
     label: t(`mailings.state.${state}`),
     about: countOf(mailing, state) ? explainState(mailing, state) : null,
   }));
-  const details = facts([
+  const details = descriptionList([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
     [t("mailings.list"), member_list && describeSelection({ member_list, role, interest, competence })],
@@ -97,39 +103,39 @@ function cards(mailing) {
   ]);
   const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
   return html`<div class="columns">
-    ${card({ title: t("mailings.result") }, isScheduled(mailing) ? schedule(mailing) : html`${live}${tally(entries)}`)}
-    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? textPanel(mailing.text) : nothing}`)}
+    ${card({ title: t("mailings.result") }, isScheduled(mailing) ? renderSchedule(mailing) : html`${live}${renderTally(entries)}`)}
+    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? renderTextPanel(mailing.text) : nothing}`)}
   </div>`;
 }
 
 /** @type {Screen} */
 export default function mailingPage({ path }) {
-  const read = () =>
+  const fetchMailing = () =>
     get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName);
-  const mailing = load(read);
-  const missed = new MissedCard(read);
-  const reload = async () => {
-    await mailing.reload();
-    if (mailing.value?.is_finished) await missed.list.reload();
+  const mailing = createResource(fetchMailing);
+  const missed = new MissedCard(fetchMailing);
+  const refetch = async () => {
+    await mailing.refetch();
+    if (mailing.value?.is_finished) await missed.list.refetch();
   };
-  refreshWhile({ reload }, () => mailing.value && isSending(mailing.value));
+  refreshWhile({ refetch }, () => mailing.value && isSending(mailing.value));
   const drawPause = pauseNotice(() => mailing.value && countOf(mailing.value, "waiting"));
   const heading = {
     tabTitle: t("mailings.title"),
-    back: { label: t("mailings.title"), address: addressOf("/mailings") },
+    back: { label: t("mailings.title"), href: buildUrl("/mailings") },
   };
   return () => {
     const { value } = mailing;
-    if (!value) return page({ ...heading, title: t("mailings.title") }, part(mailing, cards));
+    if (!value) return page({ ...heading, title: t("mailings.title") }, renderResource(mailing, renderCards));
     const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
-    const takedown = takedownButton(t("takedown.mailing"), [], () =>
+    const takedown = renderTakedownButton(t("takedown.mailing"), [], () =>
       post("/mail/messages/{message_id}/take-down", { path: { message_id: value.id } }),
     );
     const pause = drawPause();
-    const resultCards = part(mailing, cards);
-    const missedCard = isRemoved(value.subject) ? nothing : missed.view(value);
+    const resultCards = renderResource(mailing, renderCards);
+    const missedCard = isRemoved(value.subject) ? nothing : missed.render(value);
     const content = html`${pause?.notice}${resultCards}${missedCard}`;
-    const subtitle = pause?.tag ?? statusOf(value);
-    return page({ ...heading, title: nameOf(value), subtitle, actions, more: [takedown] }, content);
+    const subtitle = pause?.tag ?? renderMailingStatus(value);
+    return page({ ...heading, title: mailingTitle(value), subtitle, actions, menuItems: [takedown] }, content);
   };
 }

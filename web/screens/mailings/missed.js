@@ -1,17 +1,17 @@
 /** The members who did not get a mailing, and the ways to reach them still. */
 
-/** @import { Column } from "../../parts/table.js" */
+/** @import { Column } from "../../ui/table.js" */
 /** @import { Mailing } from "./results.js" */
 import { get, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty } from "../../parts/layout.js";
-import { loadPages, part } from "../../parts/loading.js";
-import { askAndAct, reportFailure } from "../../parts/notice.js";
-import { joinShortPages } from "../../parts/pages.js";
-import { Table } from "../../parts/table.js";
 import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState } from "../../ui/layout.js";
+import { confirmAndMutate, showErrorToast } from "../../ui/mutation.js";
+import { joinShortPages } from "../../ui/pages.js";
+import { createPagedResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl } from "../../ui/url.js";
 import { countMissed, countOf, describeReason } from "./results.js";
 import { t } from "./texts/index.js";
 
@@ -23,7 +23,7 @@ const PAGE_ROWS = 100;
 const COLUMNS = [
   {
     label: t("mailings.missed.name"),
-    cell: ({ path, name }) => (name ? html`<a href=${addressOf(path)}>${name}</a>` : t("mailings.missed.elsewhere")),
+    cell: ({ path, name }) => (name ? html`<a href=${buildUrl(path)}>${name}</a>` : t("mailings.missed.elsewhere")),
   },
   {
     label: t("mailings.missed.why"),
@@ -39,7 +39,7 @@ const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
  * @param {Mailing} mailing
  * @param {string | undefined} cursor
  */
-async function readMissed({ id: message_id, member_list }, cursor) {
+async function fetchMissed({ id: message_id, member_list }, cursor) {
   // The server drops those who have left the audience from each page.
   const readPage = joinShortPages(PAGE_ROWS, (pageCursor) =>
     get("/mail/messages/{message_id}/missed", {
@@ -65,27 +65,27 @@ async function resend({ id, kind }) {
   const warning = kind === "consultation" ? ` ${t("mailings.resend_consultation")}` : "";
   const question = {
     title: t("mailings.resend_ask"),
-    consequence: t("mailings.resend_about") + warning,
-    action: t("mailings.resend"),
+    message: t("mailings.resend_about") + warning,
+    confirmLabel: t("mailings.resend"),
     isDestructive: false,
   };
   let isUnsent = false;
-  await askAndAct(question, async () => {
+  await confirmAndMutate(question, async () => {
     const path = { message_id: id };
     const { recipients: count } = await post("/mail/messages/{message_id}/resend", { path, body: {} });
     isUnsent = !count;
-    return count ? { done: t("mailings.resend_done", { count }) } : undefined;
+    return count ? { successMessage: t("mailings.resend_done", { count }) } : undefined;
   });
-  if (isUnsent) reportFailure(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
+  if (isUnsent) showErrorToast(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
 }
 
 /** The access log records each name that is read, so this list is not polled while the mailing is being sent. */
 export class MissedCard {
   /** @param {() => Promise<Mailing>} readMailing */
   constructor(readMailing) {
-    this.list = loadPages(async (cursor) => {
+    this.list = createPagedResource(async (cursor) => {
       const mailing = await readMailing();
-      return hasNames(mailing) && countMissed(mailing) ? readMissed(mailing, cursor) : { items: [], next: null };
+      return hasNames(mailing) && countMissed(mailing) ? fetchMissed(mailing, cursor) : { items: [], next: null };
     });
     this.table = new Table({
       label: t("mailings.missed"),
@@ -96,19 +96,19 @@ export class MissedCard {
   }
 
   /** @param {Mailing} mailing */
-  view(mailing) {
+  render(mailing) {
     const count = countMissed(mailing);
     if (!count) return nothing;
-    const letters = button(t("letters.open"), addressOf(`/mailings/${mailing.id}/letters`), { variant: "primary" });
+    const letters = button(t("letters.open"), buildUrl(`/mailings/${mailing.id}/letters`), { variant: "primary" });
     const actions = html`
       ${count > countOf(mailing, "unknown") ? button(t("mailings.resend"), () => resend(mailing)) : nothing}
       ${mailing.without_address ? letters : nothing}`;
-    const list = part(this.list, ({ items, more }) => {
-      const unlisted = more ? 0 : count - items.length;
+    const list = renderResource(this.list, ({ items, loadMore }) => {
+      const unlisted = loadMore ? 0 : count - items.length;
       const note = mailing.is_finished ? t("mailings.missed.others", { count: unlisted }) : t("mailings.missed.so_far");
-      return html`${unlisted > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.view(items, { more })}`;
+      return html`${unlisted > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.render(items, { loadMore })}`;
     });
-    const content = hasNames(mailing) ? list : empty(t("mailings.missed.secret"));
+    const content = hasNames(mailing) ? list : emptyState(t("mailings.missed.secret"));
     return card({ title: t("mailings.missed"), actions }, content);
   }
 }

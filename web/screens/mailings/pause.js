@@ -1,19 +1,19 @@
 /** Says why a mailing waits, when the mail server or the sending limit holds it back. */
 
 import { get } from "../../api/client.js";
-import { html, nothing } from "../../parts/html.js";
-import { tag } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
 import { formatInstant } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { tag } from "../../ui/layout.js";
+import { createResource } from "../../ui/resource.js";
 import { refreshWhile } from "./results.js";
 import { t } from "./texts/index.js";
 
 /**
- * Follows the state of sending. Returns a function that draws a tag and a notice during a pause.
+ * Follows the state of sending. Returns a function that renders a tag and a notice during a pause.
  * @param {() => unknown} isWaiting
  */
 export function pauseNotice(isWaiting) {
-  const transport = load(() => get("/mail/transport", {}));
+  const transport = createResource(() => get("/mail/transport", {}));
   refreshWhile(transport, isWaiting);
   return () => {
     const pause = transport.value?.pause;

@@ -1,11 +1,11 @@
 /** What the screens about mailings share: a mailing's name and state, and numbers with their explanations. */
 
 import { getUnit } from "../../api/session.js";
-/** @import { Content } from "../../types.js" */
-import { loadStyles } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { tag } from "../../parts/layout.js";
 import { formatNumber } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { tag } from "../../ui/layout.js";
+/** @import { Content } from "../../types.js" */
+import { loadStyles } from "../../ui/render.js";
 import { isTextKey, t } from "./texts/index.js";
 
 await loadStyles(new URL("mailings.css", import.meta.url));
@@ -16,7 +16,7 @@ await loadStyles(new URL("mailings.css", import.meta.url));
 const REFRESH_MS = 2000;
 
 /** @param {Mailing} mailing */
-export const nameOf = ({ subject, kind }) => subject ?? t(`mail.kind.${kind}`);
+export const mailingTitle = ({ subject, kind }) => subject ?? t(`mail.kind.${kind}`);
 
 /** @type {(mailing: Mailing, state: State) => number} */
 export const countOf = (mailing, state) =>
@@ -64,7 +64,7 @@ export async function withUnitName(message) {
 }
 
 /** @param {Mailing} mailing */
-export function statusOf(mailing) {
+export function renderMailingStatus(mailing) {
   if (mailing.paused_at) return tag(t("mailings.awaits_chair"), "warning");
   if (isScheduled(mailing)) return tag(t("mailings.scheduled"));
   // A missing time parses as NaN, which makes the comparison false.
@@ -79,18 +79,18 @@ export function statusOf(mailing) {
 
 /**
  * Loads a resource again and again, while mail waits and the tab is visible.
- * @param {{reload: () => Promise<void>}} resource
+ * @param {{refetch: () => Promise<void>}} resource
  * @param {() => unknown} isWaiting
  */
 export function refreshWhile(resource, isWaiting) {
   setTimeout(async () => {
-    if (isWaiting() && !document.hidden) await resource.reload();
+    if (isWaiting() && !document.hidden) await resource.refetch();
     refreshWhile(resource, isWaiting);
   }, REFRESH_MS);
 }
 
 /** @param {{count: number, label: Content, about?: Content}[]} entries */
-export const tally = (entries) => html`
+export const renderTally = (entries) => html`
   <ul class="tally">
     ${entries.map(
       ({ count, label, about }) => html`<li><b>${formatNumber(count)}</b>

@@ -8,16 +8,23 @@
 
 /** @import { Card } from "./cards.js" */
 import { getAll } from "../../api/client.js";
-import { coverTile } from "../../parts/cover.js";
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, dateBadge, empty, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { hostLines, withLeaders } from "../../subjects/activities/hosts.js";
+import { hostLines, withLeaders } from "../../features/activities/hosts.js";
 import { capitalise, formatDate, formatTime } from "../../texts/formats.js";
-import { linkOf, organiserOf, placeOf, privacyWarning, showDetails, statusOf } from "./activity_details.js";
-import { signupButtons } from "./activity_signup.js";
-import { shortList } from "./short_list.js";
+import { coverTile } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, dateBadge, emptyState, itemList } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import {
+  describeVenue,
+  organiserOf,
+  privacyWarning,
+  renderLink,
+  renderSignupStatus,
+  showDetails,
+} from "./activity_details.js";
+import { renderSignupButtons } from "./activity_signup.js";
+import { createShortList } from "./short_list.js";
 import { t } from "./texts/index.js";
 
 /**
@@ -26,10 +33,10 @@ import { t } from "./texts/index.js";
  * @typedef {Campaign["OwnActivity"] & {remainingDates: Campaign["OwnActivity"][], isFirstFree: boolean, leader?: Membership["NamedLeader"] | undefined}} Activity
  */
 
-/** @typedef {Parameters<typeof rows>[0][number]} Row */
+/** @typedef {Parameters<typeof itemList>[0][number]} Row */
 
 /** @param {Activity} activity */
-const titleOf = (activity) =>
+const renderTitle = (activity) =>
   html`<button class="as-link" type="button" aria-haspopup="dialog" @click=${() => showDetails(activity)}>${activity.title}</button>`;
 
 /** @type {(activity: Activity) => Row} */
@@ -37,15 +44,15 @@ function row(activity) {
   const start = activity.all_day ? t("own_activities.all_day") : formatTime(activity.starts_at);
   const when = `${capitalise(formatDate(activity.starts_at, { weekday: "long" }))} ${start.toLowerCase()}`;
   const organiser = activity.organiser?.kind === "branch" ? null : organiserOf(activity);
-  const status = statusOf(activity);
+  const status = renderSignupStatus(activity);
   return {
-    lead: dateBadge(activity.starts_at),
-    title: titleOf(activity),
-    about: html`${when}<br>${[placeOf(activity), organiser].filter(Boolean).join(" · ")}
+    leading: dateBadge(activity.starts_at),
+    title: renderTitle(activity),
+    description: html`${when}<br>${[describeVenue(activity), organiser].filter(Boolean).join(" · ")}
       ${[...hostLines(activity), ...privacyWarning(activity)].map((line) => html`<br>${line}`)}
-      ${activity.link && !activity.is_cancelled ? html`<br>${linkOf(activity)}` : nothing}
+      ${activity.link && !activity.is_cancelled ? html`<br>${renderLink(activity)}` : nothing}
       ${status ? html`<br>${status}` : nothing}`,
-    end: signupButtons(activity),
+    trailing: renderSignupButtons(activity),
   };
 }
 
@@ -55,11 +62,11 @@ export function shortRow(activity) {
   const date = formatDate(starts_at, { weekday: "short", day: "numeric", month: "short" });
   const day = capitalise(date).replaceAll(".", "");
   return {
-    lead: coverTile(series_id ?? id, "messages-square"),
-    title: titleOf(activity),
-    about: all_day ? day : `${day} ${formatTime(starts_at)}`,
+    leading: coverTile(series_id ?? id, "messages-square"),
+    title: renderTitle(activity),
+    description: all_day ? day : `${day} ${formatTime(starts_at)}`,
     below: privacyWarning(activity)[0],
-    end: statusOf(activity) ?? signupButtons({ ...activity, isFirstFree: false }),
+    trailing: renderSignupStatus(activity) ?? renderSignupButtons({ ...activity, isFirstFree: false }),
   };
 }
 
@@ -80,7 +87,7 @@ const withSeries = (activities) =>
   });
 
 export const loadActivities = () =>
-  load(async () => {
+  createResource(async () => {
     const activities = await getAll("/campaign/me/activities", {});
     return withSeries(await withLeaders(activities, (activity) => activity.has_leader));
   });
@@ -96,9 +103,9 @@ export function standsForSeries(activity, all) {
 }
 
 /** @returns {Card} */
-export function activitiesCard() {
+export function createActivitiesCard() {
   const activities = loadActivities();
-  const list = shortList(10);
+  const renderList = createShortList(10);
   /** The ids of the series whose dates are all listed. @type {Set<Activity["series_id"]>} */
   const unfolded = new Set();
   /** @type {(activity: Activity, all: Activity[]) => Row} */
@@ -110,18 +117,20 @@ export function activitiesCard() {
     const toggle = () => {
       if (unfolded.has(series_id)) unfolded.delete(series_id);
       else unfolded.add(series_id);
-      redraw();
+      rerender();
     };
     const label = t(unfolded.has(series_id) ? "own_activities.hide_dates" : "own_activities.show_dates");
     const link = html`<button class="as-link" type="button" aria-label="${label}: ${title}" @click=${toggle}>${label}</button>`;
-    return { ...entry, about: html`${entry.about}<br>${link}` };
+    return { ...entry, description: html`${entry.description}<br>${link}` };
   }
   /** @param {Activity[]} all */
   function view(all) {
     const shown = all.filter(
       (activity) => unfolded.has(activity.series_id) || activity.isFirstFree || standsForSeries(activity, all),
     );
-    return shown.length ? list(shown.map((activity) => foldingRow(activity, all))) : empty(t("own_activities.none"));
+    return shown.length
+      ? renderList(shown.map((activity) => foldingRow(activity, all)))
+      : emptyState(t("own_activities.none"));
   }
-  return () => card({ title: t("own_activities.title") }, part(activities, view));
+  return () => card({ title: t("own_activities.title") }, renderResource(activities, view));
 }

@@ -2,19 +2,19 @@
 
 /** @import { Activity } from "./activities.js" */
 import { get } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { html, nothing } from "../../parts/html.js";
-import { facts, tag } from "../../parts/layout.js";
-import { withLinks } from "../../parts/links.js";
-import { loadOnce, part } from "../../parts/loading.js";
-import { organisation } from "../../parts/organisation.js";
-import { descriptionOf } from "../../subjects/activities/description.js";
-import { hostLines } from "../../subjects/activities/hosts.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
-import { askLine } from "../../subjects/members/contacts.js";
-import { personalLink } from "../../subjects/members/personal_link.js";
+import { descriptionOf } from "../../features/activities/description.js";
+import { hostLines } from "../../features/activities/hosts.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
+import { renderAskLine } from "../../features/members/contacts.js";
+import { createPersonalLinkView } from "../../features/members/personal_link.js";
 import { capitalise, dayOf, formatLongDay, formatTime } from "../../texts/formats.js";
-import { signupButtons } from "./activity_signup.js";
+import { openDialog } from "../../ui/dialog.js";
+import { html, nothing } from "../../ui/html.js";
+import { descriptionList, tag } from "../../ui/layout.js";
+import { withLinks } from "../../ui/links.js";
+import { organisation } from "../../ui/organisation.js";
+import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { renderSignupButtons } from "./activity_signup.js";
 import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
@@ -28,7 +28,7 @@ function timeOf({ starts_at, ends_at, all_day }) {
 }
 
 /** @param {Activity} activity */
-export function placeOf({ mode, place }) {
+export function describeVenue({ mode, place }) {
   if (mode === "remote") return t("activities.mode.remote");
   if (mode === "hybrid") return place ? t("own_activities.or_remote", { place }) : t("activities.mode.hybrid");
   return place;
@@ -38,7 +38,7 @@ export function placeOf({ mode, place }) {
 export const organiserOf = ({ organiser }) => (organiser?.kind === "party" && organisation.name) || organiser?.name;
 
 /** @param {Activity} activity */
-export function statusOf({ is_cancelled, is_leader, signup, waiting_position }) {
+export function renderSignupStatus({ is_cancelled, is_leader, signup, waiting_position }) {
   if (is_cancelled) return tag(t("own_activities.called_off"), "violet");
   if (is_leader) return tag(t("own_activities.leading"), "success");
   if (waiting_position) return tag(t("own_activities.waiting", { position: waiting_position }), "warning");
@@ -46,7 +46,7 @@ export function statusOf({ is_cancelled, is_leader, signup, waiting_position }) 
 }
 
 /** @param {Activity} activity */
-export function linkOf({ link, mode, is_cancelled }) {
+export function renderLink({ link, mode, is_cancelled }) {
   if (mode === "physical" || is_cancelled) return null;
   return link
     ? html`<a href=${link} rel="noreferrer">${t("own_activities.open_link")}</a>`
@@ -54,41 +54,41 @@ export function linkOf({ link, mode, is_cancelled }) {
 }
 
 /** Returns the line that says whom to ask about the activity. @param {Activity} activity */
-async function readAskLine({ unit, organiser, leader }) {
+async function fetchAskLine({ unit, organiser, leader }) {
   const [contacts, { email: unitEmail }] = await Promise.all([
     get("/membership/me/contacts", {}),
-    readContactAddress(unit),
+    fetchContactAddress(unit),
   ]);
-  if (leader && (leader.phone || leader.email || unitEmail)) return askLine([leader], unitEmail);
+  if (leader && (leader.phone || leader.email || unitEmail)) return renderAskLine([leader], unitEmail);
   const ownOfficers = contacts.items.filter((contact) => contact.relation === "officer");
   const organisersOfficers = ownOfficers.filter((officer) => !organiser || officer.unit_name === organiser.name);
-  if (organisersOfficers.length || unitEmail) return askLine(organisersOfficers, unitEmail);
+  if (organisersOfficers.length || unitEmail) return renderAskLine(organisersOfficers, unitEmail);
   // The organiser cannot be reached, but the officers of the member's own units can pass a question on.
-  return askLine(ownOfficers, unitEmail);
+  return renderAskLine(ownOfficers, unitEmail);
 }
 
 /** @param {Activity} activity */
 export function showDetails(activity) {
-  const ask = loadOnce(() => readAskLine(activity));
+  const ask = createStaticResource(() => fetchAskLine(activity));
   const { public_path: path, title } = activity;
-  const shareButton = path ? personalLink() : null;
+  const renderShareButton = path ? createPersonalLinkView() : null;
   return openDialog(
     activity.title,
     (close) => html`
-      ${facts([
+      ${descriptionList([
         [t("own_activities.when"), timeOf(activity)],
-        [t("own_activities.where"), placeOf(activity)],
-        [t("own_activities.link"), linkOf(activity)],
+        [t("own_activities.where"), describeVenue(activity)],
+        [t("own_activities.link"), renderLink(activity)],
         [t("own_activities.organiser"), organiserOf(activity)],
         [t("own_activities.free_seats"), activity.is_cancelled ? null : activity.free_seats],
-        [t("own_activities.status"), statusOf(activity)],
+        [t("own_activities.status"), renderSignupStatus(activity)],
       ])}
       ${[...hostLines(activity), ...privacyWarning(activity)].map((line) => html`<p>${line}</p>`)}
       ${descriptionOf(activity)
         .split(/\n+/)
         .map((text) => (text ? html`<p>${withLinks(text)}</p>` : nothing))}
-      ${part(ask, (line) => line)}
-      <div class="buttons">${signupButtons(activity, close)}${path && shareButton?.(t("friends.title"), { path, title })}</div>`,
+      ${renderResource(ask, (line) => line)}
+      <div class="buttons">${renderSignupButtons(activity, close)}${path && renderShareButton?.(t("friends.title"), { path, title })}</div>`,
   );
 }
 

@@ -1,13 +1,13 @@
 /** Tells a member that mail to their address comes back, and offers the two ways out. */
 
 /** @import { Session } from "../../types.js" */
-import { html, nothing } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
+import { html, nothing } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
 import { changeAddress } from "./address.js";
 import { t } from "./texts/index.js";
 
 /** @type {(me: Membership["MeResponse"] | undefined, session: Session) => unknown} */
-export function bounceNotice(me, session) {
+export function renderBounceNotice(me, session) {
   const email = me?.email_bounced && me.email;
   if (!email) return nothing;
   return html`<div class="ds-alert" data-color="warning"><div class="stack">

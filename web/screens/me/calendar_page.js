@@ -2,19 +2,19 @@
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
-import { page } from "../../parts/layout.js";
-import { activitiesCard } from "./activities.js";
-import { columns } from "./cards.js";
-import { coursesCard } from "./courses.js";
-import { introductionCard } from "./introduction.js";
-import { newsCard } from "./news.js";
+import { page } from "../../ui/layout.js";
+import { createActivitiesCard } from "./activities.js";
+import { renderColumns } from "./cards.js";
+import { createOwnCoursesCard } from "./courses.js";
+import { createIntroductionCard } from "./introduction.js";
+import { createNewsCard } from "./news.js";
 import { t } from "./texts/index.js";
 
 /** @type {Screen} */
 export default function calendar() {
   /** @type {Card[]} */
-  const first = [activitiesCard(), newsCard()];
+  const first = [createActivitiesCard(), createNewsCard()];
   /** @type {Card[]} */
-  const second = [coursesCard(), introductionCard()];
-  return () => page({ title: t("me.calendar") }, columns(first, second));
+  const second = [createOwnCoursesCard(), createIntroductionCard()];
+  return () => page({ title: t("me.calendar") }, renderColumns(first, second));
 }

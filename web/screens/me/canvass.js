@@ -1,40 +1,42 @@
 /** The canvasses that go on in a member's branch. */
 
-/** @import { Explain } from "../../parts/errors.js" */
+/** @import { ErrorFormatter } from "../../ui/errors.js" */
 import { post } from "../../api/client.js";
-import { icon } from "../../parts/icon.js";
-import { button } from "../../parts/layout.js";
-import { act, reportFailure } from "../../parts/notice.js";
 import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
+import { icon } from "../../ui/icon.js";
+import { button } from "../../ui/layout.js";
+import { runMutation, showErrorToast } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["OwnCanvass"]} Canvass */
 
-/** @type {Explain} */
+/** @type {ErrorFormatter} */
 const explain = ({ code }) => (code === "not_found" ? t("refusal.canvass_link_ended") : undefined);
 
 /** Opens the volunteer's page, unless the reports of an earlier canvass are in the way. @param {Canvass} canvass */
 async function join({ link_id }) {
   let obstacle = "";
-  await act(async () => {
-    const [{ enterCanvass }, { readLink }] = await Promise.all([
+  await runMutation(async () => {
+    const [{ enterCanvass }, { fetchLink }] = await Promise.all([
       import("../../canvass/entry.js"),
       import("../../canvass/link.js"),
     ]);
-    const [, last] = await readLink();
+    const [, last] = await fetchLink();
     const open = (/** @type {string} */ device_id) =>
       post("/access/me/canvasses/join", { body: { link_id, device_id } });
     obstacle = (await enterCanvass(open, last)).text;
   }, explain);
-  if (obstacle) reportFailure(obstacle);
+  if (obstacle) showErrorToast(obstacle);
 }
 
 /** @param {Canvass} canvass */
 function row(canvass) {
   const { unit_name, until } = canvass;
-  const about = t("own_canvass.until", { time: dayOf(until) === today() ? formatTime(until) : formatInstant(until) });
-  const end = button(t("own_canvass.join"), () => join(canvass), { about: unit_name });
-  return { lead: icon("door-open"), title: t("own_canvass.title", { unit: unit_name }), about, end };
+  const description = t("own_canvass.until", {
+    time: dayOf(until) === today() ? formatTime(until) : formatInstant(until),
+  });
+  const trailing = button(t("own_canvass.join"), () => join(canvass), { ariaContext: unit_name });
+  return { leading: icon("door-open"), title: t("own_canvass.title", { unit: unit_name }), description, trailing };
 }
 
 /** A canvass can have several links, which end at the same time, and gets one row. @param {Canvass[]} links */

@@ -1,18 +1,18 @@
 /** The layout of a member's own pages. */
 
 /** @import { Content } from "../../types.js" */
-import { html } from "../../parts/html.js";
+import { html } from "../../ui/html.js";
 
 /** @typedef {() => Content} Card A function such as `readersCard()` starts to load its data, and returns this. */
 
 /** Two columns at a desk. A phone shows `first` above `second`. @type {(first: Card[], second: Card[]) => Content} */
-export const columns = (first, second) => html`
+export const renderColumns = (first, second) => html`
   <div class="columns wide">
     ${[first, second].map((cards) => html`<div class="stack">${cards.map((draw) => draw())}</div>`)}
   </div>`;
 
 /** A card that shows only its title until it is opened. @type {(title: string, content: Content) => Content} */
-export const foldedCard = (title, content) => html`
+export const renderFoldedCard = (title, content) => html`
   <section class="card"><details class="folded">
     <summary><h2>${title}</h2></summary><div class="stack">${content}</div>
   </details></section>`;

@@ -1,28 +1,28 @@
 /** The people whom a member can reach, and what the member shows to them. */
 
 import { get, put } from "../../api/client.js";
-import { face } from "../../parts/cover.js";
-import { html, nothing } from "../../parts/html.js";
-import { icon } from "../../parts/icon.js";
-import { button, card, empty, mailAddress, mailLink, phoneAddress, phoneLink, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { switches } from "../../parts/switches.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { roleTitle } from "../../texts/roles.js";
-import { foldedCard } from "./cards.js";
+import { face } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { icon } from "../../ui/icon.js";
+import { button, card, emptyState, itemList, mailLink, mailUrl, phoneLink, phoneUrl } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { switches } from "../../ui/switches.js";
+import { renderFoldedCard } from "./cards.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["OwnContact"]} Contact */
 
 const DETAILS = /** @type {const} */ (["shows_name", "shows_phone", "shows_email"]);
 
-const loadVisibility = () => load(() => get("/membership/me/visibility", {}));
+const loadVisibility = () => createResource(() => get("/membership/me/visibility", {}));
 
 function loadContacts() {
-  return load(async () => {
+  return createResource(async () => {
     const [me, { items }] = await Promise.all([get("/membership/me", {}), get("/membership/me/contacts", {})]);
-    return { me, people: items, address: await readContactAddress(me.unit) };
+    return { me, people: items, address: await fetchContactAddress(me.unit) };
   });
 }
 
@@ -31,7 +31,7 @@ const labelOf = ({ relation, role, unit_name }) =>
   relation === "officer" ? `${roleTitle(role ?? "")}, ${unit_name}` : t(`me.contacts.${relation}`);
 
 /** @param {string | null} name */
-const faceOf = (name) => (name ? face(name) : icon("circle-user"));
+const renderFace = (name) => (name ? face(name) : icon("circle-user"));
 
 /** @param {Contact} contact */
 function personRow(contact) {
@@ -39,48 +39,48 @@ function personRow(contact) {
   const label = labelOf(contact);
   const ways = [phone && phoneLink(phone), email && mailLink(email)].filter(Boolean);
   return {
-    lead: faceOf(name),
+    leading: renderFace(name),
     title: name ?? label,
-    about: html`${name ? label : t("me.unnamed")}${ways.map((way) => html`<span class="way">${way}</span>`)}`,
+    description: html`${name ? label : t("me.unnamed")}${ways.map((way) => html`<span class="way">${way}</span>`)}`,
   };
 }
 
 /** @param {Membership["ContactAddressResponse"]} address */
 export const addressRow = ({ email, unit_name }) => ({
-  lead: icon("mail"),
+  leading: icon("mail"),
   title: unit_name,
-  about: html`<span class="way">${mailLink(email ?? "")}</span>`,
+  description: html`<span class="way">${mailLink(email ?? "")}</span>`,
 });
 
 /**
  * Reminds a member to show a phone number or an e-mail address, if they are a mentor, a mentee or a listed contact.
  * @type {(people: Contact[], ownName: unknown) => unknown}
  */
-function visibilityReminder(people, ownName) {
+function renderVisibilityReminder(people, ownName) {
   const isPaired = people.some(({ relation }) => relation !== "officer");
   const isListed = people.some((person) => person.name === ownName);
   if (!isPaired && !isListed) return nothing;
   return html`<p class="soft">${t(isPaired ? "me.contacts.both" : "me.contacts.unreachable")}</p>`;
 }
 
-export function contactsCard() {
+export function createContactsCard() {
   const visibility = loadVisibility();
   const contacts = loadContacts();
   /** @param {NonNullable<typeof contacts.value>} value */
   function view({ me, people, address }) {
     const entries = [...people.map(personRow), ...(address.email ? [addressRow(address)] : [])];
     const hidesOwnDetails = visibility.value && !visibility.value.shows_phone && !visibility.value.shows_email;
-    if (!entries.length) return empty(t("me.contacts.none"));
+    if (!entries.length) return emptyState(t("me.contacts.none"));
     const canReachSomebody = address.email || people.some(({ phone, email }) => phone || email);
     const comeInstead = html`<p class="soft">${t("me.contacts.no_way")} <a href="/me/calendar">${t("me.contacts.come")}</a></p>`;
-    const reminder = hidesOwnDetails ? visibilityReminder(people, me.name) : nothing;
-    return html`${rows(entries)}${canReachSomebody ? nothing : comeInstead}${reminder}`;
+    const reminder = hidesOwnDetails ? renderVisibilityReminder(people, me.name) : nothing;
+    return html`${itemList(entries)}${canReachSomebody ? nothing : comeInstead}${reminder}`;
   }
-  return () => card({ title: t("me.contacts.title") }, part(contacts, view));
+  return () => card({ title: t("me.contacts.title") }, renderResource(contacts, view));
 }
 
 /** One row for the first page: the mentor, or else the first contact who can be reached, or the unit's address. */
-export function closestContactCard() {
+export function createClosestContactCard() {
   const contacts = loadContacts();
   /** @param {NonNullable<typeof contacts.value>} value */
   function choose({ people, address }) {
@@ -89,10 +89,10 @@ export function closestContactCard() {
     if (person) {
       const { name, phone, email } = person;
       const label = person.relation === "officer" ? roleTitle(person.role ?? "") : labelOf(person);
-      return { lead: faceOf(name), name: name ?? t("me.unnamed"), label, phone, email };
+      return { leading: renderFace(name), name: name ?? t("me.unnamed"), label, phone, email };
     }
     return {
-      lead: icon("users"),
+      leading: icon("users"),
       name: t("me.contacts.title"),
       label: address.unit_name,
       phone: null,
@@ -101,15 +101,18 @@ export function closestContactCard() {
   }
   return () => {
     if (!contacts.value) return nothing;
-    const { lead, name, label, phone, email } = choose(contacts.value);
-    const look = { isIconOnly: true, about: name };
-    const end = html`${email ? button(t("me.contacts.write"), mailAddress(email), { icon: "mail", ...look }) : nothing}
-      ${phone ? button(t("me.contacts.call"), phoneAddress(phone), { icon: "phone", ...look }) : nothing}`;
-    return card({}, rows([{ lead, title: html`<a href="/me/details">${name}</a>`, about: label, end }]));
+    const { leading, name, label, phone, email } = choose(contacts.value);
+    const options = { isIconOnly: true, ariaContext: name };
+    const trailing = html`${email ? button(t("me.contacts.write"), mailUrl(email), { icon: "mail", ...options }) : nothing}
+      ${phone ? button(t("me.contacts.call"), phoneUrl(phone), { icon: "phone", ...options }) : nothing}`;
+    return card(
+      {},
+      itemList([{ leading, title: html`<a href="/me/details">${name}</a>`, description: label, trailing }]),
+    );
   };
 }
 
-export function visibilityCard() {
+export function createVisibilityCard() {
   const visibility = loadVisibility();
   /** @param {Membership["Visibility"]} body */
   const save = (body) => put("/membership/me/visibility", { body });
@@ -119,14 +122,18 @@ export function visibilityCard() {
       DETAILS.map((name) => ({
         id: name,
         label: t(`me.visibility.${name}`),
-        about: t(stored[name] ? "me.visibility.on" : "me.visibility.off"),
+        description: t(stored[name] ? "me.visibility.on" : "me.visibility.off"),
         isOn: stored[name],
         onChange: () =>
-          act(async () => {
+          runMutation(async () => {
             await save({ ...stored, [name]: !stored[name] });
-            return { done: t("me.choice_saved"), undo: () => save(stored) };
+            return { successMessage: t("me.choice_saved"), undo: () => save(stored) };
           }),
       })),
     );
-  return () => foldedCard(t("me.visibility.title"), html`<p>${t("me.visibility.about")}</p>${part(visibility, view)}`);
+  return () =>
+    renderFoldedCard(
+      t("me.visibility.title"),
+      html`<p>${t("me.visibility.about")}</p>${renderResource(visibility, view)}`,
+    );
 }

@@ -1,29 +1,29 @@
 /** A member's courses: their seats, the sessions that they can enrol in, and what they have completed. */
 
 import { get, post } from "../../api/client.js";
-import { html, nothing } from "../../parts/html.js";
-import { icon } from "../../parts/icon.js";
-import { button, card, dateBadge, empty, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act, askAndAct } from "../../parts/notice.js";
-import { besideDate } from "../../subjects/courses/words.js";
+import { besideDate } from "../../features/courses/words.js";
 import { formatDay } from "../../texts/formats.js";
-import { shortList } from "./short_list.js";
+import { html, nothing } from "../../ui/html.js";
+import { icon } from "../../ui/icon.js";
+import { button, card, dateBadge, emptyState, tag } from "../../ui/layout.js";
+import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { createShortList } from "./short_list.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Training["OwnSession"]} Session */
 
 const SHOWN_AT_FIRST = 5;
 
-const read = () => get("/training/me/courses", {});
+const fetchOwnCourses = () => get("/training/me/courses", {});
 
 /**
  * Starts to load the member education to take next. Its `state` says whether the member has enrolled.
  * The value is null if they have completed it, or if no session has a free seat.
  */
 export const loadNextCourse = () =>
-  load(async () => {
-    const { sessions, next_session_id: id } = await read();
+  createResource(async () => {
+    const { sessions, next_session_id: id } = await fetchOwnCourses();
     return sessions.find((session) => session.id === id) ?? null;
   });
 
@@ -33,83 +33,83 @@ const withdraw = (session_id) =>
 
 /** Enrols the member, and reports it with undo. @param {Pick<Session, "id" | "title">} session */
 export const enrol = ({ id, title }) =>
-  act(async () => {
+  runMutation(async () => {
     const { state } = await post("/training/me/enrolments/{session_id}", { path: { session_id: id }, body: {} });
-    const done = t(state === "waiting" ? "courses.own.now_waiting" : "courses.own.now_enrolled", { title });
-    return { done, undo: () => withdraw(id) };
+    const successMessage = t(state === "waiting" ? "courses.own.now_waiting" : "courses.own.now_enrolled", { title });
+    return { successMessage, undo: () => withdraw(id) };
   });
 
 /** Withdrawing has no undo, because somebody else may get the seat. @param {Session} session */
 function askToWithdraw({ id, title }) {
   const question = {
     title: t("courses.own.withdraw_title", { title }),
-    consequence: t("courses.own.withdraw_about"),
-    action: t("courses.withdraw"),
+    message: t("courses.own.withdraw_about"),
+    confirmLabel: t("courses.withdraw"),
   };
-  return askAndAct(question, async () => {
+  return confirmAndMutate(question, async () => {
     await withdraw(id);
-    return { done: t("courses.own.withdrawn", { title }) };
+    return { successMessage: t("courses.own.withdrawn", { title }) };
   });
 }
 
 /** Returns a row's buttons, or why the member cannot enrol. @type {(session: Session, all: Session[]) => unknown} */
-function sessionActions(session, all) {
+function renderSessionActions(session, all) {
   const { state, title, starts_on, free_seats, required, link } = session;
-  const about = starts_on ? `${title}, ${formatDay(starts_on)}` : title;
+  const ariaContext = starts_on ? `${title}, ${formatDay(starts_on)}` : title;
   const isEnrolledOrWaiting = Boolean(state);
   if (isEnrolledOrWaiting) {
-    return html`${link ? button(t("courses.own.open"), link, { about }) : nothing}
-      ${button(t("courses.withdraw"), () => askToWithdraw(session), { about })}`;
+    return html`${link ? button(t("courses.own.open"), link, { ariaContext }) : nothing}
+      ${button(t("courses.withdraw"), () => askToWithdraw(session), { ariaContext })}`;
   }
   if (required.length)
     return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
   if (all.some((otherSession) => otherSession.state === "enrolled" && otherSession.course_id === session.course_id))
     return html`<span class="soft">${t("courses.own.has_seat")}</span>`;
-  return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { about });
+  return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { ariaContext });
 }
 
 /** @param {Session} session */
-function stateLine({ state }) {
+function renderStateLine({ state }) {
   if (!state) return nothing;
   return html`<br>${tag(t(`courses.own.${state}`), state === "enrolled" ? "success" : "warning")}`;
 }
 
 /** @param {Session} session */
-function foldedDescription({ description }) {
+function renderFoldedDescription({ description }) {
   if (!description) return nothing;
   return html`<details><summary>${t("courses.description")}</summary><p class="prose">${description}</p></details>`;
 }
 
-/** @type {(session: Session, all: Session[]) => Parameters<typeof import("../../parts/layout.js").rows>[0][number]} */
+/** @type {(session: Session, all: Session[]) => Parameters<typeof import("../../ui/layout.js").itemList>[0][number]} */
 const sessionRow = (session, all) => ({
-  lead: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
+  leading: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
   title: session.title,
-  about: html`${besideDate(session)}
-    ${stateLine(session)}
-    ${foldedDescription(session)}`,
-  end: sessionActions(session, all),
+  description: html`${besideDate(session)}
+    ${renderStateLine(session)}
+    ${renderFoldedDescription(session)}`,
+  trailing: renderSessionActions(session, all),
 });
 
 /** @param {Training["OwnCompletion"]} completion */
 const completionRow = (completion) => ({
-  lead: icon("check"),
+  leading: icon("check"),
   title: completion.title,
-  about: t("person.course.completed", { day: formatDay(completion.completed_on) }),
+  description: t("person.course.completed", { day: formatDay(completion.completed_on) }),
 });
 
-export function coursesCard() {
-  const courses = load(read);
-  const coming = shortList(SHOWN_AT_FIRST);
-  const taken = shortList(SHOWN_AT_FIRST);
+export function createOwnCoursesCard() {
+  const courses = createResource(fetchOwnCourses);
+  const renderComing = createShortList(SHOWN_AT_FIRST);
+  const renderTaken = createShortList(SHOWN_AT_FIRST);
   /** @param {Training["OwnCoursesResponse"]} response */
   const view = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
     const sessionRows = ownFirst.map((session) => sessionRow(session, sessions));
     const sessionList = sessions.length
-      ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(sessionRows)}`
-      : empty(t("courses.own.none"));
+      ? html`<p class="soft">${t("courses.own.name_shown")}</p>${renderComing(sessionRows)}`
+      : emptyState(t("courses.own.none"));
     return html`${sessionList}
-      ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${taken(completed.map(completionRow))}` : nothing}`;
+      ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${renderTaken(completed.map(completionRow))}` : nothing}`;
   };
-  return () => card({ title: t("person.courses") }, part(courses, view));
+  return () => card({ title: t("person.courses") }, renderResource(courses, view));
 }

@@ -2,23 +2,23 @@
 
 /** @import { Session } from "../../types.js" */
 import { get, patch } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
-import { linkValue, readQuery } from "../../parts/address.js";
-import { Invalid } from "../../parts/errors.js";
-import { difference, openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
-import { button, card, facts } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { noticeLink } from "../../parts/privacy_notice.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
-import { backgroundFacts, backgroundFields, backgroundIn } from "../../subjects/members/background.js";
-import { knownLanguage, languageField } from "../../subjects/members/languages.js";
-import { addressLines, countryField } from "../../subjects/members/postal_address.js";
-import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
+import { hasErrorCode } from "../../api/requests.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
+import { backgroundFacts, backgroundIn, renderBackgroundFields } from "../../features/members/background.js";
+import { knownLanguage, languageField } from "../../features/members/languages.js";
+import { addressLines, countryField } from "../../features/members/postal_address.js";
+import { Vocabulary, wordsAfter } from "../../features/members/vocabulary.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
+import { ValidationError } from "../../ui/errors.js";
+import { diffValues, openFormDialog } from "../../ui/form.js";
+import { html } from "../../ui/html.js";
+import { button, card, descriptionList } from "../../ui/layout.js";
+import { noticeLink } from "../../ui/privacy_notice.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { getHashParam, readQuery } from "../../ui/url.js";
 import { askForCode, changeAddress } from "./address.js";
-import { bounceNotice } from "./bounce.js";
+import { renderBounceNotice } from "./bounce.js";
 import { t } from "./texts/index.js";
 import { TransferOffer } from "./transfer.js";
 
@@ -33,7 +33,7 @@ const send = (body) => patch("/membership/me", { body });
 async function save(changes, earlier) {
   if (!Object.keys(changes).length) return;
   await send(changes);
-  return { done: t("me.saved"), undo: () => send(earlier) };
+  return { successMessage: t("me.saved"), undo: () => send(earlier) };
 }
 
 /** @type {(me: Me, vocabulary: Vocabulary, transfer: TransferOffer) => unknown} */
@@ -45,10 +45,10 @@ function change(me, vocabulary, transfer) {
   const phoneLook = {
     type: "tel",
     autocomplete: "tel",
-    invalid: t("members.invalid.phone", { example: programme.phones.example }),
+    errorMessage: t("members.invalid.phone", { example: programme.phones.example }),
   };
-  const codeLook = { autocomplete: "postal-code", invalid: t("person.postal_code_invalid") };
-  return openForm({
+  const codeLook = { autocomplete: "postal-code", errorMessage: t("person.postal_code_invalid") };
+  return openFormDialog({
     title: t("me.change_details"),
     fields: (fields) => html`
       ${fields.input("phone", t("me.phone"), { ...optional, ...phoneLook, value: phone })}
@@ -60,9 +60,9 @@ function change(me, vocabulary, transfer) {
       ${countryField(fields, country)}
       ${languageField(fields, t("me.mail_language"), { value: language })}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
-    explain: ({ code }) => (code === "person_registered" ? t("me.duplicate") : undefined),
+    formatError: ({ code }) => (code === "person_registered" ? t("me.duplicate") : undefined),
     save: async (values) => {
-      const { changes, earlier } = difference(
+      const { changes, earlier } = diffValues(
         { phone, street, postal_code, city, country, language, interests, competences },
         {
           phone: values.optional("phone"),
@@ -84,20 +84,20 @@ function change(me, vocabulary, transfer) {
 
 /** @type {(error: unknown, unit: string) => Promise<never>} */
 async function explainMinimumAge(error, unit) {
-  if (!hasCode(error, "too_young")) throw error;
-  const email = (await readContactAddress(unit).catch(() => null))?.email;
+  if (!hasErrorCode(error, "too_young")) throw error;
+  const email = (await fetchContactAddress(unit).catch(() => null))?.email;
   const way = email ? t("me.too_young_write", { email }) : t("me.too_young_ask");
-  throw new Invalid({ birth_date: `${t("me.too_young", { age: programme.minimum_age })} ${way}` });
+  throw new ValidationError({ birth_date: `${t("me.too_young", { age: programme.minimum_age })} ${way}` });
 }
 
 /** @param {Me} me */
 const changeBackground = (me) =>
-  openForm({
+  openFormDialog({
     title: backgroundTitle(),
     fields: (fields) =>
-      html`<p>${t("background.about")}</p>${backgroundFields(fields, me, t("background.own_consent"))}${noticeLink()}`,
+      html`<p>${t("background.about")}</p>${renderBackgroundFields(fields, me, t("background.own_consent"))}${noticeLink()}`,
     save: (values) => {
-      const { changes, earlier } = difference(me, backgroundIn(values, me));
+      const { changes, earlier } = diffValues(me, backgroundIn(values, me));
       return save(changes, earlier).catch((error) => explainMinimumAge(error, me.unit));
     },
   });
@@ -106,8 +106,8 @@ const changeBackground = (me) =>
 function view(me, vocabulary, session, transfer) {
   const address = addressLines(me).join("\n");
   return html`
-    ${bounceNotice(me, session)}${transfer.view(me)}
-    ${facts([
+    ${renderBounceNotice(me, session)}${transfer.render(me)}
+    ${descriptionList([
       [t("me.name"), me.name],
       [t("me.email"), me.email],
       [t("me.phone"), me.phone && formatPhone(me.phone)],
@@ -128,12 +128,12 @@ function view(me, vocabulary, session, transfer) {
 }
 
 /** @param {Session} session */
-export function detailsCard(session) {
-  const own = load(async () => {
+export function createDetailsCard(session) {
+  const own = createResource(async () => {
     const me = await get("/membership/me", {});
     // The mail with a code for a new address links here.
     if (readQuery().has("code")) {
-      const code = linkValue("address_code") ?? undefined;
+      const code = getHashParam("address_code") ?? undefined;
       history.replaceState(null, "", location.pathname);
       askForCode(session, me, undefined, code);
     }
@@ -144,6 +144,6 @@ export function detailsCard(session) {
   return () =>
     card(
       { title: t("me.contact") },
-      part(own, (me) => view(me, vocabulary, session, transfer)),
+      renderResource(own, (me) => view(me, vocabulary, session, transfer)),
     );
 }

@@ -1,51 +1,54 @@
 /** A member's details and roles, how they sign in, and who has read their data. */
 
-import { html, nothing } from "../../parts/html.js";
-import { card, page, rows, tag } from "../../parts/layout.js";
 /** @import { Screen, Session } from "../../types.js" */
-import { lockedRoles, roleName } from "../../subjects/roles/own_roles.js";
+import { renderLockedRoles, roleName } from "../../features/roles/own_roles.js";
 import { programme } from "../../texts/programme.js";
-import { columns } from "./cards.js";
-import { contactsCard, visibilityCard } from "./contacts.js";
-import { detailsCard } from "./details.js";
-import { harassmentCard } from "./harassment.js";
-import { membershipCard } from "./membership.js";
-import { preferencesCard } from "./preferences.js";
-import { changesCard, readersCard } from "./readers.js";
-import { passkeysCard, sessionsCard } from "./sign_ins.js";
-import { willingnessCard } from "./tasks.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, itemList, page, tag } from "../../ui/layout.js";
+import { renderColumns } from "./cards.js";
+import { createContactsCard, createVisibilityCard } from "./contacts.js";
+import { createDetailsCard } from "./details.js";
+import { createHarassmentCard } from "./harassment.js";
+import { createMembershipCard } from "./membership.js";
+import { createPreferencesCard } from "./preferences.js";
+import { createChangesCard, createReadersCard } from "./readers.js";
+import { createPasskeysCard, createSessionsCard } from "./sign_ins.js";
+import { createWillingnessCard } from "./tasks.js";
 import { t } from "./texts/index.js";
-import { unionCard } from "./union.js";
+import { createUnionCard } from "./union.js";
 
 /** @param {Session} session */
-function rolesCard({ roles }) {
+function renderRolesCard({ roles }) {
   const entries = roles.map((heldRole) => ({
     title: roleName(heldRole.role),
-    about: heldRole.unit_name,
-    end: heldRole.is_open ? null : tag(t("me.locked"), "warning"),
+    description: heldRole.unit_name,
+    trailing: heldRole.is_open ? null : tag(t("me.locked"), "warning"),
   }));
-  return roles.length ? card({ title: t("me.roles") }, rows(entries)) : nothing;
+  return roles.length ? card({ title: t("me.roles") }, itemList(entries)) : nothing;
 }
 
 /** @type {Screen} */
 export default function ownDetails({ session }) {
   const first = [
-    detailsCard(session),
-    contactsCard(),
-    visibilityCard(),
-    () => rolesCard(session),
-    preferencesCard(session.roles.length > 0),
+    createDetailsCard(session),
+    createContactsCard(),
+    createVisibilityCard(),
+    () => renderRolesCard(session),
+    createPreferencesCard(session.roles.length > 0),
   ];
   const second = [
-    willingnessCard(),
-    ...(programme.features.trade_unions ? [unionCard()] : []),
-    passkeysCard(session),
-    sessionsCard(),
-    harassmentCard(),
-    membershipCard(session),
+    createWillingnessCard(),
+    ...(programme.features.trade_unions ? [createUnionCard()] : []),
+    createPasskeysCard(session),
+    createSessionsCard(),
+    createHarassmentCard(),
+    createMembershipCard(session),
   ];
-  const changes = changesCard();
-  const readers = readersCard();
+  const renderChanges = createChangesCard();
+  const renderReaders = createReadersCard();
   return () =>
-    page({ title: t("me.details") }, html`${lockedRoles(session)}${columns(first, second)}${changes()}${readers()}`);
+    page(
+      { title: t("me.details") },
+      html`${renderLockedRoles(session)}${renderColumns(first, second)}${renderChanges()}${renderReaders()}`,
+    );
 }

@@ -2,25 +2,25 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { page } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
-import { columns } from "./cards.js";
-import { conversationsCard } from "./conversations.js";
-import { friendsCard } from "./friends.js";
-import { hostingCard } from "./hosting.js";
-import { tasksCard } from "./tasks.js";
+import { page } from "../../ui/layout.js";
+import { createResource } from "../../ui/resource.js";
+import { renderColumns } from "./cards.js";
+import { createConversationsCard } from "./conversations.js";
+import { createFriendsCard } from "./friends.js";
+import { createHostingCard } from "./hosting.js";
+import { createTasksCard } from "./tasks.js";
 import { t } from "./texts/index.js";
-import { unconfirmedNotice } from "./unconfirmed.js";
+import { renderUnconfirmedNotice } from "./unconfirmed.js";
 
 /** @type {Screen} */
 export default function help() {
-  const own = load(() => get("/membership/me", {}));
-  const friends = friendsCard();
-  const first = [conversationsCard(own), tasksCard()];
-  const second = [hostingCard(), friends];
+  const own = createResource(() => get("/membership/me", {}));
+  const renderFriends = createFriendsCard();
+  const first = [createConversationsCard(own), createTasksCard()];
+  const second = [createHostingCard(), renderFriends];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },
-      own.value?.confirmed_at === null ? [unconfirmedNotice(), friends()] : columns(first, second),
+      own.value?.confirmed_at === null ? [renderUnconfirmedNotice(), renderFriends()] : renderColumns(first, second),
     );
 }

@@ -1,18 +1,18 @@
 /** `/me/host`: a member offers to host an activity. */
 
 /** @import { Screen } from "../../types.js" */
-/** @import { Fields } from "../../parts/fields.js" */
+/** @import { Fields } from "../../ui/fields.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { coverTile } from "../../parts/cover.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { Form } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
-import { button, empty, page } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { leaveFor } from "../../parts/notice.js";
-import { currentNoticeVersion } from "../../parts/privacy_notice.js";
 import { addDays, instantOf, today } from "../../texts/formats.js";
+import { coverTile } from "../../ui/cover.js";
+import { Form } from "../../ui/form.js";
+import { html } from "../../ui/html.js";
+import { button, emptyState, page } from "../../ui/layout.js";
+import { navigateWithToast } from "../../ui/mutation.js";
+import { currentNoticeVersion } from "../../ui/privacy_notice.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { renderResource } from "../../ui/resource.js";
 import { loadHosting, showPlan } from "./hosting.js";
 import { t } from "./texts/index.js";
 
@@ -21,21 +21,26 @@ await loadStyles(new URL("forms.css", import.meta.url));
 const MIN_DAYS_AHEAD = 7;
 
 /** @param {Fields} fields */
-function timeFields(fields) {
+function renderTimeFields(fields) {
   const min = addDays(today(), MIN_DAYS_AHEAD);
   const max = addDays(today(), 365);
-  const day = { type: "date", min, max, hint: t("hosting.day_hint"), invalid: t("hosting.day_hint") };
+  const day = { type: "date", min, max, hint: t("hosting.day_hint"), errorMessage: t("hosting.day_hint") };
   const hours = fields.hours(
     ["from", t("activities.from"), { value: "14:00" }],
-    ["ends_at", t("activities.to"), { value: "15:00", invalid: t("hosting.invalid_end") }],
+    ["ends_at", t("activities.to"), { value: "15:00", errorMessage: t("hosting.invalid_end") }],
   );
   return html`${fields.input("starts_at", t("activities.day"), day)}${hours}`;
 }
 
 /** @type {(fields: Fields, isOnline: boolean) => unknown} */
-function placeField(fields, isOnline) {
-  const link = { type: "url", maxLength: 500, hint: t("hosting.link_hint"), invalid: t("activities.invalid_link") };
-  const place = { maxLength: 200, hint: t("hosting.place_hint"), invalid: t("activities.impersonal") };
+function renderPlaceField(fields, isOnline) {
+  const link = {
+    type: "url",
+    maxLength: 500,
+    hint: t("hosting.link_hint"),
+    errorMessage: t("activities.invalid_link"),
+  };
+  const place = { maxLength: 200, hint: t("hosting.place_hint"), errorMessage: t("activities.impersonal") };
   // Each field has its own `html` literal. Otherwise lit-html would reuse the input, with the text typed into it.
   return isOnline
     ? html`${fields.input("link", t("activities.link"), link)}`
@@ -50,11 +55,11 @@ export default function hostPage() {
   /** @param {Partial<typeof chosen>} changes */
   const choose = (changes) => {
     Object.assign(chosen, changes);
-    redraw();
+    rerender();
   };
 
   /** @param {Fields} fields */
-  function templateField(fields) {
+  function renderTemplateField(fields) {
     const templates = hosting.value?.templates ?? [];
     const template = templates.find((candidate) => candidate.id === chosen.templateId) ?? templates[0];
     const choices = templates.map(({ id, title }) => ({
@@ -68,14 +73,14 @@ export default function hostPage() {
   }
 
   const form = new Form({
-    submit: t("hosting.send"),
-    fields: (fields) => html`${templateField(fields)}${timeFields(fields)}
+    submitLabel: t("hosting.send"),
+    fields: (fields) => html`${renderTemplateField(fields)}${renderTimeFields(fields)}
       ${fields.checkbox("is_online", t("hosting.online"), { onChange: (isOnline) => choose({ isOnline }) })}
-      ${placeField(fields, chosen.isOnline)}
+      ${renderPlaceField(fields, chosen.isOnline)}
       ${fields.checkbox("leader_is_public", t("leading.public"), { hint: t("hosting.public_about") })}`,
     async save(values) {
       const day = values.text("starts_at");
-      const isPublic = values.isTicked("leader_is_public");
+      const isPublic = values.isChecked("leader_is_public");
       const body = {
         id,
         template_id: values.text("template_id"),
@@ -87,14 +92,14 @@ export default function hostPage() {
         notice_version: isPublic ? await currentNoticeVersion() : null,
       };
       await post("/campaign/me/host-offers", { body });
-      return leaveFor("/me/help", t("hosting.sent"));
+      return navigateWithToast("/me/help", t("hosting.sent"));
     },
   });
-  const back = { label: t("me.help"), address: "/me/help" };
-  const view = () => html`<div class="host stack">${form.view()}<p class="soft">${t("hosting.by_mail")}</p></div>`;
+  const back = { label: t("me.help"), href: "/me/help" };
+  const view = () => html`<div class="host stack">${form.render()}<p class="soft">${t("hosting.by_mail")}</p></div>`;
   return () =>
     page(
       { title: t("hosting.title"), back },
-      part(hosting, ({ templates }) => (templates.length ? view() : empty(t("hosting.none")))),
+      renderResource(hosting, ({ templates }) => (templates.length ? view() : emptyState(t("hosting.none")))),
     );
 }

@@ -2,49 +2,52 @@
 
 /** @import { Card } from "./cards.js" */
 import { get, remove } from "../../api/client.js";
-import { coverTile } from "../../parts/cover.js";
-import { openDialog } from "../../parts/dialog.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, dateBadge, rows } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { materialOf } from "../../subjects/activities/material.js";
+import { renderMaterial } from "../../features/activities/material.js";
 import { formatTime } from "../../texts/formats.js";
-import { leaderOffer } from "./leader_offer.js";
+import { coverTile } from "../../ui/cover.js";
+import { openDialog } from "../../ui/dialog.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, dateBadge, itemList } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource } from "../../ui/resource.js";
+import { createLeaderOfferView } from "./leader_offer.js";
 import { t } from "./texts/index.js";
 
-export const loadHosting = () => load(() => get("/campaign/me/hosting", {}));
+export const loadHosting = () => createResource(() => get("/campaign/me/hosting", {}));
 
 /** @param {Campaign["VersionRequest"]} template */
-export const showPlan = (template) => openDialog(template.title, () => materialOf(template));
+export const showPlan = (template) => openDialog(template.title, () => renderMaterial(template));
 
 /** The invitation to host, if the member has anything to choose from. @param {Campaign["OwnHosting"] | undefined} hosting */
 export function hostRows(hosting) {
   if (!hosting?.templates.length) return [];
-  const lead = coverTile("host", "users");
-  const end = button(t("hosting.begin"), "/me/host");
-  return [{ lead, title: t("hosting.invitation"), about: t("hosting.invitation_about"), end }];
+  const leading = coverTile("host", "users");
+  const trailing = button(t("hosting.begin"), "/me/host");
+  return [{ leading, title: t("hosting.invitation"), description: t("hosting.invitation_about"), trailing }];
 }
 
 /** @param {Campaign["HostOfferResponse"]} offer */
 function waitingRow({ id, title, starts_at, place }) {
   const withdraw = async () => {
     await remove("/campaign/me/host-offers/{offer_id}", { path: { offer_id: id } });
-    return { done: t("leading.offer_withdrawn") };
+    return { successMessage: t("leading.offer_withdrawn") };
   };
-  const end = button(t("hosting.withdraw"), () => act(withdraw), { about: title, variant: "tertiary" });
-  const about = html`${formatTime(starts_at)} · ${place ?? t("activities.mode.remote")}<br>${t("hosting.waiting")}`;
-  return { lead: dateBadge(starts_at), title, about, end };
+  const trailing = button(t("hosting.withdraw"), () => runMutation(withdraw), {
+    ariaContext: title,
+    variant: "tertiary",
+  });
+  const description = html`${formatTime(starts_at)} · ${place ?? t("activities.mode.remote")}<br>${t("hosting.waiting")}`;
+  return { leading: dateBadge(starts_at), title, description, trailing };
 }
 
 /** @returns {Card} */
-export function hostingCard() {
+export function createHostingCard() {
   const hosting = loadHosting();
-  const offerToLead = leaderOffer();
+  const renderOfferToLead = createLeaderOfferView();
   return () => {
     const entries = [...hostRows(hosting.value), ...(hosting.value?.offers ?? []).map(waitingRow)];
-    const offer = offerToLead();
+    const offer = renderOfferToLead();
     if (!entries.length && offer === nothing) return nothing;
-    return card({ title: t("leading.offer_title") }, html`${entries.length ? rows(entries) : nothing}${offer}`);
+    return card({ title: t("leading.offer_title") }, html`${entries.length ? itemList(entries) : nothing}${offer}`);
   };
 }

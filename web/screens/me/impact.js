@@ -1,11 +1,11 @@
 /** What shows a member that their part matters: the branch's past week, and a board's new answer. */
 
 import { get } from "../../api/client.js";
-import { coverTile } from "../../parts/cover.js";
-import { html } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
 import { addDays, today } from "../../texts/formats.js";
+import { coverTile } from "../../ui/cover.js";
+import { html } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { createResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 const FIGURES = /** @type {const} */ (["recruited", "conversations", "activities"]);
@@ -14,8 +14,8 @@ const FIGURES_SHOWN = 2;
 const NEW_DAYS = 14;
 
 /** Returns the function that words the past week. It gives null if nothing has happened, or nothing is known. */
-export function pastWeek() {
-  const week = load(() => get("/mail/me/past-week", {}));
+export function createPastWeekView() {
+  const week = createResource(() => get("/mail/me/past-week", {}));
   return () => {
     const words = FIGURES.flatMap((name) => {
       const count = week.value?.[name] ?? 0;
@@ -28,7 +28,7 @@ export function pastWeek() {
 
 /** Returns the function that gives the row, if any, for the newest answer to a consultation or an own proposal. */
 export function newAnswerRows() {
-  const proposals = load(() => get("/campaign/me/proposals", { query: { limit: 500 } }));
+  const proposals = createResource(() => get("/campaign/me/proposals", { query: { limit: 500 } }));
   return (/** @type {Campaign["OwnQuestionResponse"][]} */ consultations) => {
     const answers = [
       // Others may see the first page, so it does not quote the proposal.
@@ -42,8 +42,8 @@ export function newAnswerRows() {
     const [newest] = answers.sort((a, b) => Date.parse(b.day) - Date.parse(a.day));
     if (!newest || newest.day <= addDays(today(), -NEW_DAYS)) return [];
     const { about, address } = newest;
-    const end = button(t("me.news.read"), address, { about });
+    const trailing = button(t("me.news.read"), address, { ariaContext: about });
     const topic = html`<span class="topic">${about}</span>`;
-    return [{ lead: coverTile("answer", "megaphone"), title: t("me.answered"), about: topic, end }];
+    return [{ leading: coverTile("answer", "megaphone"), title: t("me.answered"), description: topic, trailing }];
   };
 }

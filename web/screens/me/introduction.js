@@ -2,20 +2,20 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get, put } from "../../api/client.js";
-import { article } from "../../parts/article.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
 import { formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
+import { article } from "../../ui/article.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, page } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
-export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
+export const loadIntroduction = () => createResource(() => get("/training/me/introduction", {}));
 
 /** A card that links to the introduction, if it is open to the member or they have completed it. */
-export function introductionCard() {
+export function createIntroductionCard() {
   const own = programme.obligations.digital_introduction && loadIntroduction();
   const link = html`<p><a href="/me/introduction">${t("me.read_introduction")}</a></p>`;
   return () =>
@@ -27,15 +27,15 @@ const save = (isCompleted) => put("/training/me/introduction", { body: { is_comp
 
 async function complete() {
   await save(true);
-  return { done: t("me.introduction_saved"), undo: () => save(false) };
+  return { successMessage: t("me.introduction_saved"), undo: () => save(false) };
 }
 
 /** @param {Training["OwnIntroduction"]} introduction */
-function ending({ completed_on: day, is_open: isOpen }) {
+function renderEnding({ completed_on: day, is_open: isOpen }) {
   if (day)
     return html`<p class="ds-alert" data-color="success">${t("me.introduction_done", { day: formatDay(day) })}</p>
       <div class="main-action">${button(t("me.to_next_step"), "/me", { variant: "primary" })}</div>`;
-  const done = () => act(complete);
+  const done = () => runMutation(complete);
   const action = button(t("me.introduction_complete"), done, { variant: "primary", icon: "check" });
   return isOpen ? html`<div class="main-action">${action}</div>` : nothing;
 }
@@ -43,10 +43,10 @@ function ending({ completed_on: day, is_open: isOpen }) {
 /** @type {Screen} */
 export default function introduction() {
   const own = loadIntroduction();
-  const view = () => part(own, (value) => html`${article(translate(value.texts))}${ending(value)}`);
+  const view = () => renderResource(own, (value) => html`${article(translate(value.texts))}${renderEnding(value)}`);
   return () =>
     page(
-      { title: t("me.introduction"), back: { label: t("me.home"), address: "/me" } },
+      { title: t("me.introduction"), back: { label: t("me.home"), href: "/me" } },
       html`<div class="reading">${card({}, view())}</div>`,
     );
 }

@@ -2,14 +2,14 @@
 
 /** @import { Card } from "./cards.js" */
 import { get, getAll, put } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { Form } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { load, loadOnce, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { topicOptions } from "../../subjects/topics.js";
+import { topicOptions } from "../../features/topics.js";
 import { topicName } from "../../texts/names.js";
+import { openDialog } from "../../ui/dialog.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource, createStaticResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @param {Campaign["OwnOfferRequest"]} offer */
@@ -17,7 +17,7 @@ const saveOffer = ({ is_offered, topics }) => put("/campaign/me/leader-offer", {
 
 /** @param {Campaign["OwnOffer"]} stored */
 function changeOffer(stored) {
-  const topics = loadOnce(async () => {
+  const topics = createStaticResource(async () => {
     const all = await getAll("/campaign/me/conversation-topics", {});
     const inUse = all.filter((topic) => !topic.alias_of && !topic.retired).map((topic) => topic.word);
     // A topic that the member has chosen stays among the choices, even if it has been retired since.
@@ -29,20 +29,20 @@ function changeOffer(stored) {
       html`<div class="many-choices">${fields.choices("topics", t("leading.topics"), topics.value ?? [], options)}</div>`,
     async save(values) {
       await saveOffer({ is_offered: true, topics: values.all("topics") });
-      return { done: t("leading.offer_saved"), undo: () => saveOffer(stored) };
+      return { successMessage: t("leading.offer_saved"), undo: () => saveOffer(stored) };
     },
   });
-  return openDialog(t("leading.offer"), (close) => part(topics, () => form.view(close)));
+  return openDialog(t("leading.offer"), (close) => renderResource(topics, () => form.render(close)));
 }
 
 /** Only a member who holds a public office sees this. @returns {Card} */
-export function leaderOffer() {
-  const offer = load(() => get("/campaign/me/leader-offer", {}));
+export function createLeaderOfferView() {
+  const offer = createResource(() => get("/campaign/me/leader-offer", {}));
   /** @param {Campaign["OwnOffer"]} stored */
   const withdraw = (stored) =>
-    act(async () => {
+    runMutation(async () => {
       await saveOffer({ is_offered: false, topics: [] });
-      return { done: t("leading.offer_withdrawn"), undo: () => saveOffer(stored) };
+      return { successMessage: t("leading.offer_withdrawn"), undo: () => saveOffer(stored) };
     });
   return () => {
     const stored = offer.value;

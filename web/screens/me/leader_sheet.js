@@ -1,8 +1,8 @@
-/** The sheet, which tells an activity's leader who has signed up. It is drawn as a list, or as fields for ticking who came. */
+/** The sheet, which tells an activity's leader who has signed up. It is rendered as a list, or as fields for checking who came. */
 
-/** @import { Fields } from "../../parts/fields.js" */
-import { html } from "../../parts/html.js";
-import { empty, rows } from "../../parts/layout.js";
+/** @import { Fields } from "../../ui/fields.js" */
+import { html } from "../../ui/html.js";
+import { emptyState, itemList } from "../../ui/layout.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
@@ -13,10 +13,10 @@ function people({ entries }) {
   const [leader, ...participants] = entries;
   const unnamed = participants.filter(({ name }) => name === null || name === undefined);
   /** @param {Sheet["entries"][number]} person */
-  const nameOf = (person) => person.name ?? t("activities.no_name", { number: unnamed.indexOf(person) + 1 });
+  const nameOrNumber = (person) => person.name ?? t("activities.no_name", { number: unnamed.indexOf(person) + 1 });
   return entries.map((person) => ({
     ...person,
-    name: person === leader ? t("leading.self") : nameOf(person),
+    name: person === leader ? t("leading.self") : nameOrNumber(person),
     about: [person.is_waiting && t("activities.in_queue"), !person.is_member && t("activities.prospect")]
       .filter(Boolean)
       .join(" · "),
@@ -24,16 +24,16 @@ function people({ entries }) {
 }
 
 /** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
-export function sheetFields(fields, { status }, sheet) {
+export function renderSheetFields(fields, { status }, sheet) {
   const isRecorded = status === "held";
-  // Until the attendance is recorded, the members who have a seat are ticked in advance.
-  const ticked = sheet.entries.filter((person) => (isRecorded ? person.came : person.is_member && !person.is_waiting));
+  // Until the attendance is recorded, the members who have a seat are checked in advance.
+  const checked = sheet.entries.filter((person) => (isRecorded ? person.came : person.is_member && !person.is_waiting));
   const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
   const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
   const present = {
-    values: ticked.map(({ id }) => id),
+    values: checked.map(({ id }) => id),
     hint: isRecorded ? null : t("leading.present_hint"),
-    invalid: t("leading.list_changed"),
+    errorMessage: t("leading.list_changed"),
   };
   return html`
     ${fields.choices("present", t("leading.present"), choices, present)}
@@ -41,9 +41,9 @@ export function sheetFields(fields, { status }, sheet) {
 }
 
 /** @param {Sheet} sheet */
-export function signupList(sheet) {
+export function renderSignupList(sheet) {
   const [_leader, ...entries] = people(sheet);
   return entries.length
-    ? rows(entries.map(({ name, about }) => ({ title: name, about })))
-    : empty(t("leading.no_signups"));
+    ? itemList(entries.map(({ name, about }) => ({ title: name, description: about })))
+    : emptyState(t("leading.no_signups"));
 }

@@ -1,29 +1,29 @@
 /** The activities that a member leads or is asked to lead: the card that lists them, and the dialog that answers. */
 
-/** @import { Explain } from "../../parts/errors.js" */
+/** @import { ErrorFormatter } from "../../ui/errors.js" */
 /** @import { Card } from "./cards.js" */
 import { getAll, post } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { Form } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, facts } from "../../parts/layout.js";
-import { withLinks } from "../../parts/links.js";
-import { act } from "../../parts/notice.js";
-import { currentNoticeVersion } from "../../parts/privacy_notice.js";
-import { descriptionOf } from "../../subjects/activities/description.js";
-import { hoursOf } from "../../subjects/activities/times.js";
+import { descriptionOf } from "../../features/activities/description.js";
+import { hoursOf } from "../../features/activities/times.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { openDialog } from "../../ui/dialog.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, descriptionList } from "../../ui/layout.js";
+import { withLinks } from "../../ui/links.js";
+import { runMutation } from "../../ui/mutation.js";
+import { currentNoticeVersion } from "../../ui/privacy_notice.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
 
-export const readLedActivities = () => getAll("/campaign/me/led-activities", {});
+export const fetchLedActivities = () => getAll("/campaign/me/led-activities", {});
 
-/** Whether the leader can tick who came. `has_sheet` is true while they may see the participants' names. @param {Activity} activity */
+/** Whether the leader can check who came. `has_sheet` is true while they may see the participants' names. @param {Activity} activity */
 export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
 
-export const guideLink = () =>
+export const renderGuideLink = () =>
   programme.guides.includes("activity_leader")
     ? html`<p><a href="/guides?guide=activity_leader">${t("leading.guide")}</a></p>`
     : nothing;
@@ -34,13 +34,13 @@ export const postAnswer = async ({ id }, answer) => {
   return post("/campaign/me/led-activities/{activity_id}/answer", { path: { activity_id: id }, body });
 };
 
-/** @type {Explain} */
+/** @type {ErrorFormatter} */
 export const explain = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);
 
 /** @type {(activity: Activity, dates?: Activity[]) => unknown} */
-export function activityFacts(activity, dates = [activity]) {
+export function renderActivityFacts(activity, dates = [activity]) {
   const description = descriptionOf(activity);
-  return facts([
+  return descriptionList([
     [
       t("own_activities.when"),
       dates.map((date) => html`<div>${capitalise(formatLongDay(date.starts_at))} ${hoursOf(date)}</div>`),
@@ -59,35 +59,35 @@ export function activityFacts(activity, dates = [activity]) {
 export function openAnswerDialog(activity, dates = [activity]) {
   const series = dates.length > 1;
   const decline = () =>
-    act(async () => {
+    runMutation(async () => {
       await postAnswer(activity, { accepts: false, series });
-      return { done: t("leading.declined"), address: `/me/activities/${activity.id}` };
+      return { successMessage: t("leading.declined"), href: `/me/activities/${activity.id}` };
     }, explain);
   const form = new Form({
-    submit: t("leading.accept"),
-    explain,
-    fields: (fields) => html`${activityFacts(activity, dates)}<p>${t("leading.accept_about")}</p>
+    submitLabel: t("leading.accept"),
+    formatError: explain,
+    fields: (fields) => html`${renderActivityFacts(activity, dates)}<p>${t("leading.accept_about")}</p>
       ${activity.open ? fields.checkbox("is_public", t("leading.public"), { hint: t("leading.public_about") }) : nothing}`,
     async save(values) {
-      await postAnswer(activity, { accepts: true, is_public: values.isTicked("is_public"), series });
-      return { done: t("leading.accepted") };
+      await postAnswer(activity, { accepts: true, is_public: values.isChecked("is_public"), series });
+      return { successMessage: t("leading.accepted") };
     },
   });
   return openDialog(t("leading.question", { title: activity.title }), (close) => {
     // The button must close this dialog, so it is added to the form only here.
     form.options.secondary = button(t("leading.decline"), () => close().then(decline));
-    return form.view(close);
+    return form.render(close);
   });
 }
 
 /** Shows a group of dates by its first. @param {Activity[]} dates */
-function entry(dates) {
+function renderEntry(dates) {
   const [activity] = dates;
   const { title, unit_name: unit, signed_up: count } = activity;
   const day = formatLongDay(activity.starts_at);
   if (activity.leader_answer === "asked")
     return html`<p>${t("leading.asked", { unit, title, day })}</p>
-      <div class="buttons">${button(t("leading.answer"), () => openAnswerDialog(activity, dates), { about: title })}</div>`;
+      <div class="buttons">${button(t("leading.answer"), () => openAnswerDialog(activity, dates), { ariaContext: title })}</div>`;
   const isOver = activity.status === "held" || Date.parse(activity.ends_at) <= Date.now();
   const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day, count });
   return html`<p>${text}</p>
@@ -119,11 +119,11 @@ function groupDates(activities) {
  * @param {{value: Activity[] | undefined}} activities
  * @returns {Card}
  */
-export function leadingCard(activities) {
+export function createLeadingCard(activities) {
   return () => {
     const current = (activities.value ?? []).filter(isCurrent);
-    const entries = groupDates(current).map(entry);
+    const entries = groupDates(current).map(renderEntry);
     if (!entries.length) return nothing;
-    return card({ title: t("leading.title", { count: entries.length }) }, html`${entries}${guideLink()}`);
+    return card({ title: t("leading.title", { count: entries.length }) }, html`${entries}${renderGuideLink()}`);
   };
 }

@@ -4,34 +4,34 @@
  * 1. The member has been asked to lead, and gets a button to answer.
  * 2. They have accepted, and see how many have signed up. They can step down, or cancel if they are the host.
  * 3. Shortly before the start they get the sheet (`has_sheet`), which names the people who signed up.
- * 4. Once the activity has begun (`canTick`), they tick who came, and can send in the meeting's proposals.
+ * 4. Once the activity has begun (`canTick`), they check who came, and can send in the meeting's proposals.
  */
 
 /** @import { Screen } from "../../types.js" */
 import { get, post } from "../../api/client.js";
-import { coverPage } from "../../parts/cover.js";
-import { Form } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, deadEnd, page, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act, askAndAct } from "../../parts/notice.js";
-import { shareButton } from "../../parts/share.js";
-import { switches } from "../../parts/switches.js";
-import { startTimeOf } from "../../subjects/activities/times.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
-import { askLine } from "../../subjects/members/contacts.js";
-import { meetingCard as proposalsCard } from "../../subjects/proposals/form.js";
+import { startTimeOf } from "../../features/activities/times.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
+import { renderAskLine } from "../../features/members/contacts.js";
+import { renderMeetingCard as proposalsCard } from "../../features/proposals/form.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
+import { coverPage } from "../../ui/cover.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, messagePage, page, tag } from "../../ui/layout.js";
+import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { shareButton } from "../../ui/share.js";
+import { switches } from "../../ui/switches.js";
 import { showPlan } from "./hosting.js";
-import { sheetFields, signupList } from "./leader_sheet.js";
+import { renderSheetFields, renderSignupList } from "./leader_sheet.js";
 import {
-  activityFacts,
   canTick,
   explain,
-  guideLink,
+  fetchLedActivities,
   openAnswerDialog,
   postAnswer,
-  readLedActivities,
+  renderActivityFacts,
+  renderGuideLink,
 } from "./leading.js";
 import { t } from "./texts/index.js";
 
@@ -41,33 +41,33 @@ import { t } from "./texts/index.js";
 const NOT_THE_LEADER = null;
 
 /** Whether the leader's name is public. It also applies to a series' later dates. @param {Activity} activity */
-function publicSwitch(activity) {
+function renderPublicSwitch(activity) {
   const onChange = () =>
-    act(async () => {
+    runMutation(async () => {
       await postAnswer(activity, { accepts: true, is_public: !activity.leader_is_public, series: true });
-      return { done: t("me.choice_saved") };
+      return { successMessage: t("me.choice_saved") };
     }, explain);
   const label = t("leading.public");
-  const about = t("leading.public_about");
-  return switches([{ id: "is-public", label, about, isOn: activity.leader_is_public, onChange }]);
+  const description = t("leading.public_about");
+  return switches([{ id: "is-public", label, description, isOn: activity.leader_is_public, onChange }]);
 }
 
 /** @param {Activity} activity */
 function stepDown(activity) {
   const question = {
     title: t("leading.step_down"),
-    consequence: t("leading.step_down_about"),
-    action: t("leading.decline"),
+    message: t("leading.step_down_about"),
+    confirmLabel: t("leading.decline"),
   };
   const change = async () => {
     await postAnswer(activity, { accepts: false });
-    return { done: t("leading.declined") };
+    return { successMessage: t("leading.declined") };
   };
-  return askAndAct(question, change, explain);
+  return confirmAndMutate(question, change, explain);
 }
 
 /** @param {Activity} activity */
-function statusOf({ status, leader_answer }) {
+function renderStatus({ status, leader_answer }) {
   if (status === "cancelled") return tag(t("own_activities.called_off"), "violet");
   return status === "held" ? tag(t("activities.status.held"), "success") : t(`leading.status.${leader_answer}`);
 }
@@ -76,19 +76,19 @@ function statusOf({ status, leader_answer }) {
 function cancel({ id }) {
   const question = {
     title: t("hosting.cancel"),
-    consequence: t("hosting.cancel_about"),
-    dismiss: t("action.keep"),
-    action: t("hosting.cancel"),
+    message: t("hosting.cancel_about"),
+    cancelLabel: t("action.keep"),
+    confirmLabel: t("hosting.cancel"),
   };
   const change = async () => {
     await post("/campaign/me/led-activities/{activity_id}/cancel", { path: { activity_id: id } });
-    return { done: t("hosting.cancelled") };
+    return { successMessage: t("hosting.cancelled") };
   };
-  return askAndAct(question, change, explain);
+  return confirmAndMutate(question, change, explain);
 }
 
 /** A host also invites people, reads the plan and can cancel. @type {(activity: Activity, content: unknown) => unknown} */
-function hostView(activity, content) {
+function renderHostView(activity, content) {
   const { id, title, plan, public_path: path } = activity;
   const when = `${capitalise(formatLongDay(activity.starts_at))} ${startTimeOf(activity)}`;
   const below = `${when} · ${activity.place ?? t(`activities.mode.${activity.mode}`)}`;
@@ -107,61 +107,63 @@ function hostView(activity, content) {
 /** @type {Screen} */
 export default function ledActivityPage({ path }) {
   const activity_id = path.id?.toLowerCase() ?? "";
-  const led = load(async () => {
-    const activity = (await readLedActivities()).find(({ id }) => id === activity_id);
+  const led = createResource(async () => {
+    const activity = (await fetchLedActivities()).find(({ id }) => id === activity_id);
     if (!activity) return NOT_THE_LEADER;
     const [sheet, { email }] = await Promise.all([
       activity.has_sheet ? get("/membership/me/led-activities/{activity_id}/sheet", { path: { activity_id } }) : null,
-      readContactAddress(activity.unit),
+      fetchContactAddress(activity.unit),
     ]);
     return { activity, sheet, email };
   });
   const form = new Form({
-    submit: t("leading.save"),
-    explain,
-    fields: (fields) => (led.value?.sheet ? sheetFields(fields, led.value.activity, led.value.sheet) : nothing),
+    submitLabel: t("leading.save"),
+    formatError: explain,
+    fields: (fields) => (led.value?.sheet ? renderSheetFields(fields, led.value.activity, led.value.sheet) : nothing),
     async save(values) {
       const version = led.value?.activity.version ?? 0;
       const body = { present: values.all("present"), guests: values.number("guests"), version };
       await post("/campaign/me/led-activities/{activity_id}/sheet", { path: { activity_id }, body });
-      return { done: t("leading.saved") };
+      return { successMessage: t("leading.saved") };
     },
   });
 
-  /** @type {import("../../subjects/proposals/form.js").Send} */
+  /** @type {import("../../features/proposals/form.js").Send} */
   const sendProposal = (body) =>
     post("/campaign/me/led-activities/{activity_id}/proposals", { path: { activity_id }, body });
 
   /** @param {NonNullable<typeof led.value>} value */
-  function cards({ activity, sheet, email }) {
+  function renderCards({ activity, sheet, email }) {
     const isLeading = activity.leader_answer === "accepted" && activity.status === "planned";
     const signups = { title: t("activities.signups", { count: activity.signed_up }) };
     const tickLater = html`<p class="soft">${t("leading.tick_later")}</p>`;
-    const list = sheet ? html`${signupList(sheet)}${tickLater}` : html`<p class="soft">${t("leading.names_later")}</p>`;
-    const whomToAsk = askLine([], email);
-    const about = html`${activityFacts(activity)}${whomToAsk}
-      ${isLeading && activity.open ? publicSwitch(activity) : nothing}${guideLink()}`;
+    const list = sheet
+      ? html`${renderSignupList(sheet)}${tickLater}`
+      : html`<p class="soft">${t("leading.names_later")}</p>`;
+    const whomToAsk = renderAskLine([], email);
+    const about = html`${renderActivityFacts(activity)}${whomToAsk}
+      ${isLeading && activity.open ? renderPublicSwitch(activity) : nothing}${renderGuideLink()}`;
     const signupCard = isLeading ? card(signups, list) : nothing;
     return html`<div class="split">
-      ${canTick(activity) ? card({ title: t("activities.who_came") }, form.view()) : signupCard}
+      ${canTick(activity) ? card({ title: t("activities.who_came") }, form.render()) : signupCard}
       <div class="stack">${card({ title: t("activities.details") }, about)}
         ${canTick(activity) ? proposalsCard(sendProposal) : nothing}</div></div>`;
   }
 
   return () => {
-    const back = { label: t("me.title"), address: "/me" };
+    const back = { label: t("me.title"), href: "/me" };
     const heading = { title: t("activities.activity"), tabTitle: t("activities.activity"), back };
-    if (led.value === NOT_THE_LEADER) return deadEnd(t("leading.not_yours"), t("leading.not_yours_about"));
-    const content = part(led, (value) => (value === NOT_THE_LEADER ? nothing : cards(value)));
+    if (led.value === NOT_THE_LEADER) return messagePage(t("leading.not_yours"), t("leading.not_yours_about"));
+    const content = renderResource(led, (value) => (value === NOT_THE_LEADER ? nothing : renderCards(value)));
     const activity = led.value?.activity;
     // Until the activity has loaded, `content` is "Loading" or the error.
     if (!activity) return page(heading, content);
     const isPlanned = activity.status === "planned";
     const hasAccepted = activity.leader_answer === "accepted";
-    if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, content);
+    if (activity.is_hosted && isPlanned && hasAccepted) return renderHostView(activity, content);
     const canAnswer = isPlanned && !hasAccepted;
     const actions = canAnswer && button(t("leading.answer"), () => openAnswerDialog(activity), { variant: "primary" });
-    const more = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];
-    return page({ ...heading, title: activity.title, subtitle: statusOf(activity), actions, more }, content);
+    const menuItems = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];
+    return page({ ...heading, title: activity.title, subtitle: renderStatus(activity), actions, menuItems }, content);
   };
 }

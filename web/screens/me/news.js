@@ -1,12 +1,12 @@
 /** The latest mailings to all members. */
 
 import { get } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { elementsOf } from "../../subjects/mail/formatted_text.js";
+import { elementsOf } from "../../features/mail/formatted_text.js";
 import { formatDate } from "../../texts/formats.js";
+import { openDialog } from "../../ui/dialog.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, itemList } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Mail["OwnMailing"]} Mailing */
@@ -31,13 +31,14 @@ function read(mailing) {
 /** @param {Mailing} mailing */
 const row = (mailing) => ({
   title: mailing.subject,
-  about: origin(mailing),
-  end: button(t("me.news.read"), () => read(mailing), { about: mailing.subject }),
+  description: origin(mailing),
+  trailing: button(t("me.news.read"), () => read(mailing), { ariaContext: mailing.subject }),
 });
 
-export function newsCard() {
-  const news = load(async () => (await get("/mail/me/mailings", {})).items);
+export function createNewsCard() {
+  const news = createResource(async () => (await get("/mail/me/mailings", {})).items);
   /** @param {Mailing[]} all */
-  const view = (all) => rows(all.map(row));
-  return () => (news.error || news.value?.length ? card({ title: t("me.news.title") }, part(news, view)) : nothing);
+  const view = (all) => itemList(all.map(row));
+  return () =>
+    news.error || news.value?.length ? card({ title: t("me.news.title") }, renderResource(news, view)) : nothing;
 }

@@ -1,12 +1,12 @@
 /** The next step on a member's path: for a newcomer the introduction and then a course, and for everybody a task. */
 
-import { coverTile } from "../../parts/cover.js";
-import { confirm } from "../../parts/dialog.js";
-import { html } from "../../parts/html.js";
-import { button } from "../../parts/layout.js";
-import { aboutSession, whenOf } from "../../subjects/courses/words.js";
+import { aboutSession, whenOf } from "../../features/courses/words.js";
 import { addDays, firstDay, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { coverTile } from "../../ui/cover.js";
+import { confirm } from "../../ui/dialog.js";
+import { html } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
 import { enrol, loadNextCourse } from "./courses.js";
 import { loadIntroduction } from "./introduction.js";
 import { loadTasks } from "./tasks.js";
@@ -19,8 +19,8 @@ export const isNew = (me) => firstDay(me?.joined_on ?? null) > addDays(today(), 
 
 /** The row has no room for what a member should know before enrolling. @param {Training["OwnSession"]} session */
 async function askToEnrol(session) {
-  const consequence = `${aboutSession(session)}. ${t("courses.own.name_shown")}`;
-  const question = { title: session.title, consequence, action: t("courses.own.enrol"), isDestructive: false };
+  const message = `${aboutSession(session)}. ${t("courses.own.name_shown")}`;
+  const question = { title: session.title, message, confirmLabel: t("courses.own.enrol"), isDestructive: false };
   if (await confirm(question)) await enrol(session);
 }
 
@@ -34,20 +34,22 @@ export function nextStepRows() {
       return [];
     if (isNew(me) && introduction?.value?.is_open && !introduction.value.completed_on) {
       const title = t("me.step.introduction");
-      const end = button(t("me.step.begin"), "/me/introduction", { about: title });
-      return [{ lead: coverTile(title, "book-open"), title, about: t("me.step.introduction_about"), end }];
+      const trailing = button(t("me.step.begin"), "/me/introduction", { ariaContext: title });
+      return [
+        { leading: coverTile(title, "book-open"), title, description: t("me.step.introduction_about"), trailing },
+      ];
     }
     const session = course.value;
     if (isNew(me) && session && !session.state) {
       const { title } = session;
-      const end = button(t("courses.own.enrol"), () => askToEnrol(session), { about: title });
-      return [{ lead: coverTile(title, "graduation-cap"), title, about: whenOf(session), end }];
+      const trailing = button(t("courses.own.enrol"), () => askToEnrol(session), { ariaContext: title });
+      return [{ leading: coverTile(title, "graduation-cap"), title, description: whenOf(session), trailing }];
     }
     const [task] = tasks.value?.held.length ? [] : (tasks.value?.open ?? []);
     if (!task) return [];
     const title = t("me.step.task");
-    const about = html`<span class="topic">${t("me.step.task_example", { title: task.title })}</span>`;
-    const end = button(t("me.step.see_tasks"), "/me/help", { about: title });
-    return [{ lead: coverTile(title, "hand-helping"), title, about, end }];
+    const description = html`<span class="topic">${t("me.step.task_example", { title: task.title })}</span>`;
+    const trailing = button(t("me.step.see_tasks"), "/me/help", { ariaContext: title });
+    return [{ leading: coverTile(title, "hand-helping"), title, description, trailing }];
   };
 }

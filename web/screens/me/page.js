@@ -3,25 +3,25 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
 import { get } from "../../api/client.js";
-import { coverPage, coverTile } from "../../parts/cover.js";
-import { loadStyles } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { lockedRoles } from "../../subjects/roles/own_roles.js";
+import { renderLockedRoles } from "../../features/roles/own_roles.js";
+import { coverPage, coverTile } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, itemList } from "../../ui/layout.js";
+import { loadStyles } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { loadActivities, shortRow, standsForSeries } from "./activities.js";
-import { bounceNotice } from "./bounce.js";
-import { columns } from "./cards.js";
-import { closestContactCard } from "./contacts.js";
-import { feeRows, paymentCard } from "./fee.js";
+import { renderBounceNotice } from "./bounce.js";
+import { renderColumns } from "./cards.js";
+import { createClosestContactCard } from "./contacts.js";
+import { feeRows, renderPaymentCard } from "./fee.js";
 import { askFriendRow } from "./friends.js";
 import { hostRows, loadHosting } from "./hosting.js";
-import { newAnswerRows, pastWeek } from "./impact.js";
-import { leadingCard, readLedActivities } from "./leading.js";
+import { createPastWeekView, newAnswerRows } from "./impact.js";
+import { createLeadingCard, fetchLedActivities } from "./leading.js";
 import { isNew, nextStepRows } from "./next_step.js";
-import { reportButton } from "./report.js";
+import { renderOwnReportButton } from "./report.js";
 import { t } from "./texts/index.js";
-import { unconfirmedNotice } from "./unconfirmed.js";
+import { renderUnconfirmedNotice } from "./unconfirmed.js";
 
 await loadStyles(new URL("home.css", import.meta.url));
 
@@ -30,23 +30,23 @@ const COMING_ROWS = 2;
 
 /** @param {Campaign["OwnQuestionResponse"]} consultation */
 const questionRow = ({ id, question }) => ({
-  lead: coverTile(question, "megaphone"),
+  leading: coverTile(question, "megaphone"),
   title: question,
-  end: button(t("answer.title"), `/me/consultations/${id}`, { about: question }),
+  trailing: button(t("answer.title"), `/me/consultations/${id}`, { ariaContext: question }),
 });
 
 /**
- * Returns the function that draws the list. After its `first` rows come a consultation that waits for an answer,
+ * Returns the function that renders the list. After its `first` rows come a consultation that waits for an answer,
  * a board's new answer, the next activities, the invitation to host, and something to share.
  * @param {{value: Campaign["LedActivity"][] | undefined}} led These activities have a card of their own.
  */
-function listCard(led) {
+function createListCard(led) {
   const activities = loadActivities();
   const askFriend = askFriendRow();
   const answerRows = newAnswerRows();
   const hosting = loadHosting();
-  const consultations = load(() => get("/campaign/me/consultations", {}));
-  return (/** @type {Parameters<typeof rows>[0]} */ first) => {
+  const consultations = createResource(() => get("/campaign/me/consultations", {}));
+  return (/** @type {Parameters<typeof itemList>[0]} */ first) => {
     const waiting = consultations.value?.items.find(
       (consultation) =>
         consultation.status === "open" && !consultation.has_answered && !consultation.has_imposed_address,
@@ -60,48 +60,48 @@ function listCard(led) {
     const dates = others.filter((activity) => standsForSeries(activity, others));
     const coming = dates.slice(0, Math.max(1, COMING_ROWS - news.length)).map(shortRow);
     const host = hostRows(hosting.value);
-    const none = part(activities, (all) =>
+    const none = renderResource(activities, (all) =>
       all.length || host.length ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`,
     );
-    return card({}, html`${rows([...first, ...news, ...coming, ...host, askFriend()])}${none}`);
+    return card({}, html`${itemList([...first, ...news, ...coming, ...host, askFriend()])}${none}`);
   };
 }
 
 /** @type {Screen} */
 export default function home({ session }) {
-  const own = load(() => get("/membership/me", {}));
-  const picture = load(async () => {
+  const own = createResource(() => get("/membership/me", {}));
+  const picture = createResource(async () => {
     const { unit: code } = await get("/membership/me", {});
     return (await get("/membership/units/{code}/picture", { path: { code } })).picture;
   });
-  const week = pastWeek();
-  const fee = load(() => get("/membership/joining/fee", {}));
-  const led = load(readLedActivities);
-  const leading = leadingCard(led);
-  const list = listCard(led);
+  const renderWeek = createPastWeekView();
+  const fee = createResource(() => get("/membership/joining/fee", {}));
+  const led = createResource(fetchLedActivities);
+  const renderLeading = createLeadingCard(led);
+  const renderList = createListCard(led);
   const nextStep = nextStepRows();
-  const contact = closestContactCard();
+  const renderContact = createClosestContactCard();
   /** @type {Card} */
-  function actions() {
+  function renderActions() {
     const me = own.value;
     const owesFirstFee = me?.is_asked_to_pay && !me.paid_until && isNew(me);
     const firstFee = owesFirstFee && fee.value?.payment_url ? fee.value : null;
     const first = [...(firstFee ? [] : feeRows(me, fee.value)), ...nextStep(me)];
     const isReportingMain = !firstFee;
-    return html`${firstFee ? paymentCard(firstFee) : nothing}${reportButton(own, isReportingMain)}${leading()}${list(first)}`;
+    return html`${firstFee ? renderPaymentCard(firstFee) : nothing}${renderOwnReportButton(own, isReportingMain)}${renderLeading()}${renderList(first)}`;
   }
   return () => {
     const me = own.value;
     const name = me?.name?.split(" ")[0];
-    const notice = me?.confirmed_at === null ? unconfirmedNotice() : nothing;
+    const notice = me?.confirmed_at === null ? renderUnconfirmedNotice() : nothing;
     const heading = {
       title: name ? t("me.hello", { name }) : t("me.title"),
       tabTitle: t("me.title"),
-      below: week() ?? me?.unit_name,
+      below: renderWeek() ?? me?.unit_name,
     };
     return coverPage(
       { ...heading, seed: "home", icon: "users", picture: picture.value },
-      html`${lockedRoles(session)}${bounceNotice(me, session)}${notice}<div class="home">${columns([actions], [contact])}</div>`,
+      html`${renderLockedRoles(session)}${renderBounceNotice(me, session)}${notice}<div class="home">${renderColumns([renderActions], [renderContact])}</div>`,
     );
   };
 }

@@ -1,12 +1,14 @@
 /** Which mail and calls the member wants. */
 
 import { get, patch } from "../../api/client.js";
-import { load, part } from "../../parts/loading.js";
-import { preferenceCards } from "../../subjects/mail/preferences.js";
+import { renderPreferenceCards } from "../../features/mail/preferences.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 
 /** @param {boolean} isOfficer */
-export function preferencesCard(isOfficer) {
-  const preferences = load(() => get("/mail/me/preferences", {}));
+export function createPreferencesCard(isOfficer) {
+  const preferences = createResource(() => get("/mail/me/preferences", {}));
   return () =>
-    part(preferences, (value) => preferenceCards((body) => patch("/mail/me/preferences", { body }), value, isOfficer));
+    renderResource(preferences, (value) =>
+      renderPreferenceCards((body) => patch("/mail/me/preferences", { body }), value, isOfficer),
+    );
 }

@@ -1,12 +1,12 @@
 /** The consultations that ask the member: the open ones as cards to answer, and the closed ones as a list. */
 
 import { get, post } from "../../api/client.js";
-import { cover, coverTile } from "../../parts/cover.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, rows, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { Answering } from "../../subjects/consultations/answering.js";
-import { nameOfUnit } from "../../subjects/consultations/views.js";
+import { Answering } from "../../features/consultations/answering.js";
+import { nameOfUnit } from "../../features/consultations/views.js";
+import { cover, coverTile } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, itemList, tag } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["OwnQuestionResponse"]} Question */
@@ -24,10 +24,10 @@ export function answeringOf(consultation_id) {
 }
 
 /** @param {Question} question */
-const link = ({ id, question }) => html`<a href="/me/consultations/${id}">${question}</a>`;
+const renderLink = ({ id, question }) => html`<a href="/me/consultations/${id}">${question}</a>`;
 
 /** @type {(question: Question, isMain: boolean) => unknown} */
-function openCard(question, isMain) {
+function renderOpenCard(question, isMain) {
   const asker = t("answer.from", { unit: nameOfUnit(question.unit, question.unit_name) });
   const heading = html`<h2>${question.question}</h2><p class="soft">${asker}</p>`;
   return card({}, [
@@ -39,10 +39,10 @@ function openCard(question, isMain) {
 
 /** @param {Question} question */
 const closedRow = (question) => ({
-  lead: coverTile(question.question, "megaphone"),
-  title: link(question),
-  about: nameOfUnit(question.unit, question.unit_name),
-  end: question.board_answer && tag(t("consultations.status.answered"), "success", "check"),
+  leading: coverTile(question.question, "megaphone"),
+  title: renderLink(question),
+  description: nameOfUnit(question.unit, question.unit_name),
+  trailing: question.board_answer && tag(t("consultations.status.answered"), "success", "check"),
 });
 
 /** @param {Question[]} questions */
@@ -55,12 +55,12 @@ function view(questions) {
   open.sort((a, b) => Number(b.kind === "statements") - Number(a.kind === "statements"));
   const first = open.find((question) => question.kind === "statements" && !question.has_answered);
   return [
-    open.map((question) => openCard(question, question === first)),
-    closed.length ? card({ title: t("answer.results") }, rows(closed.map(closedRow))) : nothing,
+    open.map((question) => renderOpenCard(question, question === first)),
+    closed.length ? card({ title: t("answer.results") }, itemList(closed.map(closedRow))) : nothing,
   ];
 }
 
-export function questionsCard() {
-  const questions = load(() => get("/campaign/me/consultations", {}));
-  return () => part(questions, ({ items }) => view(items));
+export function createQuestionsCard() {
+  const questions = createResource(() => get("/campaign/me/consultations", {}));
+  return () => renderResource(questions, ({ items }) => view(items));
 }

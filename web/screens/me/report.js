@@ -1,17 +1,17 @@
 /** The form in which a member reports a conversation. Every field has a default, so one tap sends it. */
 
 /** @import { IconName } from "../../types.js" */
-/** @import { Fields, Values } from "../../parts/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 import { get, getAll, post } from "../../api/client.js";
-import { newId, Unreachable } from "../../api/requests.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { icon } from "../../parts/icon.js";
-import { button } from "../../parts/layout.js";
-import { loadOnce } from "../../parts/loading.js";
-import { topicOptions } from "../../subjects/topics.js";
+import { newId, ServiceUnavailableError } from "../../api/requests.js";
+import { topicOptions } from "../../features/topics.js";
 import { addDays, today } from "../../texts/formats.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { icon } from "../../ui/icon.js";
+import { button } from "../../ui/layout.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { createStaticResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 await loadStyles(new URL("forms.css", import.meta.url));
@@ -41,7 +41,7 @@ const NO_CHOICE = { value: "", label: "–" };
 let unansweredId = null;
 
 /** @param {string} id */
-export function postVoid(id) {
+export function voidOwnReport(id) {
   unansweredId = null;
   return post("/campaign/me/conversations/{conversation_id}/void", { path: { conversation_id: id }, body: {} });
 }
@@ -60,27 +60,27 @@ async function send(id, day, values) {
   try {
     return await post("/campaign/me/conversations", { body });
   } catch (error) {
-    if (error instanceof Unreachable) unansweredId = id;
+    if (error instanceof ServiceUnavailableError) unansweredId = id;
     throw error;
   }
 }
 
 /** @param {Fields} fields */
-function countField(fields) {
-  const invalid = t("own_conversations.too_many", { limit: MAX_PER_DAY });
+function renderCountField(fields) {
+  const errorMessage = t("own_conversations.too_many", { limit: MAX_PER_DAY });
   const input = () => /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("count")));
-  const look = { isIconOnly: true, isRepeatable: true };
+  const options = { isIconOnly: true, isRepeatable: true };
   return html`<div class="how-many">
-    ${button(t("own_conversations.fewer"), () => input().stepDown(), { ...look, icon: "minus" })}
-    ${fields.input("count", t("own_conversations.how_many"), { type: "number", value: 1, min: 1, max: MAX_PER_DAY, invalid })}
-    ${button(t("own_conversations.more"), () => input().stepUp(), { ...look, icon: "plus" })}
+    ${button(t("own_conversations.fewer"), () => input().stepDown(), { ...options, icon: "minus" })}
+    ${fields.input("count", t("own_conversations.how_many"), { type: "number", value: 1, min: 1, max: MAX_PER_DAY, errorMessage })}
+    ${button(t("own_conversations.more"), () => input().stepUp(), { ...options, icon: "plus" })}
   </div>`;
 }
 
 /** @type {(fields: Fields, campaigns: Campaign["OwnCampaign"][]) => unknown} */
-function onlineFields(fields, campaigns) {
+function renderOnlineFields(fields, campaigns) {
   const choices = [NO_CHOICE, ...campaigns.map(({ id, name }) => ({ value: id, label: name }))];
-  const options = { isOptional: true, invalid: t("own_conversations.other_campaign") };
+  const options = { isOptional: true, errorMessage: t("own_conversations.other_campaign") };
   return html`<p class="soft">${t("online.what_counts")}</p>
     ${campaigns.length ? fields.select("campaign_id", t("own_conversations.campaign"), choices, options) : nothing}`;
 }
@@ -89,57 +89,57 @@ function onlineFields(fields, campaigns) {
 function openReport(unit) {
   const id = unansweredId ?? newId();
   const day = today();
-  const topics = loadOnce(async () => {
+  const topics = createStaticResource(async () => {
     const all = await getAll("/campaign/me/conversation-topics", {});
     return topicOptions(
       all.filter((listedTopic) => !listedTopic.alias_of && !listedTopic.retired).map((listedTopic) => listedTopic.word),
     );
   });
-  const campaigns = loadOnce(() => get("/campaign/me/campaigns", {}));
+  const campaigns = createStaticResource(() => get("/campaign/me/campaigns", {}));
   let isOnline = false;
   /** Whether the member has asked for all the arenas, and for the choice of a day. */
   let showsAll = false;
 
   /** @param {Fields} fields */
-  function arenaField(fields) {
+  function renderArenaField(fields) {
     const choices = (showsAll ? ARENAS : ARENAS.slice(0, ARENAS_AT_FIRST)).map(([value, name]) => ({
       value,
       label: html`${icon(name)}${t(`own_conversations.arena.${value}`)}`,
     }));
     const onChange = (/** @type {string} */ arena) => {
       isOnline = arena === "online";
-      redraw();
+      rerender();
     };
     return html`<div class="tiles">
       ${fields.choices("arena", t("own_conversations.where"), choices, { value: "own_network", onChange })}</div>`;
   }
 
   /** @param {Fields} fields */
-  function dayField(fields) {
+  function renderDayField(fields) {
     const days = { type: "date", value: day, min: addDays(day, -MAX_DAYS_BACK), max: day };
     if (showsAll) return fields.input("held_on", t("own_conversations.day"), days);
     const showAll = () => {
       showsAll = true;
-      redraw();
+      rerender();
       document.getElementById(fields.idOf("arena"))?.focus();
     };
     return button(t("own_conversations.elsewhere"), showAll, { variant: "tertiary" });
   }
 
   const topic = { isOptional: true, hint: t("own_conversations.topic_hint") };
-  return openForm({
+  return openFormDialog({
     title: t("own_conversations.report"),
-    submit: t("own_conversations.send"),
-    explain: ({ code }) => (code === "id_in_use" ? t("form.already_saved") : undefined),
+    submitLabel: t("own_conversations.send"),
+    formatError: ({ code }) => (code === "id_in_use" ? t("form.already_saved") : undefined),
     // The topics' field does not wait for its choices, since the button below it must not move under a finger.
-    fields: (fields) => html`${arenaField(fields)}
-      ${isOnline ? onlineFields(fields, campaigns.value?.items ?? []) : nothing}
-      ${countField(fields)}
+    fields: (fields) => html`${renderArenaField(fields)}
+      ${isOnline ? renderOnlineFields(fields, campaigns.value?.items ?? []) : nothing}
+      ${renderCountField(fields)}
       ${fields.select("topics", t("own_conversations.topic"), [NO_CHOICE, ...(topics.value ?? [])], topic)}
-      ${dayField(fields)}`,
+      ${renderDayField(fields)}`,
     async save(values) {
       const { count } = await send(id, day, values);
-      return { done: t("own_conversations.reported", { count, unit }), undo: () => postVoid(id) };
+      return { successMessage: t("own_conversations.reported", { count, unit }), undo: () => voidOwnReport(id) };
     },
   });
 }
@@ -149,7 +149,7 @@ function openReport(unit) {
  * details failed to load, because reporting works while the register is down.
  * @param {{value: Membership["MeResponse"] | undefined, error: unknown}} own
  */
-export function reportButton({ value: me, error }, isMain = true) {
+export function renderOwnReportButton({ value: me, error }, isMain = true) {
   const mayReport = me ? Boolean(me.confirmed_at) : Boolean(error);
   if (!mayReport) return nothing;
   const open = () => openReport(me?.unit_name ?? t("own_conversations.unknown_unit"));

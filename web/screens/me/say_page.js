@@ -1,73 +1,75 @@
 /** "Have your say": the consultations that ask the member, and the member's own proposals with their outcomes. */
 
 /** @import { Screen } from "../../types.js" */
-/** @import { Proposal } from "../../subjects/proposals/views.js" */
+/** @import { Proposal } from "../../features/proposals/views.js" */
 import { get, post, remove } from "../../api/client.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { askAndAct } from "../../parts/notice.js";
-import { propose } from "../../subjects/proposals/form.js";
-import { nameOf, outcomeOf } from "../../subjects/proposals/views.js";
-import { columns } from "./cards.js";
-import { questionsCard } from "./questions.js";
+import { propose } from "../../features/proposals/form.js";
+import { proposalExcerpt, renderOutcome } from "../../features/proposals/views.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, page } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { renderColumns } from "./cards.js";
+import { createQuestionsCard } from "./questions.js";
 import { t } from "./texts/index.js";
-import { unconfirmedNotice } from "./unconfirmed.js";
+import { renderUnconfirmedNotice } from "./unconfirmed.js";
 
 const makeProposal = () =>
   propose((body) => post("/campaign/me/proposals", { body }), {
     about: t("proposals.who_sees"),
-    done: t("proposals.sent"),
+    successMessage: t("proposals.sent"),
   });
 
 /** @param {Proposal} proposal */
 function deleteProposal({ id }) {
-  const question = { title: t("proposals.delete_own"), consequence: t("proposals.delete_own_about") };
-  return askAndAct({ ...question, action: t("proposals.delete") }, async () => {
+  const question = { title: t("proposals.delete_own"), message: t("proposals.delete_own_about") };
+  return confirmAndMutate({ ...question, confirmLabel: t("proposals.delete") }, async () => {
     await remove("/campaign/me/proposals/{proposal_id}", { path: { proposal_id: id } });
-    return { done: t("proposals.deleted", { count: 1 }) };
+    return { successMessage: t("proposals.deleted", { count: 1 }) };
   });
 }
 
 /** @type {(proposal: Proposal, listed: string[]) => unknown} */
-function actionOf(proposal, listed) {
+function renderAction(proposal, listed) {
   const { status, consultation_id } = proposal;
-  const look = /** @type {const} */ ({ variant: "tertiary", about: nameOf(proposal) });
+  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: proposalExcerpt(proposal) });
   if (status !== "included")
-    return button(t("proposals.delete"), () => deleteProposal(proposal), { ...look, icon: "trash" });
+    return button(t("proposals.delete"), () => deleteProposal(proposal), { ...options, icon: "trash" });
   if (!consultation_id || !listed.includes(consultation_id)) return null;
-  return button(t("proposals.see_consultation"), `/me/consultations/${consultation_id}`, look);
+  return button(t("proposals.see_consultation"), `/me/consultations/${consultation_id}`, options);
 }
 
-function ownProposals() {
-  const proposals = loadPages((cursor) => get("/campaign/me/proposals", { query: { cursor, limit: 20 } }));
-  const consultations = load(() => get("/campaign/me/consultations", {}));
+function createOwnProposalsView() {
+  const proposals = createPagedResource((cursor) => get("/campaign/me/proposals", { query: { cursor, limit: 20 } }));
+  const consultations = createResource(() => get("/campaign/me/consultations", {}));
   /** @param {Proposal} proposal */
-  const entry = (proposal) => {
-    const action = actionOf(proposal, consultations.value?.items.map(({ id }) => id) ?? []);
+  const renderEntry = (proposal) => {
+    const action = renderAction(proposal, consultations.value?.items.map(({ id }) => id) ?? []);
     return card(
       {},
-      html`<div class="proposal"><h3>${proposal.text}</h3>${outcomeOf(proposal)}
+      html`<div class="proposal"><h3>${proposal.text}</h3>${renderOutcome(proposal)}
         ${action ? html`<div class="buttons">${action}</div>` : nothing}</div>`,
     );
   };
   return () => html`<div class="heading"><h2>${t("proposals.own")}</h2>
       <div class="buttons">${button(t("proposals.new"), makeProposal, { icon: "plus" })}</div></div>
-    ${part(proposals, ({ items, more }) =>
+    ${renderResource(proposals, ({ items, loadMore }) =>
       items.length
-        ? html`${items.map(entry)}${more ? button(t("table.more"), more, { variant: "tertiary" }) : nothing}`
-        : card({}, empty(t("proposals.none"))),
+        ? html`${items.map(renderEntry)}${loadMore ? button(t("table.more"), loadMore, { variant: "tertiary" }) : nothing}`
+        : card({}, emptyState(t("proposals.none"))),
     )}`;
 }
 
 /** @type {Screen} */
 export default function say() {
-  const own = load(() => get("/membership/me", {}));
-  const questions = questionsCard();
-  const proposals = ownProposals();
+  const own = createResource(() => get("/membership/me", {}));
+  const renderQuestions = createQuestionsCard();
+  const renderProposals = createOwnProposalsView();
   return () =>
     page(
       { title: t("me.say") },
-      own.value?.confirmed_at === null ? unconfirmedNotice() : columns([questions], [proposals]),
+      own.value?.confirmed_at === null
+        ? renderUnconfirmedNotice()
+        : renderColumns([renderQuestions], [renderProposals]),
     );
 }

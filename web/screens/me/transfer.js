@@ -1,8 +1,8 @@
 /** Offers a member who has entered a postal address in another town the way to ask for a transfer. */
 
-import { html, nothing } from "../../parts/html.js";
-import { loadOnce } from "../../parts/loading.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
+import { html, nothing } from "../../ui/html.js";
+import { createStaticResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["MeResponse"]} Me */
@@ -24,11 +24,11 @@ export class TransferOffer {
   consider(before, { city }) {
     if (!city || isSame(before.city, city) || isSame(before.unit_name, city)) return;
     this.#town = city;
-    this.#contact = loadOnce(() => readContactAddress(before.unit));
+    this.#contact = createStaticResource(() => fetchContactAddress(before.unit));
   }
 
-  /** Draws nothing once the change is undone. No other country has a unit to transfer to. @param {Me} me */
-  view({ city, country, unit_name: unit }) {
+  /** Renders nothing once the change is undone. No other country has a unit to transfer to. @param {Me} me */
+  render({ city, country, unit_name: unit }) {
     if (!city || city !== this.#town || country) return nothing;
     const email = this.#contact?.value?.email;
     const texts = [t("me.transfer.subject"), t("me.transfer.mail", { town: city, unit })];

@@ -1,11 +1,11 @@
 /** The columns of a list of members. */
 
-/** @import { Column } from "../../parts/table.js" */
-/** @import { Member, MemberList } from "./list.js" */
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { mailLink, phoneLink, tag } from "../../parts/layout.js";
 import { formatDay } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { mailLink, phoneLink, tag } from "../../ui/layout.js";
+/** @import { Column } from "../../ui/table.js" */
+/** @import { Member, MemberList } from "./list.js" */
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 const STEP_COLOURS = /** @type {const} */ ({
@@ -19,10 +19,10 @@ const STEP_COLOURS = /** @type {const} */ ({
 });
 
 /** @param {Member} member */
-const nameCell = (member) => html`<a href=${addressOf(`/members/${member.id}`)}>${member.name}</a>`;
+const renderNameCell = (member) => html`<a href=${buildUrl(`/members/${member.id}`)}>${member.name}</a>`;
 
 /** Shows the best way to reach a current member. @param {Member} member */
-function contactCell({ details, left_on }) {
+function renderContactCell({ details, left_on }) {
   if (!details || left_on) return nothing;
   if (details.do_not_call) return html`<span class="soft">${t("calls.do_not_call")}</span>`;
   if (details.phone) return phoneLink(details.phone);
@@ -31,14 +31,14 @@ function contactCell({ details, left_on }) {
 }
 
 /** @param {Member} member */
-function statusCell({ left_on, details, next_step: step }) {
+function renderStatusCell({ left_on, details, next_step: step }) {
   if (!left_on) return step && tag(t(`members.step.${step}`), STEP_COLOURS[step]);
   const reason = details?.reason && html`<small class="detail">${t(`members.reason.${details.reason}`)}</small>`;
   return html`${t("members.left_on", { day: formatDay(left_on) })}${reason}`;
 }
 
 /** The name of the column and the filter for the units below. @param {MemberList} list */
-export const unitLabel = ({ unit }) =>
+export const lowerUnitsLabel = ({ unit }) =>
   t(unit.kind === "party" ? "unit.district" : unit.kind === "district" ? "unit.branch" : "unit.association");
 
 /**
@@ -49,9 +49,9 @@ export function columnsOf(list) {
   const isLeft = list.name === "left" && !list.text;
   /** @type {(Column<Member> | false)[]} */
   const columns = [
-    { label: t("members.column.name"), cell: nameCell },
+    { label: t("members.column.name"), cell: renderNameCell },
     Boolean(list.children.value?.length) && {
-      label: list.canSortByName ? unitLabel(list) : t("members.column.unit"),
+      label: list.canSortByName ? lowerUnitsLabel(list) : t("members.column.unit"),
       cell: (member) => (member.unit === list.unit.code ? "" : member.unit_name),
       onPhone: "unlabelled",
     },
@@ -64,10 +64,10 @@ export function columnsOf(list) {
     list.may("membership:contacts") &&
       !isLeft && {
         label: t("members.column.contact"),
-        cell: contactCell,
+        cell: renderContactCell,
         onPhone: list.text ? "unlabelled" : "hidden",
       },
-    { label: t(isLeft ? "calls.status.left" : "members.column.step"), cell: statusCell, onPhone: "unlabelled" },
+    { label: t(isLeft ? "calls.status.left" : "members.column.step"), cell: renderStatusCell, onPhone: "unlabelled" },
   ];
   return columns.filter((column) => column !== false);
 }

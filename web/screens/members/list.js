@@ -1,19 +1,19 @@
 /** The data behind `/members`: one named list, such as "new" or "unpaid", with its filters, or else the hits of a search. */
 
 import { get, getAll, post } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { hasScope } from "../../api/session.js";
-import { addressWith } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
-import { describeError } from "../../parts/errors.js";
-import { load } from "../../parts/loading.js";
-import { reportFailure } from "../../parts/notice.js";
-import { personQuery } from "../../parts/pickers.js";
-import { MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
-import { asPersonalNumber, looksLikePersonalNumber } from "../../subjects/members/personal_numbers.js";
+import { fetchVocabulary, MAIL_LISTS } from "../../features/mail/selection.js";
+import { asPersonalNumber, looksLikePersonalNumber } from "../../features/members/personal_numbers.js";
 /** @import { Context } from "../../types.js" */
-import { PURPOSES } from "../../subjects/members/purposes.js";
+import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
 import { compareTexts } from "../../texts/formats.js";
+import { describeError } from "../../ui/errors.js";
+import { showErrorToast } from "../../ui/mutation.js";
+import { personQuery } from "../../ui/pickers.js";
+import { rerender } from "../../ui/render.js";
+import { createResource } from "../../ui/resource.js";
+import { currentUrlWith } from "../../ui/url.js";
 
 /** @typedef {Membership["ListedMember"]} Member */
 /** @typedef {"within" | "interest" | "competence" | "order"} Filter `within` is the code of a unit below. An empty value filters nothing. */
@@ -49,10 +49,10 @@ export class MemberList {
       order: query.get("order") ?? (this.name === "new" ? "joined" : "name"),
     };
     this.showsFilters = this.isFiltered();
-    this.rows = load(() => (this.text ? this.#search() : this.#readPage()));
-    this.counts = load(() => get("/membership/member-list/counts", { query: this.query() }));
-    this.words = load(readWords);
-    this.children = load(async () => {
+    this.rows = createResource(() => (this.text ? this.#search() : this.#fetchPage()));
+    this.counts = createResource(() => get("/membership/member-list/counts", { query: this.query() }));
+    this.words = createResource(fetchVocabulary);
+    this.children = createResource(async () => {
       const units = await getAll("/membership/units", { query: { parent: unit.code } });
       const homes = units.filter(({ open, kind }) => open && kind !== "side_organisation");
       return homes.sort((a, b) => compareTexts(a.name, b.name));
@@ -76,8 +76,8 @@ export class MemberList {
    */
   filter(name, value) {
     this.filters[name] = value;
-    history.replaceState(history.state, "", addressWith({ [name]: value }));
-    this.counts.reload();
+    history.replaceState(history.state, "", currentUrlWith({ [name]: value }));
+    this.counts.refetch();
     this.#reloadRows();
   }
 
@@ -91,8 +91,8 @@ export class MemberList {
   #reloadRows() {
     this.rows.value = undefined;
     this.rows.error = null;
-    this.rows.reload();
-    redraw();
+    this.rows.refetch();
+    rerender();
   }
 
   /** Adds the next page. */
@@ -100,12 +100,12 @@ export class MemberList {
     const shown = this.rows.value;
     if (!shown?.next) return;
     try {
-      const { items, next } = await this.#readPage(shown.next);
+      const { items, next } = await this.#fetchPage(shown.next);
       const byId = new Map([...shown.items, ...items].map((member) => [member.id, member]));
       // A new filter or search may have replaced the rows meanwhile.
       if (this.rows.value === shown) this.rows.value = { items: [...byId.values()], next: next ?? null };
     } catch (error) {
-      reportFailure(describeError(error));
+      showErrorToast(describeError(error));
     }
   }
 
@@ -113,11 +113,11 @@ export class MemberList {
    * @param {string} [cursor]
    * @returns {Promise<Rows>}
    */
-  #readPage(cursor) {
+  #fetchPage(cursor) {
     const order = this.canSortByName && this.filters.order === "name" ? "name" : "joined";
     return get("/membership/member-list", {
       query: { ...this.query(), member_list: this.name, order, limit: PAGE_ROWS, cursor },
-      purpose: PURPOSES.list,
+      purpose: MEMBER_PURPOSES.list,
     });
   }
 
@@ -149,10 +149,13 @@ export class MemberList {
     if (!isAllowed) return null;
     try {
       const body = { ...details, unit: this.unit.code };
-      const { items, truncated } = await post("/membership/member-list/search", { body, purpose: PURPOSES.search });
+      const { items, truncated } = await post("/membership/member-list/search", {
+        body,
+        purpose: MEMBER_PURPOSES.search,
+      });
       return { items: items.sort((a, b) => hasLeft(a) - hasLeft(b) || compareTexts(a.name, b.name)), truncated };
     } catch (error) {
-      if (hasCode(error, "invalid")) return null;
+      if (hasErrorCode(error, "invalid")) return null;
       throw error;
     }
   }

@@ -3,12 +3,12 @@
 /** @import { MemberList } from "./list.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { addressOf } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { leaveFor } from "../../parts/notice.js";
 import { addDays, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { navigateWithToast } from "../../ui/mutation.js";
+import { buildUrl } from "../../ui/url.js";
 import { pickHome } from "./pick_home.js";
 import { t } from "./texts/index.js";
 
@@ -27,17 +27,17 @@ export async function registerMember(list) {
   const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
     isOptional: true,
-    invalid: t(`members.invalid.${name}`, { example: programme.phones.example }),
+    errorMessage: t(`members.invalid.${name}`, { example: programme.phones.example }),
   });
-  await openForm({
+  await openFormDialog({
     title: t("members.new"),
-    submit: t("members.new_save"),
+    submitLabel: t("members.new_save"),
     fields: (fields) => html`
       ${fields.input("name", t("members.column.name"), { maxLength: 200 })}
       ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
       ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
-      ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
+      ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, errorMessage: t("members.invalid.unit") })}
       ${list.may("membership:write") ? fields.partialDate("joined_on", joined, { value: today() }) : fields.input("joined_on", joined, recent)}
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,
@@ -53,7 +53,7 @@ export async function registerMember(list) {
         source: SOURCES.find((source) => source === values.text("source")) ?? "recruiter",
       };
       await post("/membership/members", { body });
-      await leaveFor(addressOf(`/members/${id}`), t("members.new_done"));
+      await navigateWithToast(buildUrl(`/members/${id}`), t("members.new_done"));
     },
   });
 }

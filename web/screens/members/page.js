@@ -1,26 +1,26 @@
 /**
  * `/members`: a unit's named lists of members, with filters and a search.
  *
- * This module only draws. The state is in a `MemberList`: `name` is the chosen list among `names`, and `text` is the search
+ * This module only renders. The state is in a `MemberList`: `name` is the chosen list among `names`, and `text` is the search
  * text. It loads `rows`, `counts` (of each named list, with the filters applied), `children` (the units below) and `words`
  * (the interests and competences). Its methods `find` and `filter` change the search or a filter, and reload the rows.
  */
 
-/** @import { Screen } from "../../types.js" */
-/** @import { Filter, Member, Rows } from "./list.js" */
-import { addressOf, addressWith } from "../../parts/address.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { listMenu } from "../../parts/menus.js";
-import { Table } from "../../parts/table.js";
-import { WORD_KINDS } from "../../subjects/mail/selection.js";
+import { WORD_KINDS } from "../../features/mail/selection.js";
 import { compareTexts } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
-import { columnsOf, unitLabel } from "./columns.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, page } from "../../ui/layout.js";
+import { listMenu } from "../../ui/menus.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+/** @import { Screen } from "../../types.js" */
+/** @import { Filter, Member, Rows } from "./list.js" */
+import { buildUrl, currentUrlWith } from "../../ui/url.js";
+import { columnsOf, lowerUnitsLabel } from "./columns.js";
 import { MemberList } from "./list.js";
-import { forSelected, forWholeList } from "./list_actions.js";
+import { forWholeList, renderForSelected } from "./list_actions.js";
 import { registerMember } from "./new_member.js";
 import { t } from "./texts/index.js";
 
@@ -29,11 +29,11 @@ await loadStyles(new URL("list.css", import.meta.url));
 /** A search replaces the named list and its filters. @param {MemberList} list */
 const isSearching = (list) => Boolean(list.text);
 
-/** Members are ticked in order to invite them, which former members cannot be. @param {MemberList} list */
-const hasTickBoxes = (list) => list.may("mail:invite") && list.name !== "left";
+/** Members are checked in order to invite them, which former members cannot be. @param {MemberList} list */
+const hasCheckboxes = (list) => list.may("mail:invite") && list.name !== "left";
 
 /** The access log records each hit, so the box searches on submit, and not while typing. @param {MemberList} list */
-function searchBox(list) {
+function renderSearchBox(list) {
   const label = t(list.may("membership:contacts") ? "members.search_label" : "members.search_name");
   const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
     event.preventDefault();
@@ -61,7 +61,7 @@ function searchBox(list) {
  * @param {string} label
  * @param {{value: string, label: string}[]} choices
  */
-function filterMenu(list, name, label, choices) {
+function renderFilterMenu(list, name, label, choices) {
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) => list.filter(name, event.target.value);
   const canBeCleared = name !== "order"; // A list always has an order.
   return html`<select class="ds-input" aria-label=${label} @change=${choose}>
@@ -71,32 +71,32 @@ function filterMenu(list, name, label, choices) {
 }
 
 /** @param {MemberList} list */
-function filters(list) {
+function renderFilters(list) {
   const units = list.children.value?.map(({ code, name }) => ({ value: code, label: name })) ?? [];
   const words = [...(list.words.value ?? [])].sort((a, b) => compareTexts(a.label, b.label));
   const wordMenus = WORD_KINDS.map((kind) => {
     const choices = words.filter((word) => word.kind === kind).map(({ word, label }) => ({ value: word, label }));
     const hasLoaded = list.words.value !== undefined;
     if (hasLoaded && !choices.length) return nothing;
-    return filterMenu(list, kind, t(`members.filter.${kind}`), choices);
+    return renderFilterMenu(list, kind, t(`members.filter.${kind}`), choices);
   });
   const orders = /** @type {const} */ (["name", "joined"]).map((value) => ({
     value,
     label: t(`members.order.${value}`),
   }));
   return html`<div class="list-filters ${list.showsFilters ? "shown" : ""}">
-    ${units.length ? filterMenu(list, "within", unitLabel(list), units) : nothing} ${wordMenus}
-    ${list.canSortByName ? filterMenu(list, "order", t("table.sort"), orders) : nothing}
+    ${units.length ? renderFilterMenu(list, "within", lowerUnitsLabel(list), units) : nothing} ${wordMenus}
+    ${list.canSortByName ? renderFilterMenu(list, "order", t("table.sort"), orders) : nothing}
   </div>`;
 }
 
 /** @param {MemberList} list */
-function nobody(list) {
-  if (isSearching(list)) return empty(t("calls.search_none", { unit: list.unit.name }));
-  if (!list.isFiltered()) return empty(t(`members.none.${list.name}`));
-  return empty(
+function renderNobody(list) {
+  if (isSearching(list)) return emptyState(t("calls.search_none", { unit: list.unit.name }));
+  if (!list.isFiltered()) return emptyState(t(`members.none.${list.name}`));
+  return emptyState(
     t("members.none_filtered"),
-    button(t("members.clear_filters"), addressOf("/members", { list: list.name })),
+    button(t("members.clear_filters"), buildUrl("/members", { list: list.name })),
   );
 }
 
@@ -105,16 +105,16 @@ function nobody(list) {
  * @param {Table<Member>} table
  * @param {Rows | null} rows Null if the text cannot be searched for, for example because it is too short.
  */
-function results(list, table, rows) {
-  if (!rows) return empty(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
-  // The table is created once, so that it keeps its ticks. These two options follow the list, so each drawing sets them.
+function renderResults(list, table, rows) {
+  if (!rows) return emptyState(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
+  // The table is created once, so that it keeps its ticks. These two options follow the list, so each rendering sets them.
   // New columns would make the table forget which one it sorts by, but here the server does the sorting.
-  table.options.empty = nobody(list);
+  table.options.empty = renderNobody(list);
   table.options.columns = columnsOf(list);
-  const more = rows.next ? () => list.more() : null;
+  const loadMore = rows.next ? () => list.more() : null;
   const truncatedNotice = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
   return html`${rows.truncated ? truncatedNotice : nothing}
-    ${table.view(rows.items, { total: list.counts.value?.[list.name], more })}`;
+    ${table.render(rows.items, { total: list.counts.value?.[list.name], loadMore })}`;
 }
 
 /** @param {MemberList} list */
@@ -126,25 +126,25 @@ function heading(list) {
     actions:
       list.may("membership:join") &&
       button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" }),
-    more: [
-      isRegistrar && button(t("members.to_import"), addressOf("/members/import")),
-      list.may("membership:roll") && button(t("roll.title"), addressOf("/members/voting-roll")),
-      hasOfficials && button(t("members.officials"), addressOf("/members/union-officials")),
+    menuItems: [
+      isRegistrar && button(t("members.to_import"), buildUrl("/members/import")),
+      list.may("membership:roll") && button(t("roll.title"), buildUrl("/members/voting-roll")),
+      hasOfficials && button(t("members.officials"), buildUrl("/members/union-officials")),
       // These appear only when the counts have loaded. They come last, so that they move no entry of an open menu.
-      ...forWholeList(list).more,
+      ...forWholeList(list).menuItems,
     ],
   };
 }
 
 /** The menu of the named lists, such as "new" and "unpaid". @param {MemberList} list */
-function namedListsMenu(list) {
+function renderNamedListsMenu(list) {
   const entries = list.names.map((listName) => ({
     label: t(`members.list.${listName}`),
-    address: addressWith({ list: listName === "all" ? null : listName }),
+    href: currentUrlWith({ list: listName === "all" ? null : listName }),
     isCurrent: listName === list.name && !isSearching(list),
     count: list.counts.value?.[listName],
   }));
-  return listMenu(t("frame.list"), entries);
+  return listMenu(t("shell.list"), entries);
 }
 
 /** @param {MemberList} list */
@@ -152,46 +152,46 @@ function showFiltersButton(list) {
   if (list.showsFilters || isSearching(list)) return nothing;
   const showFilters = () => {
     list.showsFilters = true;
-    redraw();
+    rerender();
     /** @type {HTMLElement | null} */ (document.querySelector(".list-filters select"))?.focus();
   };
   return html`<span class="show-filters">${button(t("members.filter"), showFilters, { variant: "tertiary" })}</span>`;
 }
 
-/** An officer who may not write to the whole list is told to tick members instead. @param {MemberList} list */
-function writeButtonOrHint(list) {
+/** An officer who may not write to the whole list is told to check members instead. @param {MemberList} list */
+function renderWriteButtonOrHint(list) {
   const writeButton = forWholeList(list).write;
   if (writeButton) return writeButton;
-  const hasRowsToTick = hasTickBoxes(list) && list.rows.value?.items.length;
+  const hasRowsToTick = hasCheckboxes(list) && list.rows.value?.items.length;
   return hasRowsToTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
 }
 
-/** The bar above the table while no member is ticked. @param {MemberList} list */
-function listBar(list) {
+/** The bar above the table while no member is checked. @param {MemberList} list */
+function renderListBar(list) {
   const canRecordFees = list.name === "unpaid" && !isSearching(list) && list.may("membership:fees");
-  const fees = canRecordFees ? button(t("members.to_fees"), addressOf("/fees"), { variant: "tertiary" }) : nothing;
-  return html`${namedListsMenu(list)}${showFiltersButton(list)}
-    ${writeButtonOrHint(list)}${fees}`;
+  const fees = canRecordFees ? button(t("members.to_fees"), buildUrl("/fees"), { variant: "tertiary" }) : nothing;
+  return html`${renderNamedListsMenu(list)}${showFiltersButton(list)}
+    ${renderWriteButtonOrHint(list)}${fees}`;
 }
 
 /** @type {Screen} */
 export default function members(context) {
   const list = new MemberList(context);
-  const tickBoxLabel = (/** @type {Member} */ member) => member.name;
+  const checkboxLabel = (/** @type {Member} */ member) => member.name;
   /** @type {Table<Member>} */
   const table = new Table({
     label: t("members.title"),
     key: (member) => member.id,
-    // `results` sets the columns and the empty view.
+    // `renderResults` sets the columns and the empty view.
     columns: [],
     empty: nothing,
-    ...(hasTickBoxes(list) ? { selectAs: tickBoxLabel } : {}),
+    ...(hasCheckboxes(list) ? { checkboxLabel: checkboxLabel } : {}),
   });
-  // The two bars take the same place, so that the rows do not move when a member is ticked.
-  const content = () => html`
-    <div class="list-tools">${searchBox(list)}${isSearching(list) ? nothing : filters(list)}</div>
+  // The two bars take the same place, so that the rows do not move when a member is checked.
+  const renderContent = () => html`
+    <div class="list-tools">${renderSearchBox(list)}${isSearching(list) ? nothing : renderFilters(list)}</div>
     <div class="buttons list-actions member-bar ${table.selected.size ? "chosen" : ""}">
-      ${table.selected.size ? forSelected(list, table.selected) : listBar(list)}</div>
-    ${part(list.rows, (rows) => results(list, table, rows))}`;
-  return () => page(heading(list), html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`);
+      ${table.selected.size ? renderForSelected(list, table.selected) : renderListBar(list)}</div>
+    ${renderResource(list.rows, (rows) => renderResults(list, table, rows))}`;
+  return () => page(heading(list), html`${card({}, renderContent())}<p class="soft">${t("members.logged")}</p>`);
 }

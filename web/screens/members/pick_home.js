@@ -2,7 +2,7 @@
 
 /** @import { Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { pick } from "../../parts/pickers.js";
+import { openPicker } from "../../ui/pickers.js";
 import { t } from "./texts/index.js";
 
 const HOME_KINDS = ["branch", "association", "club"];
@@ -16,7 +16,7 @@ const HOME_KINDS = ["branch", "association", "club"];
  * @returns {Promise<Access["PlacedUnit"] | undefined>}
  */
 export const pickHome = (title, { unit }, except, top = unit) =>
-  pick({
+  openPicker({
     title,
     label: t("person.home"),
     none: top === unit ? t("person.home_none", { unit: unit.name }) : t("person.home_search"),
@@ -25,5 +25,5 @@ export const pickHome = (title, { unit }, except, top = unit) =>
       return items.filter(({ kind, code }) => HOME_KINDS.includes(kind) && code !== except);
     },
     name: ({ name }) => name,
-    about: ({ kind, parent_name }) => `${t(`unit.${kind}`)}, ${parent_name}`,
+    description: ({ kind, parent_name }) => `${t(`unit.${kind}`)}, ${parent_name}`,
   });

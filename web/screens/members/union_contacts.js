@@ -3,15 +3,15 @@
 /** @import { Screen } from "../../types.js" */
 import { get, put } from "../../api/client.js";
 import { hasScope } from "../../api/session.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, mailLink, page, phoneLink } from "../../parts/layout.js";
-import { loadPages, part } from "../../parts/loading.js";
-import { askAndAct } from "../../parts/notice.js";
-import { pickMember } from "../../parts/pickers.js";
-import { Table } from "../../parts/table.js";
-import { unitName } from "../../parts/unit_name.js";
 import { formatDay } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, emptyState, mailLink, page, phoneLink } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { pickMember } from "../../ui/pickers.js";
+import { createPagedResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { unitName } from "../../ui/unit_name.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["UnionContact"]} Contact */
@@ -27,14 +27,14 @@ const PURPOSE = storedText("purpose.union");
 function record(member_id, name, verb) {
   const question = {
     title: t(`union.${verb}_title`, { name: name ?? "" }),
-    consequence: t(`union.${verb}_about`),
-    action: t(`union.${verb}`),
+    message: t(`union.${verb}_about`),
+    confirmLabel: t(`union.${verb}`),
     isDestructive: verb === "remove",
   };
-  return askAndAct(question, async () => {
+  return confirmAndMutate(question, async () => {
     const body = { agreed: verb === "add" };
     await put("/membership/members/{member_id}/union-contact", { path: { member_id }, body });
-    return { done: t(`union.${verb}_done`) };
+    return { successMessage: t(`union.${verb}_done`) };
   });
 }
 
@@ -50,21 +50,24 @@ async function add(unit) {
  */
 function contactTable(unit) {
   /** @param {Contact} row */
-  const nameCell = (row) =>
+  const renderNameCell = (row) =>
     html`${row.name}${row.unit === unit ? nothing : html`<small class="detail">${unitName(row.unit)}</small>`}`;
   /** @param {Contact} row */
-  const removeButton = ({ member_id, name }) =>
-    button(t("union.remove"), () => record(member_id, name, "remove"), { variant: "tertiary", about: name ?? "" });
+  const renderRemoveButton = ({ member_id, name }) =>
+    button(t("union.remove"), () => record(member_id, name, "remove"), {
+      variant: "tertiary",
+      ariaContext: name ?? "",
+    });
   return new Table({
     label: t("doors.section.union"),
     key: (row) => row.member_id,
-    empty: empty(t("union.none")),
+    empty: emptyState(t("union.none")),
     columns: [
-      { label: t("campaigns.name"), cell: nameCell, sortBy: (row) => row.name },
+      { label: t("campaigns.name"), cell: renderNameCell, sortBy: (row) => row.name },
       { label: t("doors.phone"), cell: ({ phone }) => phone && phoneLink(phone) },
       { label: t("union.email"), cell: ({ email }) => email && html`<span class="anywhere">${mailLink(email)}</span>` },
       { label: t("union.since"), cell: (row) => formatDay(row.consent_at), sortBy: (row) => row.consent_at },
-      { cell: removeButton },
+      { cell: renderRemoveButton },
     ],
   });
 }
@@ -73,7 +76,7 @@ function contactTable(unit) {
 export default function contacts(context) {
   const unit = context.unit.code;
   let total = 0;
-  const list = loadPages(async (cursor) => {
+  const list = createPagedResource(async (cursor) => {
     const response = await get("/membership/union-contacts", { query: { unit, limit: 50, cursor }, purpose: PURPOSE });
     total = response.total;
     return response;
@@ -81,7 +84,7 @@ export default function contacts(context) {
   const table = contactTable(unit);
   const mayAdd = hasScope(context.session.scopes, "membership:contacts");
   return () => {
-    const rows = part(list, ({ items, more }) => table.view(items, { more, total }));
+    const rows = renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore, total }));
     const actions = mayAdd ? button(t("union.add"), () => add(unit), { icon: "plus" }) : null;
     return page({ title: t("members.title"), actions }, card({}, html`<p class="soft">${t("union.about")}</p>${rows}`));
   };

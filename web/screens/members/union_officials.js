@@ -2,14 +2,14 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html } from "../../parts/html.js";
-import { card, empty, page } from "../../parts/layout.js";
-import { loadPages, part } from "../../parts/loading.js";
-import { joinShortPages } from "../../parts/pages.js";
-import { Table } from "../../parts/table.js";
-import { personLink, withUnit } from "../../subjects/roles/cells.js";
+import { renderPersonLink, withUnit } from "../../features/roles/cells.js";
 import { storedText } from "../../texts/stored/index.js";
+import { html } from "../../ui/html.js";
+import { card, emptyState, page } from "../../ui/layout.js";
+import { joinShortPages } from "../../ui/pages.js";
+import { createPagedResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 const PAGE_ROWS = 50;
@@ -18,7 +18,7 @@ const purpose = storedText("purpose.union_officials");
 
 /** @type {Screen} */
 export default function unionOfficials({ unit }) {
-  const list = loadPages(
+  const list = createPagedResource(
     joinShortPages(PAGE_ROWS, (cursor) =>
       get("/membership/members", {
         query: { unit: unit.code, status: "member", union_official: true, limit: PAGE_ROWS, cursor },
@@ -30,19 +30,19 @@ export default function unionOfficials({ unit }) {
   const table = new Table({
     label: t("members.officials"),
     key: (member) => member.id,
-    empty: empty(t("members.officials_none")),
+    empty: emptyState(t("members.officials_none")),
     columns: [
       {
         label: t("members.column.name"),
-        cell: (member) => withUnit(personLink(member.id, member.personal?.name), member.unit, unit),
+        cell: (member) => withUnit(renderPersonLink(member.id, member.personal?.name), member.unit, unit),
       },
       { label: t("background.union"), cell: (member) => member.personal?.union?.organisation },
     ],
   });
   const heading = {
     title: t("members.officials"),
-    back: { label: t("members.title"), address: addressOf("/members") },
+    back: { label: t("members.title"), href: buildUrl("/members") },
   };
-  const rows = () => part(list, ({ items, more }) => table.view(items, { more }));
-  return () => page(heading, html`${card({}, rows())}<p class="soft">${t("members.officials_about")}</p>`);
+  const renderRows = () => renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }));
+  return () => page(heading, html`${card({}, renderRows())}<p class="soft">${t("members.officials_about")}</p>`);
 }

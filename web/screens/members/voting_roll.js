@@ -2,36 +2,34 @@
 
 /** @import { Content, Screen, Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { loadStyles } from "../../parts/drawing.js";
-import { Form } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, page } from "../../parts/layout.js";
-import { unitName } from "../../parts/unit_name.js";
 import { formatDay, formatNumber, today } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, page } from "../../ui/layout.js";
+import { loadStyles } from "../../ui/render.js";
+import { unitName } from "../../ui/unit_name.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
-await Promise.all(
-  ["../../parts/sheets.css", "voting_roll.css"].map((file) => loadStyles(new URL(file, import.meta.url))),
-);
+await Promise.all(["../../ui/sheets.css", "voting_roll.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
 /** @param {Membership["Voter"]} voter */
-function feeCell({ has_paid, paid_until, is_fee_exempt }) {
+function renderFeeCell({ has_paid, paid_until, is_fee_exempt }) {
   if (is_fee_exempt) return html`<b>${t("fees.list.exempt")}</b>`;
   if (has_paid) return html`<b>${t("roll.paid")}</b>`;
   return paid_until ? t("roll.paid_until", { day: formatDay(paid_until) }) : t("roll.no_payment");
 }
 
 /** @type {(roll: Membership["VotingRoll"], unit: Unit) => Content} */
-function sheet({ day, voters, unnamed }, unit) {
+function renderSheet({ day, voters, unnamed }, unit) {
   const paid = voters.filter((voter) => voter.has_paid).length;
   const rows = voters.map(
     (voter, index) => html`<tr>
       <td>${index + 1}</td>
       <th scope="row">${voter.name}${voter.is_confirmed ? nothing : ` (${t("roll.unconfirmed")})`}
         ${voter.unit === unit.code ? nothing : html`<small class="detail">${unitName(voter.unit)}</small>`}</th>
-      <td>${feeCell(voter)}</td><td></td></tr>`,
+      <td>${renderFeeCell(voter)}</td><td></td></tr>`,
   );
   const headings = [t("roll.number"), t("calls.name"), t("roll.fee"), t("roll.present")];
   return html`<div class="sheets"><article class="sheet roll">
@@ -47,22 +45,22 @@ function sheet({ day, voters, unnamed }, unit) {
 export default function votingRoll({ unit, query }) {
   /** @type {Membership["VotingRoll"] | undefined} */
   let roll;
-  const look = { type: "date", value: query.get("day") ?? today(), invalid: t("roll.day_invalid") };
+  const options = { type: "date", value: query.get("day") ?? today(), errorMessage: t("roll.day_invalid") };
   // Each export is reported to a chair, so opening the page must not cause one.
   const form = new Form({
-    submit: t("roll.make"),
+    submitLabel: t("roll.make"),
     fields: (fields) => html`<p>${t("roll.about")}</p><p>${t("roll.is_export")}</p>
-      <div class="roll-day">${fields.input("day", t("roll.day"), look)}</div>`,
-    explain: ({ errors }) => (errors.unit ? t("roll.too_large") : undefined),
+      <div class="roll-day">${fields.input("day", t("roll.day"), options)}</div>`,
+    formatError: ({ errors }) => (errors.unit ? t("roll.too_large") : undefined),
     save: async (values) => {
       const selection = { unit: unit.code, day: values.text("day") };
       roll = await get("/membership/voting-roll", { query: selection, purpose: storedText("purpose.voting_roll") });
     },
   });
-  const back = { label: t("members.title"), address: addressOf("/members") };
+  const back = { label: t("members.title"), href: buildUrl("/members") };
   return () =>
     page(
       { title: t("roll.title"), back, actions: roll && button(t("letters.print"), () => print()) },
-      html`${card({}, form.view())}${roll ? sheet(roll, unit) : nothing}`,
+      html`${card({}, form.render())}${roll ? renderSheet(roll, unit) : nothing}`,
     );
 }

@@ -8,27 +8,27 @@
  */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
-/** @import { Outcome } from "../../parts/notice.js" */
+/** @import { MutationResult } from "../../ui/mutation.js" */
 import { put } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { icon } from "../../parts/icon.js";
-import { bar, button, card, empty, page, rows, tag } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { toDoButton } from "../../subjects/week/to_do_button.js";
-import { loadWeek, missingNotice, toDoRow } from "../../subjects/week/week.js";
+import { renderToDoButton } from "../../features/week/to_do_button.js";
+import { loadWeek, renderMissingNotice, toDoRow } from "../../features/week/week.js";
+import { html, nothing } from "../../ui/html.js";
+import { icon } from "../../ui/icon.js";
+import { bar, button, card, emptyState, itemList, page, tag } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /**
  * A row of a checklist or of the to-do list. `key` is the to-do's kind or the step's key. Only a step of a checklist has a `state`, such as
- * "open", "done" or "skipped". `action` draws the row's button, which is the primary one for the first row.
+ * "open", "done" or "skipped". `action` renders the row's button, which is the primary one for the first row.
  * @typedef {ReturnType<typeof toDoRow> & {key: string, state: Mail["ToDo"]["state"], action: (isMain: boolean) => Content}} Line
  */
 
 /**
  * Given the key of a step that was just skipped, returns what the notice says, if one is needed.
- * @typedef {(step: string) => Outcome | void} SkipOutcome
+ * @typedef {(step: string) => MutationResult | void} SkipOutcome
  */
 
 /** @type {(toDos: Mail["ToDo"][], unit: Unit) => Line[]} */
@@ -37,7 +37,7 @@ export const toDoLines = (toDos, unit) =>
     ...toDoRow(toDo),
     key: toDo.kind,
     state: toDo.state,
-    action: (isMain) => toDoButton(toDo, unit, isMain),
+    action: (isMain) => renderToDoButton(toDo, unit, isMain),
   }));
 
 /** Skips a step for the whole unit, or restores it. @type {(unit: Unit, key: string, isSkipped: boolean) => Promise<void>} */
@@ -52,10 +52,10 @@ export async function setSkipped(unit, key, isSkipped) {
  * @param {boolean} isNext
  * @param {Context} context
  * @param {SkipOutcome} [outcomeOfSkipping]
- * @returns {Parameters<typeof rows>[0][number]}
+ * @returns {Parameters<typeof itemList>[0][number]}
  */
-function stepRow({ key, state, lead, title, about, action }, isNext, { session, unit }, outcomeOfSkipping) {
-  if (state === "done") return { lead: icon("check"), title, end: tag(t("week.done"), "success") };
+function stepRow({ key, state, leading, title, description, action }, isNext, { session, unit }, outcomeOfSkipping) {
+  if (state === "done") return { leading: icon("check"), title, trailing: tag(t("week.done"), "success") };
   const isSkipped = state === "skipped";
   const toggleSkipped = async () => {
     await setSkipped(unit, key, !isSkipped);
@@ -65,30 +65,32 @@ function stepRow({ key, state, lead, title, about, action }, isNext, { session, 
   const skipKey = key === "print_report" ? "week.mark_done" : "week.skip";
   const label = t(isSkipped ? "week.restore" : skipKey);
   const maySkip = session.scopes.includes("membership:appoint");
-  const toggle = maySkip ? button(label, () => act(toggleSkipped), { variant: "tertiary", about: title }) : nothing;
-  if (isSkipped) return { lead: icon("minus"), title, about: t("week.skipped"), end: toggle };
-  return { lead, title, about, end: [action(isNext), toggle] };
+  const toggle = maySkip
+    ? button(label, () => runMutation(toggleSkipped), { variant: "tertiary", ariaContext: title })
+    : nothing;
+  if (isSkipped) return { leading: icon("minus"), title, description: t("week.skipped"), trailing: toggle };
+  return { leading, title, description, trailing: [action(isNext), toggle] };
 }
 
 /** @type {(lines: Line[], context: Context, outcomeOfSkipping?: SkipOutcome) => Content} */
-export function checklist(lines, context, outcomeOfSkipping) {
+export function renderChecklist(lines, context, outcomeOfSkipping) {
   const done = lines.filter(({ state }) => state === "done").length;
   const next = lines.find(({ state }) => state === "open");
   const stepRows = lines.map((line) => stepRow(line, line === next, context, outcomeOfSkipping));
   return html`<div class="week all-steps stack">
       <p class="soft">${t("week.progress", { done, count: lines.length })}</p>
-      ${bar(done / lines.length)}${rows(stepRows)}</div>`;
+      ${bar(done / lines.length)}${itemList(stepRows)}</div>`;
 }
 
 /** The page with all the yearly steps. @type {(context: Context) => () => Content} */
-export function yearlyStepsPage(context) {
+export function createYearlyStepsPage(context) {
   const { unit } = context;
   const week = loadWeek(unit.code);
   /** @param {Mail["WeekResponse"]} response */
   function view({ yearly_steps: steps, missing: silentServices }) {
-    if (steps.length) return checklist(toDoLines(steps, unit), context);
-    return silentServices.length ? missingNotice(silentServices) : empty(t("week.nothing"));
+    if (steps.length) return renderChecklist(toDoLines(steps, unit), context);
+    return silentServices.length ? renderMissingNotice(silentServices) : emptyState(t("week.nothing"));
   }
-  const back = { label: t("overview.title"), address: addressOf("/") };
-  return () => page({ title: t("yearly_steps.title"), back }, card({}, part(week, view)));
+  const back = { label: t("overview.title"), href: buildUrl("/") };
+  return () => page({ title: t("yearly_steps.title"), back }, card({}, renderResource(week, view)));
 }

@@ -2,14 +2,14 @@
 
 /** @import { Context } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { coverTile } from "../../parts/cover.js";
-import { html } from "../../parts/html.js";
-import { card, empty, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { startTimeOf } from "../../subjects/activities/times.js";
+import { startTimeOf } from "../../features/activities/times.js";
 import { capitalise, formatDate } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { coverTile } from "../../ui/cover.js";
+import { html } from "../../ui/html.js";
+import { card, emptyState, itemList } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 const MAX_ROWS = 3;
@@ -28,9 +28,9 @@ function activityRow(activity, unit) {
   const day = capitalise(formatDate(activity.starts_at, { weekday: "short", day: "numeric", month: "short" }));
   const kind = programme.activity_kinds[activity.kind];
   return {
-    lead: coverTile(seriesOf(activity), kind?.at_doors ? "door-open" : kind?.decides ? "gavel" : "messages-square"),
-    title: html`<a href=${addressOf(`/activities/${activity.id}`)}>${activity.title}</a>`,
-    about: [
+    leading: coverTile(seriesOf(activity), kind?.at_doors ? "door-open" : kind?.decides ? "gavel" : "messages-square"),
+    title: html`<a href=${buildUrl(`/activities/${activity.id}`)}>${activity.title}</a>`,
+    description: [
       `${day}, ${startTimeOf(activity)}`,
       activity.unit !== unit && activity.unit_name,
       count && t("overview.signed_up", { count }),
@@ -41,26 +41,26 @@ function activityRow(activity, unit) {
 }
 
 /**
- * Returns the function that draws the card. A district and the party get only their own activities, if they have any.
+ * Returns the function that renders the card. A district and the party get only their own activities, if they have any.
  * @param {Context} context
  * @param {boolean} isAbove
  */
-export function comingCard({ session, unit }, isAbove) {
-  const activities = load(async () => {
+export function createComingCard({ session, unit }, isAbove) {
+  const activities = createResource(async () => {
     const query = /** @type {const} */ ({ unit: unit.code, stage: "upcoming", own: isAbove, limit: MAX_READ });
     const { items } = await get("/campaign/activities", { query });
     return items.filter((activity) => items.find((first) => seriesOf(first) === seriesOf(activity)) === activity);
   });
   const canPlan = session.scopes.includes("campaign:activities");
-  const all = canPlan && html`<a href=${addressOf("/activities")}>${t("overview.all_activities")}</a>`;
+  const all = canPlan && html`<a href=${buildUrl("/activities")}>${t("overview.all_activities")}</a>`;
   /** @param {Campaign["ListedActivity"][]} items */
   const view = (items) =>
     items.length
-      ? rows(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
-      : empty(t("overview.nothing_planned"));
+      ? itemList(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
+      : emptyState(t("overview.nothing_planned"));
   // The to-do list already tells those who can plan that nothing is planned.
   return () =>
     (isAbove || canPlan) && !activities.value?.length && !activities.error
       ? null
-      : card({ title: t("overview.coming"), actions: all }, part(activities, view));
+      : card({ title: t("overview.coming"), actions: all }, renderResource(activities, view));
 }

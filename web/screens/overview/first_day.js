@@ -1,6 +1,6 @@
 /**
  * The first day is the checklist with which a unit starts to use Samtal. The unit's own chairs see it in place of the
- * goals until it is over. They can do or skip every step, in any order. Other readers get the ordinary overview.
+ * goals until it is over. They can do or skip every step, in any order. Other users get the ordinary overview.
  *
  * The first day is over as soon as no step is open. The browser that sees this tells the mail service, so that the
  * checklist does not return if a step comes undone, for example when a role becomes vacant.
@@ -11,11 +11,11 @@
 /** @import { Step } from "./first_steps.js" */
 import { get } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
-import { icon } from "../../parts/icon.js";
-import { button, card } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
 import { addDays, today } from "../../texts/formats.js";
-import { checklist, setSkipped } from "./checklists.js";
+import { icon } from "../../ui/icon.js";
+import { button, card } from "../../ui/layout.js";
+import { createResource } from "../../ui/resource.js";
+import { renderChecklist, setSkipped } from "./checklists.js";
 import { t } from "./texts/index.js";
 
 /** The mail service stores that the first day is over as a skipped step with this key. */
@@ -43,21 +43,21 @@ function stateOf({ key, isDone }, skipped) {
 
 /** @type {(step: Step, skipped: string[]) => Line} */
 function stepLine(step, skipped) {
-  const { key, address, words, remaining = [] } = step;
+  const { key, href, words, remaining = [] } = step;
   const units = remaining.slice(0, MAX_NAMES).join(", ") + (remaining.length > MAX_NAMES ? " …" : "");
   const remainingText = remaining.length ? t("first_day.remaining", { units }) : "";
   return {
     key,
     state: stateOf(step, skipped),
-    lead: icon("list-checks"),
+    leading: icon("list-checks"),
     title: t(`first_day.${key}`),
-    about: `${t(`first_day.${key}.about`, words)} ${remainingText}`,
-    action: (isMain) => button(t(`first_day.${key}.action`), address, { variant: isMain ? "primary" : "secondary" }),
+    description: `${t(`first_day.${key}.about`, words)} ${remainingText}`,
+    action: (isMain) => button(t(`first_day.${key}.action`), href, { variant: isMain ? "primary" : "secondary" }),
   };
 }
 
 /** Returns a line for each step, or none if the first day is over. @type {(unit: Unit) => Promise<Line[]>} */
-async function readLines(unit) {
+async function fetchLines(unit) {
   // This read shares the request of the to-do list, which also reports its failure. An established unit need not wait for it.
   const pendingWeek = get("/mail/week", { query: { unit: unit.code } }).catch(() => null);
   if (await isEstablished(unit.code)) return [];
@@ -72,14 +72,14 @@ async function readLines(unit) {
   return [];
 }
 
-/** Starts to load the checklist's lines. Returns null unless the reader is one of the unit's own chairs. @param {Context} context */
+/** Starts to load the checklist's lines. Returns null unless the user is one of the unit's own chairs. @param {Context} context */
 export function loadFirstDay({ session, unit }) {
   const isOwnChair = unit.code === session.unit.code && session.scopes.includes("access:settings");
-  return isOwnChair && unit.kind !== "association" ? load(() => readLines(unit)) : null;
+  return isOwnChair && unit.kind !== "association" ? createResource(() => fetchLines(unit)) : null;
 }
 
 /** @type {(lines: Line[], context: Context) => Content} */
-export function firstDayCard(lines, context) {
+export function renderFirstDayCard(lines, context) {
   const { unit } = context;
   const openCount = lines.filter(({ state }) => state === "open").length;
   /**
@@ -92,7 +92,7 @@ export function firstDayCard(lines, context) {
       await setSkipped(unit, step, false);
       await setSkipped(unit, WHOLE_CHECKLIST, false);
     };
-    return { done: t("first_day.finished"), undo };
+    return { successMessage: t("first_day.finished"), undo };
   }
-  return card({ title: t("first_day.title") }, checklist(lines, context, outcomeOfSkipping));
+  return card({ title: t("first_day.title") }, renderChecklist(lines, context, outcomeOfSkipping));
 }

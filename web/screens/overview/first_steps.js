@@ -6,18 +6,18 @@
 /** @import { Unit } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
-import { addressOf } from "../../parts/address.js";
-import { organisation } from "../../parts/organisation.js";
-import { readNotice } from "../../parts/privacy_notice.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { programme } from "../../texts/programme.js";
 import { roleInSentence } from "../../texts/roles.js";
+import { organisation } from "../../ui/organisation.js";
+import { fetchNotice } from "../../ui/privacy_notice.js";
+import { buildUrl } from "../../ui/url.js";
 
 /**
  * @typedef {object} Step
  * @property {"name" | "register" | "fee" | "contact" | "privacy" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
- * @property {string} address Where the step is done.
+ * @property {string} href Where the step is done.
  * @property {Record<string, string>} [words] For its description.
  * @property {string[]} [remaining] The names of the units that the step still waits for.
  */
@@ -44,7 +44,7 @@ const isUninvited = ({ state }) => state === "uninvited";
  * The step is done when every unit directly below has an invited chair. A unit without members has nobody to appoint.
  * @type {Reader}
  */
-async function readChairsStep(unit) {
+async function fetchChairsStep(unit) {
   const [chairs, { items }] = await Promise.all([
     getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
     get("/membership/support-needs", { query: { unit } }),
@@ -55,7 +55,7 @@ async function readChairsStep(unit) {
     .map((childUnit) => childUnit.name);
   return {
     isDone: unitsWithChair.size > 0 && !remaining.length,
-    address: addressOf("/roles", { first: "chairs" }),
+    href: buildUrl("/roles", { first: "chairs" }),
     // Before the first appointment, the list would only name every unit.
     remaining: unitsWithChair.size ? remaining : [],
   };
@@ -72,58 +72,58 @@ async function hasCourse(unit) {
 }
 
 /** @param {string} code */
-const readNeed = (code) => get("/membership/units/{code}/support-need", { path: { code } });
+const fetchNeed = (code) => get("/membership/units/{code}/support-need", { path: { code } });
 
 /** @param {string} unit */
-const readTaskCounts = (unit) => get("/membership/tasks/counts", { query: { unit } });
+const fetchTaskCounts = (unit) => get("/membership/tasks/counts", { query: { unit } });
 
 /** Several readers make the same request, which the API client then sends only once. @type {Record<Step["key"], Reader>} */
 const READERS = {
-  name: async () => ({ isDone: organisation.name !== null, address: "/settings" }),
-  register: async () => ({ isDone: await hasRegister(), address: "/members/import" }),
+  name: async () => ({ isDone: organisation.name !== null, href: "/settings" }),
+  register: async () => ({ isDone: await hasRegister(), href: "/members/import" }),
   async fee() {
     const { fee_text } = await get("/membership/joining/rule", {});
-    return { isDone: Boolean(fee_text), address: "/settings?tab=joining" };
+    return { isDone: Boolean(fee_text), href: "/settings?tab=joining" };
   },
   async contact(unit) {
     // An inherited address does not count, since its replies reach another unit.
-    const isDone = (await readContactAddress(unit)).unit === unit;
-    return { isDone, address: addressOf("/roles", { first: "contact" }) };
+    const isDone = (await fetchContactAddress(unit)).unit === unit;
+    return { isDone, href: buildUrl("/roles", { first: "contact" }) };
   },
-  privacy: async () => ({ isDone: (await readNotice()).is_reviewed, address: "/settings?tab=privacy" }),
-  chairs: readChairsStep,
-  branch_chairs: readChairsStep,
+  privacy: async () => ({ isDone: (await fetchNotice()).is_reviewed, href: "/settings?tab=privacy" }),
+  chairs: fetchChairsStep,
+  branch_chairs: fetchChairsStep,
   async targets(unit) {
     const { has_targets } = await get("/metrics/targets/status", { query: { unit } });
-    return { isDone: has_targets, address: "/goals/targets" };
+    return { isDone: has_targets, href: "/goals/targets" };
   },
   // The chair is the first member.
-  members: async (unit) => ({ isDone: (await readNeed(unit)).members > 1, address: addressOf("/members/import") }),
+  members: async (unit) => ({ isDone: (await fetchNeed(unit)).members > 1, href: buildUrl("/members/import") }),
   async officers(unit) {
-    const roles = (await readNeed(unit)).vacancies.map(roleInSentence).join(", ");
-    return { isDone: !roles, address: addressOf("/roles"), words: { roles } };
+    const roles = (await fetchNeed(unit)).vacancies.map(roleInSentence).join(", ");
+    return { isDone: !roles, href: buildUrl("/roles"), words: { roles } };
   },
   async invitations(unit) {
     const holders = await getAll("/access/holders", { query: { unit, own: true } });
-    return { isDone: !holders.some(isUninvited), address: addressOf("/roles") };
+    return { isDone: !holders.some(isUninvited), href: buildUrl("/roles") };
   },
   async activity(unit) {
     const activities = await getAll("/campaign/activities", { query: { unit } });
     return {
       isDone: activities.some((activity) => activity.status !== "cancelled"),
-      address: addressOf("/activities"),
+      href: buildUrl("/activities"),
     };
   },
-  course: async (unit) => ({ isDone: await hasCourse(unit), address: addressOf("/courses/sessions") }),
+  course: async (unit) => ({ isDone: await hasCourse(unit), href: buildUrl("/courses/sessions") }),
   async mentor(unit) {
-    const { mentors } = await readTaskCounts(unit);
-    return { isDone: mentors > 0, address: addressOf("/roles/tasks", { list: "mentors" }) };
+    const { mentors } = await fetchTaskCounts(unit);
+    return { isDone: mentors > 0, href: buildUrl("/roles/tasks", { list: "mentors" }) };
   },
   async task(unit) {
-    const counts = await readTaskCounts(unit);
+    const counts = await fetchTaskCounts(unit);
     // Any task counts, except being a mentor, which is a step of its own but is among the held tasks.
     const tasks = counts.open_tasks + counts.held_tasks - counts.mentors + counts.ended_tasks;
-    return { isDone: tasks > 0, address: addressOf("/roles/tasks") };
+    return { isDone: tasks > 0, href: buildUrl("/roles/tasks") };
   },
 };
 

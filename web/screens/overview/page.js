@@ -2,35 +2,35 @@
 
 /** @import { Content, Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { isLowerUnit } from "../../parts/address.js";
-import { cover } from "../../parts/cover.js";
-import { loadStyles, redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { helpButton, page, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { appliesTo, goalAddress, isBehind, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
-import { loadScoreboard } from "../../subjects/goals/live_scoreboard.js";
-import { mainGoals } from "../../subjects/goals/main_goals.js";
-import { loadWeek } from "../../subjects/week/week.js";
+import { appliesTo, goalUrl, isBehind, isMeasured, renderNotMeasured } from "../../features/goals/goal_card.js";
+import { loadScoreboard } from "../../features/goals/live_scoreboard.js";
+import { mainGoals } from "../../features/goals/main_goals.js";
+import { loadWeek } from "../../features/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
-import { yearlyStepsPage } from "./checklists.js";
-import { comingCard } from "./coming.js";
-import { firstDayCard, loadFirstDay } from "./first_day.js";
-import { pathCard, topicsCard } from "./people.js";
-import { searchButton } from "./search.js";
-import { supportCard } from "./support.js";
+import { cover } from "../../ui/cover.js";
+import { html, nothing } from "../../ui/html.js";
+import { helpButton, page, tag } from "../../ui/layout.js";
+import { loadStyles, rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { isLowerUnit } from "../../ui/url.js";
+import { createYearlyStepsPage } from "./checklists.js";
+import { createComingCard } from "./coming.js";
+import { loadFirstDay, renderFirstDayCard } from "./first_day.js";
+import { createPathCard, createTopicsCard } from "./people.js";
+import { renderSearchButton } from "./search.js";
+import { createSupportCard } from "./support.js";
 import { t } from "./texts/index.js";
-import { toDoCard } from "./to_do.js";
-import { unplannedBranches } from "./unplanned.js";
+import { createToDoCard } from "./to_do.js";
+import { createUnplannedBranchesView } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
 
 /** A narrow screen has another order. It is set here and not in CSS, so that the keyboard follows it too. */
 const narrow = matchMedia("(max-width: 70rem)");
-narrow.addEventListener("change", redraw);
+narrow.addEventListener("change", rerender);
 
 /**
- * The drawn cards. One that the reader may not see, or that has nothing to show, is missing or null.
+ * The rendered cards. One that the user may not see, or that has nothing to show, is missing or null.
  * @typedef {Partial<Record<"firstDay" | "figures" | "toDo" | "support" | "coming" | "path" | "topics", Content>>} Cards
  */
 
@@ -45,15 +45,17 @@ function arrange({ firstDay, figures, toDo, support, coming, path, topics }, isA
 }
 
 /**
- * Returns the function that draws the banner. Its headline says what has happened in the past week, or names the unit.
+ * Returns the function that renders the banner. Its headline says what has happened in the past week, or names the unit.
  * @param {Context} context
  * @param {boolean} isWithinReach
  * @returns {(pastWeek: string | null) => Content}
  */
-function loadBanner(context, isWithinReach) {
+function createBanner(context, isWithinReach) {
   const { unit } = context;
-  const look = load(() => get("/membership/units/{code}/picture", { path: { code: unit.code }, token: null }));
-  const search = isWithinReach ? searchButton(context) : null;
+  const look = createResource(() =>
+    get("/membership/units/{code}/picture", { path: { code: unit.code }, token: null }),
+  );
+  const search = isWithinReach ? renderSearchButton(context) : null;
   return (pastWeek) => {
     const day = capitalise(formatLongDay(Date.now()));
     return cover(
@@ -73,55 +75,55 @@ function loadBanner(context, isWithinReach) {
  * If there is only one, the link opens that goal.
  * @param {Metrics["ScoreboardResponse"]} scoreboard
  */
-function othersBehind(scoreboard) {
+function renderOthersBehind(scoreboard) {
   const behind = scoreboard.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal));
   if (!behind.length) return nothing;
   const onlyGoal = behind.length === 1 ? behind[0] : undefined;
   const label = tag(t("overview.others_behind", { count: behind.length }), "warning", "clock");
-  return html`<a class="others-behind" href=${goalAddress(scoreboard, onlyGoal?.key)}>${label}</a>`;
+  return html`<a class="others-behind" href=${goalUrl(scoreboard, onlyGoal?.key)}>${label}</a>`;
 }
 
 /** @type {Screen} */
 export default function overview(context) {
   const { session, unit, query } = context;
   const title = t("overview.title");
-  if (!isMeasured(unit)) return () => page({ title }, notMeasured());
+  if (!isMeasured(unit)) return () => page({ title }, renderNotMeasured());
   const list = query.get("list");
-  if (list === "yearly_steps") return yearlyStepsPage(context);
-  if (list === "unplanned") return unplannedBranches(context);
+  if (list === "yearly_steps") return createYearlyStepsPage(context);
+  if (list === "unplanned") return createUnplannedBranchesView(context);
   // Everybody may read every unit's goals, but the rest only in their own units.
   const isWithinReach = unit.code === session.unit.code || isLowerUnit(unit.code);
   const mayRead = (/** @type {string} */ scope) => isWithinReach && session.scopes.includes(scope);
   const isAboveBranches = unit.kind === "party" || unit.kind === "district";
   const scoreboard = loadScoreboard({ unit: unit.code });
   const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
-  const banner = loadBanner(context, isWithinReach);
+  const renderBanner = createBanner(context, isWithinReach);
   const figures = mainGoals(scoreboard);
   // The support card has the slowest request, so it starts before the first day's many small requests.
-  const support = isAboveBranches ? supportCard(context, scoreboard, mayRead("membership:read")) : null;
+  const renderSupport = isAboveBranches ? createSupportCard(context, scoreboard, mayRead("membership:read")) : null;
   const firstDay = loadFirstDay(context);
-  const toDo = week ? toDoCard(context, week) : null;
-  const coming = mayRead("campaign:calendar") ? comingCard(context, isAboveBranches) : null;
-  const path = mayRead("membership:read") ? pathCard(context) : null;
-  const topics = !isAboveBranches && mayRead("campaign:read") ? topicsCard(context) : null;
+  const renderToDo = week ? createToDoCard(context, week) : null;
+  const renderComing = mayRead("campaign:calendar") ? createComingCard(context, isAboveBranches) : null;
+  const renderPath = mayRead("membership:read") ? createPathCard(context) : null;
+  const renderTopics = !isAboveBranches && mayRead("campaign:read") ? createTopicsCard(context) : null;
   return () => {
     const firstDayLines = firstDay?.value ?? [];
     const isFirstDay = firstDayLines.length > 0;
     // A new unit's goals must not flash by before its checklist, so they say "Loading" until it is known which to show.
     const isChecklistLoading = firstDay && !firstDay.value && !firstDay.error;
     const goals = isChecklistLoading ? { ...scoreboard, value: undefined } : scoreboard;
-    const drawFigures = () =>
-      html`<div class="figures">${part(goals, (shown) => [figures.view(shown), othersBehind(shown)])}</div>`;
+    const renderFigures = () =>
+      html`<div class="figures">${renderResource(goals, (shown) => [figures.render(shown), renderOthersBehind(shown)])}</div>`;
     const cards = {
-      firstDay: isFirstDay ? firstDayCard(firstDayLines, context) : null,
-      figures: isFirstDay ? null : drawFigures(),
-      toDo: toDo?.(firstDayLines),
-      support: support?.(),
-      coming: coming?.(),
-      path: path?.(),
-      topics: topics?.(),
+      firstDay: isFirstDay ? renderFirstDayCard(firstDayLines, context) : null,
+      figures: isFirstDay ? null : renderFigures(),
+      toDo: renderToDo?.(firstDayLines),
+      support: renderSupport?.(),
+      coming: renderComing?.(),
+      path: renderPath?.(),
+      topics: renderTopics?.(),
     };
-    return html`${banner(figures.pastWeek())}
+    return html`${renderBanner(figures.pastWeek())}
       <div class="overview">${arrange(cards, isAboveBranches)}</div>`;
   };
 }

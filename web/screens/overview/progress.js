@@ -1,20 +1,20 @@
 /** How the units one level down are doing on a goal: as a map, and as a ranked chart. */
 
-/** @import { Content } from "../../types.js" */
-/** @import { Scoreboard, Goal } from "../../subjects/goals/goal_card.js" */
-import { addressOf } from "../../parts/address.js";
-import { html, nothing, repeat, svg } from "../../parts/html.js";
-import { bar } from "../../parts/layout.js";
 import {
   figureText,
+  goalName,
+  goalState,
   isBehind,
   isJudgedByOwnTarget,
-  nameOf,
   STATES,
-  stateOf,
   withoutLapsed,
-} from "../../subjects/goals/goal_card.js";
-import { boundsOf, readMap } from "../../subjects/goals/map_shapes.js";
+} from "../../features/goals/goal_card.js";
+import { boundsOfShapes, fetchMap } from "../../features/goals/map_shapes.js";
+import { html, nothing, repeat, svg } from "../../ui/html.js";
+import { bar } from "../../ui/layout.js";
+/** @import { Content } from "../../types.js" */
+/** @import { Scoreboard, Goal } from "../../features/goals/goal_card.js" */
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** A unit with less than this share of today's expected value is far behind. */
@@ -53,7 +53,7 @@ export function rank({ year, as_of }, { kind }, results) {
     const expected = (result.target ?? 0) * elapsed;
     const isFar = kind === "flow" && isBehind(result) && value < FAR_BEHIND_SHARE * expected;
     const farState = result.status === "missed" ? "far_missed" : "far_behind";
-    return { ...result, share, state: isFar ? farState : stateOf(result) };
+    return { ...result, share, state: isFar ? farState : goalState(result) };
   });
   return ranked.sort((a, b) => (kind === "ceiling" ? a.share - b.share : b.share - a.share));
 }
@@ -62,20 +62,20 @@ export function rank({ year, as_of }, { kind }, results) {
 const resultText = (goal, unit) => figureText({ ...unit, kind: goal.kind });
 
 /** A unit's name, result, state and bar. @type {(goal: Goal, unit: Ranked) => Content} */
-const unitProgress = (goal, unit) => html`
+const renderUnitProgress = (goal, unit) => html`
   <div class="unit-progress">
-    <b><a href=${addressOf("/", { unit: unit.unit })}>${unit.name}</a></b>
+    <b><a href=${buildUrl("/", { unit: unit.unit })}>${unit.name}</a></b>
     <span class="nowrap">${resultText(goal, unit)}</span> <span class="soft">${t(`goals.state.${unit.state}`)}</span>
     ${bar(unit.share, { isBehind: isBehind(unit) })}
   </div>`;
 
 /** @type {(goal: Goal, units: Ranked[]) => Content} */
-export const rankedChart = (goal, units) => html`
-  <ol class="ranking" aria-label=${nameOf(goal.key)}>
+export const renderRankedChart = (goal, units) => html`
+  <ol class="ranking" aria-label=${goalName(goal.key)}>
     ${repeat(
       units,
       ({ unit }) => unit,
-      (rankedUnit) => html`<li>${unitProgress(goal, rankedUnit)}</li>`,
+      (rankedUnit) => html`<li>${renderUnitProgress(goal, rankedUnit)}</li>`,
     )}
   </ol>`;
 
@@ -83,8 +83,8 @@ export const rankedChart = (goal, units) => html`
  * Returns the map's `areas`: an SVG path by unit code, for each district of the party or each branch of a district.
  * @param {import("../../types.js").Unit} unit
  */
-export async function readAreas(unit) {
-  const { shapes, viewBox } = await readMap([unit.code]);
+export async function fetchAreas(unit) {
+  const { shapes, viewBox } = await fetchMap([unit.code]);
   /** @type {Map<string, string>} */
   const areas = new Map();
   for (const { code, path, district } of shapes) {
@@ -98,36 +98,36 @@ export async function readAreas(unit) {
 }
 
 /** @type {(path: string, number: number, radius: number) => Content} */
-function pin(path, number, radius) {
-  const { left, top, width, height } = boundsOf([path]);
+function renderPin(path, number, radius) {
+  const { left, top, width, height } = boundsOfShapes([path]);
   return svg`<g class="map-pin" transform="translate(${left + width / 2} ${top + height / 2}) scale(${radius / PIN_RADIUS})">
     <circle r=${PIN_RADIUS} /><text y="5">${number}</text></g>`;
 }
 
 /**
  * @param {Goal} goal
- * @param {Awaited<ReturnType<typeof readAreas>>} map
+ * @param {Awaited<ReturnType<typeof fetchAreas>>} map
  * @param {Ranked[]} units
  * @param {{unit: string}[]} pinned The units that get a numbered pin.
  */
-export function progressMap(goal, { areas, viewBox, radius }, units, pinned) {
+export function renderProgressMap(goal, { areas, viewBox, radius }, units, pinned) {
   const shapes = [...areas].map(([code, path]) => {
     const result = units.find(({ unit }) => unit === code);
     const about = result && `${result.name}: ${resultText(goal, result)}. ${t(`goals.state.${result.state}`)}`;
-    // The outline is drawn first, so that the area's own colour hides the borders between its branches.
+    // The outline is rendered first, so that the area's own colour hides the borders between its branches.
     return svg`<path class="outline" d=${path} /><path d=${path} data-unit=${code} data-state=${result?.state ?? nothing}
-      @click=${() => result && location.assign(addressOf("/", { unit: code }))}><title>${about}</title></path>`;
+      @click=${() => result && location.assign(buildUrl("/", { unit: code }))}><title>${about}</title></path>`;
   });
   const pins = pinned.map(({ unit }, index) => {
     const path = areas.get(unit);
-    return path ? pin(path, index + 1, radius) : nothing;
+    return path ? renderPin(path, index + 1, radius) : nothing;
   });
   return html`<svg class="map" viewBox=${viewBox} role="img"
-    aria-label=${t("overview.map", { name: nameOf(goal.key) })}>${shapes}${pins}</svg>`;
+    aria-label=${t("overview.map", { name: goalName(goal.key) })}>${shapes}${pins}</svg>`;
 }
 
-/** @type {(map: Awaited<ReturnType<typeof readAreas>>, units: Ranked[]) => Content} */
-export function legend({ areas }, units) {
+/** @type {(map: Awaited<ReturnType<typeof fetchAreas>>, units: Ranked[]) => Content} */
+export function renderLegend({ areas }, units) {
   const blank = [...areas.keys()].filter((code) => !units.some(({ unit }) => unit === code)).length;
   const entries = ALL_STATES.map((state) => {
     const count = units.filter((rankedUnit) => rankedUnit.state === state).length;

@@ -3,15 +3,15 @@
  * yearly steps. While the first day's checklist stands above the list, the list does not repeat its open steps.
  */
 
+/** @import { loadWeek } from "../../features/week/week.js" */
+import { renderMissingNotice } from "../../features/week/week.js";
+import { html } from "../../ui/html.js";
+import { button, card, emptyState, itemList } from "../../ui/layout.js";
+import { rerender } from "../../ui/render.js";
+import { renderResource } from "../../ui/resource.js";
 /** @import { Content, Context, Unit } from "../../types.js" */
 /** @import { Line } from "./checklists.js" */
-import { addressOf } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
-import { html } from "../../parts/html.js";
-import { button, card, empty, rows } from "../../parts/layout.js";
-import { part } from "../../parts/loading.js";
-/** @import { loadWeek } from "../../subjects/week/week.js" */
-import { missingNotice } from "../../subjects/week/week.js";
+import { buildUrl } from "../../ui/url.js";
 import { toDoLines } from "./checklists.js";
 import { t } from "./texts/index.js";
 
@@ -27,13 +27,13 @@ const SAME_TO_DOS = { officers: "fill_role", activity: "plan_activity", course: 
 function withPosition(line, steps) {
   const isStep = Boolean(line.state); // An ordinary to-do has no state.
   if (!isStep || steps.length < 2) return line;
-  const words = {
+  const params = {
     name: t("yearly_steps.title"),
     step: steps.findIndex(({ key }) => key === line.key) + 1,
     count: steps.length,
   };
-  const all = html`<a class="nowrap" href=${addressOf("/", { list: "yearly_steps" })}>${t("week.all_steps")}</a>`;
-  return { ...line, about: html`${t("week.step", words)} ${all}` };
+  const all = html`<a class="nowrap" href=${buildUrl("/", { list: "yearly_steps" })}>${t("week.all_steps")}</a>`;
+  return { ...line, description: html`${t("week.step", params)} ${all}` };
 }
 
 /** @type {(week: Mail["WeekResponse"], firstDay: Line[], unit: Unit) => Line[]} */
@@ -45,14 +45,14 @@ function listLines(week, firstDay, unit) {
 }
 
 /**
- * Returns the function that draws the list. Its argument has the lines of the first day, or none if that is not shown.
+ * Returns the function that renders the list. Its argument has the lines of the first day, or none if that is not shown.
  * @type {(context: Context, week: ReturnType<typeof loadWeek>) => (firstDay: Line[]) => Content}
  */
-export function toDoCard({ unit }, week) {
+export function createToDoCard({ unit }, week) {
   let showsAll = false;
   const toggle = () => {
     showsAll = !showsAll;
-    redraw();
+    rerender();
   };
   return (firstDay) => {
     const lines = week.value ? listLines(week.value, firstDay, unit) : [];
@@ -63,11 +63,14 @@ export function toDoCard({ unit }, week) {
     const label = t(showsAll ? "week.fewer" : "week.more", { count: extraCount });
     const actions = extraCount > 0 && button(label, toggle, { variant: "tertiary" });
     const shownLines = showsAll ? lines : lines.slice(0, MAX_LINES);
-    const shown = shownLines.map((line, index) => ({ ...line, end: line.action(index === 0 && !isBelowChecklist) }));
+    const shown = shownLines.map((line, index) => ({
+      ...line,
+      trailing: line.action(index === 0 && !isBelowChecklist),
+    }));
     // `missing` names the services that did not answer, and `not_started` means that the unit has no members.
-    const list = part(week, ({ missing, not_started }) => {
-      if (lines.length || missing.length) return html`${missingNotice(missing)}${rows(shown)}`;
-      return empty(t(not_started ? "week.not_started" : "week.nothing"));
+    const list = renderResource(week, ({ missing, not_started }) => {
+      if (lines.length || missing.length) return html`${renderMissingNotice(missing)}${itemList(shown)}`;
+      return emptyState(t(not_started ? "week.not_started" : "week.nothing"));
     });
     return card({ title: t("week.title"), actions }, html`<div class="week">${list}</div>`);
   };

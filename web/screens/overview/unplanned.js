@@ -2,17 +2,17 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, empty, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { Table } from "../../parts/table.js";
-import { missingNotice } from "../../subjects/week/week.js";
+import { renderMissingNotice } from "../../features/week/week.js";
 import { formatNumber } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, emptyState, page } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** The largest come first. @param {string} unit */
-async function readUnplanned(unit) {
+async function fetchUnplanned(unit) {
   const [{ to_dos: toDos, missing }, { children }] = await Promise.all([
     get("/mail/week", { query: { unit } }),
     get("/metrics/member-counts", { query: { unit, level: "branch" } }),
@@ -25,17 +25,17 @@ async function readUnplanned(unit) {
 }
 
 /** @type {Screen} */
-export function unplannedBranches({ unit }) {
-  const unplanned = load(() => readUnplanned(unit.code));
+export function createUnplannedBranchesView({ unit }) {
+  const unplanned = createResource(() => fetchUnplanned(unit.code));
   /** @type {Table<Metrics["MemberCount"]>} */
   const table = new Table({
     label: t("week.unplanned"),
     key: (branch) => branch.unit,
-    empty: empty(t("week.none_unplanned")),
+    empty: emptyState(t("week.none_unplanned")),
     columns: [
       {
         label: t("goals.unit"),
-        cell: (branch) => html`<a href=${addressOf(`/units/${branch.unit}`)}>${branch.name}</a>`,
+        cell: (branch) => html`<a href=${buildUrl(`/units/${branch.unit}`)}>${branch.name}</a>`,
         sortBy: (branch) => branch.name,
       },
       {
@@ -46,13 +46,13 @@ export function unplannedBranches({ unit }) {
       },
     ],
   });
-  /** @param {Awaited<ReturnType<typeof readUnplanned>>} value */
+  /** @param {Awaited<ReturnType<typeof fetchUnplanned>>} value */
   const view = ({ missing, branches }) =>
-    html`${missingNotice(missing)}${branches.length || !missing.length ? table.view(branches) : nothing}`;
-  const back = { label: t("overview.title"), address: addressOf("/") };
+    html`${renderMissingNotice(missing)}${branches.length || !missing.length ? table.render(branches) : nothing}`;
+  const back = { label: t("overview.title"), href: buildUrl("/") };
   return () =>
     page(
       { title: t("week.unplanned"), subtitle: t("week.why.support_branches"), back },
-      card({}, part(unplanned, view)),
+      card({}, renderResource(unplanned, view)),
     );
 }

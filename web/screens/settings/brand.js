@@ -1,16 +1,16 @@
 /** The settings for the party's name, colour and logo, with a preview of a public page. */
 
-/** @import { Fields } from "../../parts/fields.js" */
+/** @import { Fields } from "../../ui/fields.js" */
 import { get, put } from "../../api/client.js";
 import { textColourOn } from "../../canvass/colours.js";
-import { redraw } from "../../parts/drawing.js";
-import { Invalid } from "../../parts/errors.js";
-import { Form, noteChange } from "../../parts/form.js";
-import { html, keyed, nothing } from "../../parts/html.js";
-import { button, card } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { applyOrganisation, logoImage, nameIn } from "../../parts/organisation.js";
-import { addresses } from "../../texts/programme.js";
+import { publicPaths } from "../../texts/programme.js";
+import { ValidationError } from "../../ui/errors.js";
+import { Form, markFormDirty } from "../../ui/form.js";
+import { html, keyed, nothing } from "../../ui/html.js";
+import { button, card } from "../../ui/layout.js";
+import { applyOrganisation, logoImage, nameIn } from "../../ui/organisation.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["OrganisationResponse"]} Settings */
@@ -37,20 +37,20 @@ async function shrink(file) {
 class Editor {
   /** Saving waits for the chosen file to be read. This resolves to false if it is no image. */
   #logoReading = Promise.resolve(true);
-  /** The file field is keyed by this count, so that removing the logo draws a new, empty field. */
+  /** The file field is keyed by this count, so that removing the logo renders a new, empty field. */
   #logoRemovals = 0;
 
   /** @param {Settings} stored */
   constructor(stored) {
     this.stored = stored;
     this.draft = { ...stored };
-    this.form = new Form({ fields: (fields) => this.#fields(fields), save: () => this.#save() });
+    this.form = new Form({ fields: (fields) => this.#renderFields(fields), save: () => this.#save() });
   }
 
   /** @param {Partial<Settings>} changes */
   #change(changes) {
     Object.assign(this.draft, changes);
-    redraw();
+    rerender();
   }
 
   /** @param {Fields} fields */
@@ -65,10 +65,10 @@ class Editor {
   }
 
   /** @param {Fields} fields */
-  #fields(fields) {
+  #renderFields(fields) {
     const removeLogo = () => {
       this.#logoRemovals += 1;
-      noteChange();
+      markFormDirty();
       this.#logoReading = Promise.resolve(true);
       this.#change({ logo: null });
     };
@@ -77,7 +77,7 @@ class Editor {
       accept: LOGO_TYPES.join(),
       isOptional: true,
       hint: t("settings.logo_hint"),
-      invalid: t("settings.logo_invalid"),
+      errorMessage: t("settings.logo_invalid"),
       onChange: () => {
         this.#logoReading = this.#readLogo(fields);
       },
@@ -88,7 +88,7 @@ class Editor {
         maxLength: 60,
         isOptional: true,
         hint: t("settings.name_hint"),
-        invalid: t("settings.name_invalid"),
+        errorMessage: t("settings.name_invalid"),
         onChange: (name) => this.#change({ name: name.trim() || null }),
       })}
       ${fields.input("colour", t("settings.colour"), {
@@ -102,17 +102,17 @@ class Editor {
   }
 
   async #save() {
-    if (!(await this.#logoReading)) throw new Invalid({ logo: t("settings.logo_invalid") });
+    if (!(await this.#logoReading)) throw new ValidationError({ logo: t("settings.logo_invalid") });
     await put("/access/organisation", { body: this.draft });
-    return { done: t("settings.saved"), undo: () => put("/access/organisation", { body: this.stored }) };
+    return { successMessage: t("settings.saved"), undo: () => put("/access/organisation", { body: this.stored }) };
   }
 }
 
 /** @param {Settings} settings */
-function preview({ name, colour, logo }) {
+function renderPreview({ name, colour, logo }) {
   const place = t("settings.example_place");
   return card(
-    { title: t("settings.preview"), actions: html`<a href=${addresses.meet}>${t("settings.open_public")}</a>` },
+    { title: t("settings.preview"), actions: html`<a href=${publicPaths.meet}>${t("settings.open_public")}</a>` },
     html`<div class="preview" .style=${`--brand: ${colour}; --on-brand: ${textColourOn(colour)}`}>
       <p class="brand">${logoImage(logo)}${nameIn(place, name)}</p>
       <p class="sample"><b>${t("meet.welcome", { place })}</b>${t("meet.welcome_about")}<span>${t("meet.wish.join")}</span></p>
@@ -120,8 +120,8 @@ function preview({ name, colour, logo }) {
   );
 }
 
-export function brandCards() {
-  const editor = load(async () => {
+export function createBrandCards() {
+  const editor = createResource(async () => {
     const stored = await get("/access/organisation", { token: null });
     // This runs again after saving, so the menu gets the new name, colour and logo at once.
     applyOrganisation(stored);
@@ -129,6 +129,6 @@ export function brandCards() {
   });
   /** @param {Editor} current */
   const view = (current) => html`<div class="split settings">
-    ${card({ title: t("settings.brand") }, keyed(current, current.form.view()))}${preview(current.draft)}</div>`;
-  return () => part(editor, view);
+    ${card({ title: t("settings.brand") }, keyed(current, current.form.render()))}${renderPreview(current.draft)}</div>`;
+  return () => renderResource(editor, view);
 }

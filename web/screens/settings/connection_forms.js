@@ -1,17 +1,17 @@
 /** The dialogs that create, change and revoke a connection. Its `name` is also its client id. */
 
 /** @import { Unit } from "../../types.js" */
-/** @import { Fields } from "../../parts/fields.js" */
+/** @import { Fields } from "../../ui/fields.js" */
 import { patch, post, remove } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
-import { openDialog } from "../../parts/dialog.js";
-import { redraw } from "../../parts/drawing.js";
-import { openForm } from "../../parts/form.js";
-import { html, keyed } from "../../parts/html.js";
-import { button, rows } from "../../parts/layout.js";
-import { askAndAct } from "../../parts/notice.js";
-import { pickUnit } from "../../parts/pickers.js";
-import { copyable } from "../../parts/share.js";
+import { openDialog } from "../../ui/dialog.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, keyed } from "../../ui/html.js";
+import { button, itemList } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
+import { pickUnit } from "../../ui/pickers.js";
+import { rerender } from "../../ui/render.js";
+import { copyable } from "../../ui/share.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["ConnectionResponse"]} Connection */
@@ -35,7 +35,7 @@ export const GRANTABLE_SCOPES = [
   "metrics:targets",
 ];
 
-/** The scopes that are ticked at first for each kind of system. The kind itself is not saved. @type {Record<"fees" | "website" | "other", Scope[]>} */
+/** The scopes that are checked at first for each kind of system. The kind itself is not saved. @type {Record<"fees" | "website" | "other", Scope[]>} */
 const SCOPES_BY_KIND = {
   fees: ["membership:read", "membership:personal", "membership:write", "membership:export"],
   website: ["membership:prospect"],
@@ -47,7 +47,7 @@ const KIND_NAMES = /** @type {(keyof typeof SCOPES_BY_KIND)[]} */ (Object.keys(S
 export const describeScope = (scope) => t(`connections.scope.${scope}`);
 
 /** @param {ScopedUnit} unit */
-export const unitLabel = ({ code, name }) => (code === PARTY ? t("unit.party") : name);
+export const connectionUnitName = ({ code, name }) => (code === PARTY ? t("unit.party") : name);
 
 /** Turns "Fee system" into "fee_system". @param {string} text */
 const asClientId = (text) =>
@@ -60,24 +60,24 @@ const asClientId = (text) =>
 
 /**
  * @param {Fields} fields
- * @param {Scope[]} ticked
+ * @param {Scope[]} checked
  */
-function scopeField(fields, ticked) {
+function scopeField(fields, checked) {
   const choices = GRANTABLE_SCOPES.map((scope) => ({ value: scope, label: describeScope(scope) }));
-  return fields.choices("scopes", t("connections.may"), choices, { values: ticked });
+  return fields.choices("scopes", t("connections.may"), choices, { values: checked });
 }
 
 /**
  * @param {ScopedUnit} chosenUnit Overwritten when the user picks another unit, so the form reads it on saving.
  * @param {Unit} party
  */
-function unitField(chosenUnit, party) {
+function renderUnitField(chosenUnit, party) {
   async function choose() {
     Object.assign(chosenUnit, await pickUnit(t("connections.unit"), party));
-    redraw();
+    rerender();
   }
-  const end = button(t("connections.choose_unit"), choose);
-  return rows([{ title: t("connections.unit"), about: unitLabel(chosenUnit), end }]);
+  const trailing = button(t("connections.choose_unit"), choose);
+  return itemList([{ title: t("connections.unit"), description: connectionUnitName(chosenUnit), trailing }]);
 }
 
 /**
@@ -111,22 +111,22 @@ export async function connect(party) {
   /** @param {string} name */
   function chooseKind(name) {
     kind = KIND_NAMES.find((kindName) => kindName === name) ?? kind;
-    redraw();
+    rerender();
   }
-  await openForm({
+  await openFormDialog({
     title: t("connections.connect"),
-    submit: t("connections.create"),
+    submitLabel: t("connections.create"),
     fields: (fields) => html`
-      ${fields.input("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
+      ${fields.input("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), errorMessage: t("connections.name_invalid") })}
       ${fields.select("kind", t("connections.kind"), kinds, { value: kind, onChange: chooseKind })}
-      ${keyed(kind, scopeField(fields, SCOPES_BY_KIND[kind]))} ${unitField(chosenUnit, party)}`,
+      ${keyed(kind, scopeField(fields, SCOPES_BY_KIND[kind]))} ${renderUnitField(chosenUnit, party)}`,
     save: async (values) => {
       const scopes = GRANTABLE_SCOPES.filter((scope) => values.all("scopes").includes(scope));
       const body = { name: asClientId(values.text("name")), scopes, unit: chosenUnit.code };
       const connection = await post("/access/connections", { body });
       created.name = connection.name;
       created.secret = connection.secret ?? "";
-      return { done: t("connections.created", { name: created.name }) };
+      return { successMessage: t("connections.created", { name: created.name }) };
     },
   });
   if (created.name) await showCredentials(created.name, created.secret);
@@ -136,42 +136,45 @@ export async function connect(party) {
  * @param {Connection} connection
  * @param {Unit} party
  */
-export function change({ name, scopes, unit, unit_name }, party) {
+export function editConnection({ name, scopes, unit, unit_name }, party) {
   const chosenUnit = { code: unit, name: unit_name };
   /** @param {Access["ConnectionPatch"]} body */
   const store = (body) => patch("/access/connections/{name}", { path: { name }, body });
-  return openForm({
+  return openFormDialog({
     title: `${t("connections.change")}: ${name}`,
-    fields: (fields) => html`${scopeField(fields, scopes)}${unitField(chosenUnit, party)}`,
+    fields: (fields) => html`${scopeField(fields, scopes)}${renderUnitField(chosenUnit, party)}`,
     save: async (values) => {
       await store({
         scopes: GRANTABLE_SCOPES.filter((scope) => values.all("scopes").includes(scope)),
         unit: chosenUnit.code,
       });
-      return { done: t("connections.changed"), undo: () => store({ scopes, unit }) };
+      return { successMessage: t("connections.changed"), undo: () => store({ scopes, unit }) };
     },
   });
 }
 
-/** This makes the reader the connection's owner, so it is also how a suspended one is taken over. @param {Connection} connection */
+/** This makes the user the connection's owner, so it is also how a suspended one is taken over. @param {Connection} connection */
 export function replaceSecret({ name, suspended_at }) {
-  const action = t(suspended_at ? "connections.take_over" : "connections.new_secret");
+  const confirmLabel = t(suspended_at ? "connections.take_over" : "connections.new_secret");
   const about = t(suspended_at ? "connections.take_over_about" : "connections.new_secret_about");
-  const consequence = `${about} ${t("connections.you_own")}`;
-  return askAndAct({ title: `${action}: ${name}`, consequence, action, isDestructive: !suspended_at }, async () => {
-    const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: {} });
-    showCredentials(name, secret);
-  });
+  const message = `${about} ${t("connections.you_own")}`;
+  return confirmAndMutate(
+    { title: `${confirmLabel}: ${name}`, message, confirmLabel, isDestructive: !suspended_at },
+    async () => {
+      const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: {} });
+      showCredentials(name, secret);
+    },
+  );
 }
 
 /** @param {Connection} connection */
 export function revoke({ name, scopes }) {
-  const action = t("connections.revoke");
+  const confirmLabel = t("connections.revoke");
   // A connection with this scope may also have a RabbitMQ user, which only the operator can remove, so the texts say so.
   const brokerNote = scopes.includes("events:read") ? ` ${t("connections.broker_user", { name })}` : "";
-  const consequence = t("connections.revoke_about") + brokerNote;
-  return askAndAct({ title: `${action}: ${name}`, consequence, action }, async () => {
+  const message = t("connections.revoke_about") + brokerNote;
+  return confirmAndMutate({ title: `${confirmLabel}: ${name}`, message, confirmLabel }, async () => {
     await remove("/access/connections/{name}", { path: { name } });
-    return { done: t("connections.revoked", { name }) + brokerNote };
+    return { successMessage: t("connections.revoked", { name }) + brokerNote };
   });
 }

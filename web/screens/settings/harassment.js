@@ -1,10 +1,10 @@
 /** The text that tells members whom to contact about harassment. */
 
 import { get, put } from "../../api/client.js";
-import { Form } from "../../parts/form.js";
-import { html, keyed } from "../../parts/html.js";
-import { card } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
+import { Form } from "../../ui/form.js";
+import { html, keyed } from "../../ui/html.js";
+import { card } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @param {string | null} text */
@@ -20,21 +20,21 @@ function editor(stored) {
         rows: 6,
         maxLength: 2000,
         hint: t("settings.harassment_hint"),
-        invalid: t("settings.harassment_invalid"),
+        errorMessage: t("settings.harassment_invalid"),
       }),
     save: async (values) => {
       await store(values.optional("text"));
-      return { done: t("settings.saved"), undo: () => store(stored.text) };
+      return { successMessage: t("settings.saved"), undo: () => store(stored.text) };
     },
   });
 }
 
-export function harassmentCard() {
-  const form = load(async () => editor(await get("/membership/me/harassment-contacts", {})));
+export function createHarassmentSettingsCard() {
+  const form = createResource(async () => editor(await get("/membership/me/harassment-contacts", {})));
   const actions = html`<a href="/me/details">${t("settings.see_as_member")}</a>`;
   return () =>
     card(
       { title: t("settings.tab.harassment"), actions },
-      html`<p class="soft">${t("settings.harassment_about")}</p>${part(form, (loadedForm) => keyed(loadedForm, loadedForm.view()))}`,
+      html`<p class="soft">${t("settings.harassment_about")}</p>${renderResource(form, (loadedForm) => keyed(loadedForm, loadedForm.render()))}`,
     );
 }

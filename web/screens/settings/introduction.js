@@ -1,13 +1,13 @@
 /** The text of the digital introduction, in each language. */
 
 import { get, put } from "../../api/client.js";
-import { Form } from "../../parts/form.js";
-import { html, keyed } from "../../parts/html.js";
-import { button, card } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
 import { byLanguage, inLanguage } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
+import { Form } from "../../ui/form.js";
+import { html, keyed } from "../../ui/html.js";
+import { button, card } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @param {Training["IntroductionRequest"]} body */
@@ -18,7 +18,7 @@ function editor(stored) {
   /** @param {Training["IntroductionRequest"]["texts"]} texts */
   const save = async (texts) => {
     await send({ texts });
-    return { done: t("settings.introduction_saved"), undo: () => send(stored) };
+    return { successMessage: t("settings.introduction_saved"), undo: () => send(stored) };
   };
   return new Form({
     fields: (fields) => html`<div class="columns wide">
@@ -30,16 +30,16 @@ function editor(stored) {
         }),
       )}</div>`,
     save: (values) => save(byLanguage((code) => values.text(`texts.${code}`))),
-    secondary: button(t("settings.introduction_reset"), () => act(() => save(byLanguage(() => null)))),
+    secondary: button(t("settings.introduction_reset"), () => runMutation(() => save(byLanguage(() => null)))),
   });
 }
 
-export function introductionCard() {
-  const form = load(async () => editor(await get("/training/introduction", {})));
+export function createIntroductionSettingsCard() {
+  const form = createResource(async () => editor(await get("/training/introduction", {})));
   const actions = html`<a href="/me/introduction">${t("settings.see_as_member")}</a>`;
   return () =>
     card(
       { title: t("me.introduction"), actions },
-      html`<p class="soft">${t("settings.introduction_about")}</p>${part(form, (loadedForm) => keyed(loadedForm, loadedForm.view()))}`,
+      html`<p class="soft">${t("settings.introduction_about")}</p>${renderResource(form, (loadedForm) => keyed(loadedForm, loadedForm.render()))}`,
     );
 }

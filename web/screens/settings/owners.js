@@ -1,9 +1,9 @@
 /** The owner of a connection or webhook, who is the chair that last saw its secret. */
 
 import { post } from "../../api/client.js";
-import { html, nothing } from "../../parts/html.js";
 import { formatInstant } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
+import { html, nothing } from "../../ui/html.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {{owner_id: string | null, suspended_at: string | null}} Owned */
@@ -13,7 +13,7 @@ import { t } from "./texts/index.js";
  * @param {Owned[]} owned
  * @returns {Promise<Names>}
  */
-export async function readOwnerNames(owned) {
+export async function fetchOwnerNames(owned) {
   const members = [...new Set(owned.flatMap(({ owner_id }) => (owner_id ? [owner_id] : [])))];
   if (!members.length) return new Map();
   const people = await post("/membership/names/search", { body: { members }, purpose: storedText("purpose.owners") });
@@ -34,7 +34,7 @@ export function ownerOf({ owner_id, suspended_at }, names) {
  * @param {Owned} owned
  * @param {string} consequence
  */
-export function suspensionNotice({ suspended_at }, consequence) {
+export function renderSuspensionNotice({ suspended_at }, consequence) {
   if (!suspended_at) return nothing;
   const cause = t("connections.suspended_since", { time: formatInstant(suspended_at) });
   return html`<p class="ds-alert" data-color="warning">${cause} ${consequence}</p>`;

@@ -1,36 +1,36 @@
 /** The party's settings, one subject at a time. */
 
-/** @import { Screen } from "../../types.js" */
-import { addressWith } from "../../parts/address.js";
-import { loadStyles } from "../../parts/drawing.js";
-import { html } from "../../parts/html.js";
-import { page } from "../../parts/layout.js";
-import { listMenu } from "../../parts/menus.js";
 import { programme } from "../../texts/programme.js";
-import { brandCards } from "./brand.js";
-import { connectionCards } from "./connections.js";
-import { harassmentCard } from "./harassment.js";
-import { introductionCard } from "./introduction.js";
-import { joiningCard } from "./joining.js";
-import { privacyCard } from "./privacy.js";
-import { statusCard } from "./status.js";
-import { templatesCard } from "./templates.js";
+import { html } from "../../ui/html.js";
+import { page } from "../../ui/layout.js";
+import { listMenu } from "../../ui/menus.js";
+import { loadStyles } from "../../ui/render.js";
+/** @import { Screen } from "../../types.js" */
+import { currentUrlWith } from "../../ui/url.js";
+import { createBrandCards } from "./brand.js";
+import { createConnectionCards } from "./connections.js";
+import { createHarassmentSettingsCard } from "./harassment.js";
+import { createIntroductionSettingsCard } from "./introduction.js";
+import { createJoiningCard } from "./joining.js";
+import { createPrivacyCard } from "./privacy.js";
+import { createStatusCard } from "./status.js";
+import { createTemplatesCard } from "./templates.js";
 import { t } from "./texts/index.js";
-import { wordCards } from "./words.js";
+import { createWordCards } from "./words.js";
 
 await loadStyles(new URL("settings.css", import.meta.url));
 
-/** Each starts to load its subject, and returns the function that draws it. */
+/** Each starts to load its subject, and returns the function that renders it. */
 const TABS = {
-  brand: brandCards,
-  joining: joiningCard,
-  privacy: privacyCard,
-  mail: templatesCard,
-  introduction: introductionCard,
-  words: wordCards,
-  harassment: harassmentCard,
-  connections: connectionCards,
-  status: statusCard,
+  brand: createBrandCards,
+  joining: createJoiningCard,
+  privacy: createPrivacyCard,
+  mail: createTemplatesCard,
+  introduction: createIntroductionSettingsCard,
+  words: createWordCards,
+  harassment: createHarassmentSettingsCard,
+  connections: createConnectionCards,
+  status: createStatusCard,
 };
 const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS)).filter(
   (name) => name !== "introduction" || programme.obligations.digital_introduction,
@@ -42,7 +42,7 @@ export default function settings({ query, session }) {
   const content = TABS[current](session.unit);
   const entries = TAB_NAMES.map((name) => ({
     label: t(`settings.tab.${name}`),
-    address: addressWith({ tab: name }),
+    href: currentUrlWith({ tab: name }),
     isCurrent: name === current,
   }));
   return () =>

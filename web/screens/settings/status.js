@@ -1,11 +1,11 @@
 /** Whether the installation is well, as the watcher last reported. */
 
 import { get } from "../../api/client.js";
-import { send, Unreachable } from "../../api/requests.js";
-import { html, nothing } from "../../parts/html.js";
-import { card, rows, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
+import { ServiceUnavailableError, send } from "../../api/requests.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
+import { html, nothing } from "../../ui/html.js";
+import { card, itemList, tag } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["InstallationStatus"]} Status */
@@ -15,11 +15,11 @@ const INTERVAL_MS = 15_000;
 const COLOURS = /** @type {const} */ ({ well: "success", failing: "danger", unused: "neutral", unknown: "neutral" });
 
 /** Reads the watcher's report, which is in the database. If that fails while access is alive, the database is down. */
-async function readStatus() {
+async function fetchStatus() {
   try {
     return await get("/access/status", {});
   } catch (error) {
-    if (!(error instanceof Unreachable)) throw error;
+    if (!(error instanceof ServiceUnavailableError)) throw error;
     // This throws if the access service itself is down.
     await send("/access/health/live");
     /** @type {Status} */
@@ -45,14 +45,14 @@ function describe({ name, state, time }, isDemo = false) {
 }
 
 /** @param {PartStatus} status */
-const remedies = ({ problems }) =>
+const renderRemedies = ({ problems }) =>
   problems.map(
     ({ check, text }) =>
       html`<span class="remedy">${t("status.for_operator")} <code lang="en">${check}: ${text}</code></span>`,
   );
 
 /** @param {Status} status */
-function summary({ watcher, parts }) {
+function renderSummary({ watcher, parts }) {
   const isFailing = parts.some(({ state }) => state === "failing");
   const health = isFailing ? "failing" : "well";
   const key = watcher === "running" ? health : watcher;
@@ -70,25 +70,25 @@ const failingFirst = (parts) => [
 const view = (status) =>
   card(
     { title: t("settings.tab.status") },
-    html`${summary(status)}
-      ${rows(
+    html`${renderSummary(status)}
+      ${itemList(
         failingFirst(status.parts).map((statusPart) => ({
           title: t(`status.${statusPart.name}`),
-          about:
+          description:
             statusPart.state === "unknown"
               ? null
-              : html`${describe(statusPart, status.watcher === "demo")}${remedies(statusPart)}`,
-          end: tag(t(`status.state.${statusPart.state}`), COLOURS[statusPart.state]),
+              : html`${describe(statusPart, status.watcher === "demo")}${renderRemedies(statusPart)}`,
+          trailing: tag(t(`status.state.${statusPart.state}`), COLOURS[statusPart.state]),
         })),
       )}
       ${status.checked_at ? html`<p class="soft">${t("status.checked_at", { time: formatInstant(status.checked_at) })}</p>` : nothing}
       ${status.watcher === "demo" ? nothing : html`<p class="soft">${t("status.monitor")} <code>${location.origin}/health</code></p>`}`,
   );
 
-export function statusCard() {
-  const status = load(readStatus);
+export function createStatusCard() {
+  const status = createResource(fetchStatus);
   setInterval(() => {
-    if (!document.hidden) status.reload();
+    if (!document.hidden) status.refetch();
   }, INTERVAL_MS);
-  return () => part(status, view);
+  return () => renderResource(status, view);
 }

@@ -2,17 +2,17 @@
 
 import { get, post, put, remove } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
-import { redraw } from "../../parts/drawing.js";
-import { describeError, Invalid } from "../../parts/errors.js";
-import { Fields } from "../../parts/fields.js";
-import { Form } from "../../parts/form.js";
-import { html, keyed, nothing } from "../../parts/html.js";
-import { button, card } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { languageField } from "../../subjects/members/languages.js";
+import { languageField } from "../../features/members/languages.js";
 import { language as pageLanguage } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
+import { describeError, ValidationError } from "../../ui/errors.js";
+import { Fields } from "../../ui/fields.js";
+import { Form } from "../../ui/form.js";
+import { html, keyed, nothing } from "../../ui/html.js";
+import { button, card } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { rerender } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { isTextKey, t } from "./texts/index.js";
 
 /** @param {string} name */
@@ -29,14 +29,14 @@ const translateFault = ({ code, line, name }) =>
   t(`templates.fault.${code}`, { line: String(line), name: `{{ ${name} }}` });
 
 /**
- * Raises a template's faults in the reader's language, and any other error as it is.
+ * Raises a template's faults in the user's language, and any other error as it is.
  * @param {unknown} error
  * @returns {never}
  */
 function raiseTranslated(error) {
   if (!(error instanceof ApiError && error.more.faults)) throw error;
   const faults = Object.entries(error.more.faults);
-  throw new Invalid(Object.fromEntries(faults.map(([field, fault]) => [field, translateFault(fault)])));
+  throw new ValidationError(Object.fromEntries(faults.map(([field, fault]) => [field, translateFault(fault)])));
 }
 
 /** @param {Template} template */
@@ -50,7 +50,7 @@ const store = (template, { subject, text }) =>
 const reset = (template) => remove("/mail/templates/{kind}", placeOf(template));
 
 /** @param {string} name */
-function variable(name) {
+function renderVariable(name) {
   const key = `templates.variable.${name}`;
   return html`<dt><code>{{ ${name} }}</code></dt><dd class="soft">${isTextKey(key) ? t(key) : nothing}</dd>`;
 }
@@ -70,11 +70,12 @@ class Editor {
     this.stored = stored;
     this.draft = { subject: stored.subject, text: stored.text };
     const undo = () => (stored.is_replaced ? store(stored, stored) : reset(stored));
-    const useDefault = () => act(() => reset(stored).then(() => ({ done: t("templates.reset_done"), undo })));
+    const useDefault = () =>
+      runMutation(() => reset(stored).then(() => ({ successMessage: t("templates.reset_done"), undo })));
     this.form = new Form({
-      fields: (fields) => this.#fields(fields),
-      submit: t("templates.save"),
-      save: () => store(stored, this.draft).then(() => ({ done: t("templates.saved"), undo })),
+      fields: (fields) => this.#renderFields(fields),
+      submitLabel: t("templates.save"),
+      save: () => store(stored, this.draft).then(() => ({ successMessage: t("templates.saved"), undo })),
       secondary: stored.is_replaced ? button(t("templates.reset"), useDefault) : nothing,
     });
     this.#preview = stored.preview;
@@ -95,12 +96,12 @@ class Editor {
     this.#formFields?.errors.clear();
     this.#preview = result.status === "fulfilled" ? result.value : null;
     this.#problem = result.status === "rejected" ? this.#showFailure(result.reason) : null;
-    redraw();
+    rerender();
   }
 
   /** Shows a fault in the template at its field. Returns the text for the preview's place. @param {unknown} error */
   #showFailure(error) {
-    const isAtField = error instanceof Invalid && this.#formFields?.setErrors(error.fields);
+    const isAtField = error instanceof ValidationError && this.#formFields?.setErrors(error.fields);
     return isAtField ? t("templates.no_preview") : describeError(error);
   }
 
@@ -112,7 +113,7 @@ class Editor {
   }
 
   /** @param {Fields} fields */
-  #fields(fields) {
+  #renderFields(fields) {
     this.#formFields = fields;
     const { subject, text } = this.draft;
     return html`
@@ -120,23 +121,23 @@ class Editor {
       ${fields.textarea("text", t("mailings.text"), { value: text, rows: 18, hint: t("templates.hint"), onChange: (text) => this.#change({ text }) })}`;
   }
 
-  view() {
+  render() {
     const preview = this.#preview;
     return html`<div class="split">
-      ${this.form.view()}
+      ${this.form.render()}
       <div class="stack">
         <h3>${t("templates.preview")}</h3>
         ${preview ? html`<div class="text-panel" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
         <h3>${t("templates.variables")}</h3>
-        <dl class="variables">${this.stored.variables.filter(isUsable).map(variable)}</dl>
+        <dl class="variables">${this.stored.variables.filter(isUsable).map(renderVariable)}</dl>
       </div>
     </div>`;
   }
 }
 
-/** Starts to load the templates, and returns the function that draws their card. */
-export function templatesCard() {
-  const templates = load(async () => {
+/** Starts to load the templates, and returns the function that renders their card. */
+export function createTemplatesCard() {
+  const templates = createResource(async () => {
     const lists = await Promise.all(
       programme.languages.map((language) => get("/mail/templates", { query: { language } })),
     );
@@ -153,7 +154,7 @@ export function templatesCard() {
     value: chosen[name],
     onChange: (/** @type {string} */ value) => {
       chosen[name] = value;
-      redraw();
+      rerender();
     },
   });
   /** @param {Template[]} all */
@@ -174,7 +175,7 @@ export function templatesCard() {
         ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}
         ${languageField(chooser, t("templates.language"), choice("language"))}
       </div>
-      ${keyed(editor, editor?.view())}`;
+      ${keyed(editor, editor?.render())}`;
   };
-  return () => card({ title: t("templates.title") }, part(templates, view));
+  return () => card({ title: t("templates.title") }, renderResource(templates, view));
 }

@@ -5,15 +5,15 @@
 
 /** @import { Names } from "./owners.js" */
 import { post, put, remove } from "../../api/client.js";
-import { openDialog } from "../../parts/dialog.js";
-import { Invalid } from "../../parts/errors.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, facts, rows, tag } from "../../parts/layout.js";
-import { act, askAndAct } from "../../parts/notice.js";
-import { copyable } from "../../parts/share.js";
 import { formatInstant } from "../../texts/formats.js";
-import { ownerOf, suspensionNotice } from "./owners.js";
+import { openDialog } from "../../ui/dialog.js";
+import { ValidationError } from "../../ui/errors.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, descriptionList, itemList, tag } from "../../ui/layout.js";
+import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
+import { copyable } from "../../ui/share.js";
+import { ownerOf, renderSuspensionNotice } from "./owners.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["WebhookResponse"]} Webhook */
@@ -67,39 +67,39 @@ function headerChange(webhook, headerName, value) {
  */
 async function addOrChange(name, webhook) {
   const choices = SOURCES.map((source) => ({ value: source, label: t(`webhook.source.${source}`) }));
-  const ticked = webhook?.feeds.map((feed) => feed.source) ?? [];
+  const checked = webhook?.feeds.map((feed) => feed.source) ?? [];
   let newSecret = "";
-  await openForm({
+  await openFormDialog({
     title: t("webhook.of", { name }),
     fields: (fields) => html`
-      ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, maxLength: 500, hint: t("webhook.url_hint"), invalid: t("webhook.url_invalid") })}
-      ${fields.choices("events", t("webhook.events"), choices, { values: ticked, hint: t("webhook.events_hint") })}
-      ${fields.input("header_name", t("webhook.header_name"), { value: webhook?.header_name ?? "", isOptional: true, maxLength: 200, hint: t("webhook.header_name_hint"), invalid: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
-      ${fields.input("header_value", t("webhook.header_value"), { isOptional: true, maxLength: 4000, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), invalid: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`,
+      ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, maxLength: 500, hint: t("webhook.url_hint"), errorMessage: t("webhook.url_invalid") })}
+      ${fields.choices("events", t("webhook.events"), choices, { values: checked, hint: t("webhook.events_hint") })}
+      ${fields.input("header_name", t("webhook.header_name"), { value: webhook?.header_name ?? "", isOptional: true, maxLength: 200, hint: t("webhook.header_name_hint"), errorMessage: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
+      ${fields.input("header_value", t("webhook.header_value"), { isOptional: true, maxLength: 4000, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), errorMessage: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`,
     save: async (values) => {
-      // A source that stays ticked keeps its event types, and a newly ticked one gets all.
+      // A source that stays checked keeps its event types, and a newly checked one gets all.
       const events = values.all("events").flatMap((source) => {
         const chosen = eventsOf(webhook, source);
         return chosen.length ? chosen : [source];
       });
-      if (!events.length) throw new Invalid({ events: t("webhook.events_missing") });
+      if (!events.length) throw new ValidationError({ events: t("webhook.events_missing") });
       const header = headerChange(webhook, values.text("header_name"), values.text("header_value"));
       const body = /** @type {Access["WebhookChange"]} */ ({ url: values.text("url"), events, ...header });
       const request = { path: { name }, body };
       if (webhook) await put("/access/connections/{name}/webhook", request);
       else newSecret = (await post("/access/connections/{name}/webhook", request)).secret;
-      return { done: t("webhook.saved") };
+      return { successMessage: t("webhook.saved") };
     },
   });
   if (newSecret) await showSecret(name, newSecret);
 }
 
-/** This makes the reader the webhook's owner, so it is also how a suspended one is taken over. @param {Webhook} webhook */
+/** This makes the user the webhook's owner, so it is also how a suspended one is taken over. @param {Webhook} webhook */
 function rotateSecret({ name, url, suspended_at }) {
-  const action = t(suspended_at ? "webhook.take_over" : "webhook.new_secret");
+  const confirmLabel = t(suspended_at ? "webhook.take_over" : "webhook.new_secret");
   const about = suspended_at ? t("webhook.take_over_about", { url }) : t("webhook.new_secret_about");
-  const question = { title: `${action}: ${name}`, consequence: `${about} ${t("connections.you_own")}`, action };
-  return askAndAct({ ...question, isDestructive: false }, async () => {
+  const question = { title: `${confirmLabel}: ${name}`, message: `${about} ${t("connections.you_own")}`, confirmLabel };
+  return confirmAndMutate({ ...question, isDestructive: false }, async () => {
     const body = { overlap_seconds: OVERLAP_SECONDS };
     const { secret } = await post("/access/connections/{name}/webhook/secret", { path: { name }, body });
     showSecret(name, secret);
@@ -108,23 +108,26 @@ function rotateSecret({ name, url, suspended_at }) {
 
 /** @param {string} name */
 function removeWebhook(name) {
-  const action = t("webhook.remove");
-  return askAndAct({ title: `${action}: ${name}`, consequence: t("webhook.remove_about"), action }, async () => {
-    await remove("/access/connections/{name}/webhook", { path: { name } });
-    return { done: t("webhook.removed") };
-  });
+  const confirmLabel = t("webhook.remove");
+  return confirmAndMutate(
+    { title: `${confirmLabel}: ${name}`, message: t("webhook.remove_about"), confirmLabel },
+    async () => {
+      await remove("/access/connections/{name}/webhook", { path: { name } });
+      return { successMessage: t("webhook.removed") };
+    },
+  );
 }
 
 /** @param {string} name */
 const retry = (name) =>
-  act(async () => {
+  runMutation(async () => {
     await post("/access/connections/{name}/webhook/replay", { path: { name }, body: {} });
-    return { done: t("webhook.retrying") };
+    return { successMessage: t("webhook.retrying") };
   });
 
 /** @param {string} name */
 const sendTest = (name) =>
-  act(async () => {
+  runMutation(async () => {
     const { status, error } = await post("/access/connections/{name}/webhook/test", { path: { name }, body: {} });
     const answer = status && t(error ? "webhook.answered" : "webhook.test_accepted", { status: String(status) });
     openDialog(
@@ -156,7 +159,7 @@ function feedRow(webhook, feed) {
   const failing = feed.is_stopped ? tag(t("webhook.stopped"), "danger") : tag(t("webhook.failing"), "warning");
   return {
     title: html`${events.includes(feed.source) ? label : t("webhook.selected", { label })} ${feed.failures ? failing : nothing}`,
-    about: describeDelivery(feed),
+    description: describeDelivery(feed),
   };
 }
 
@@ -166,30 +169,30 @@ function feedRow(webhook, feed) {
  * @param {Webhook | undefined} webhook
  * @param {Names} names
  */
-export function webhookPart(name, webhook, names) {
-  const look = /** @type {const} */ ({ variant: "tertiary", about: name });
+export function renderWebhookPart(name, webhook, names) {
+  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
   if (!webhook)
-    return html`<div class="buttons">${button(t("webhook.add"), () => addOrChange(name), { ...look, icon: "plus" })}</div>`;
+    return html`<div class="buttons">${button(t("webhook.add"), () => addOrChange(name), { ...options, icon: "plus" })}</div>`;
   const isFailing = !webhook.suspended_at && webhook.feeds.some((feed) => feed.failures);
   const renew = webhook.suspended_at
-    ? button(t("webhook.take_over"), () => rotateSecret(webhook), { about: name })
-    : button(t("webhook.new_secret"), () => rotateSecret(webhook), look);
-  const changes = html`${button(t("webhook.change"), () => addOrChange(name, webhook), look)} ${renew}`;
+    ? button(t("webhook.take_over"), () => rotateSecret(webhook), { ariaContext: name })
+    : button(t("webhook.new_secret"), () => rotateSecret(webhook), options);
+  const changes = html`${button(t("webhook.change"), () => addOrChange(name, webhook), options)} ${renew}`;
   return html`<div class="webhook">
     <h3>${t("webhook.title")}</h3>
-    ${suspensionNotice(webhook, t("webhook.suspended"))}
-    ${facts([
+    ${renderSuspensionNotice(webhook, t("webhook.suspended"))}
+    ${descriptionList([
       [t("connections.owner"), ownerOf(webhook, names)],
       [t("webhook.url"), webhook.url],
       [t("webhook.header_name"), webhook.header_name],
     ])}
-    ${rows(SOURCES.flatMap((source) => webhook.feeds.filter((feed) => feed.source === source).map((feed) => feedRow(webhook, feed))))}
+    ${itemList(SOURCES.flatMap((source) => webhook.feeds.filter((feed) => feed.source === source).map((feed) => feedRow(webhook, feed))))}
     ${webhook.has_operator_events ? html`<p class="soft">${t("webhook.operators")}</p>` : nothing}
     <div class="buttons">
-      ${isFailing ? button(t("webhook.retry"), () => retry(name), { about: name }) : nothing}
-      ${webhook.suspended_at ? nothing : button(t("webhook.test"), () => sendTest(name), look)}
+      ${isFailing ? button(t("webhook.retry"), () => retry(name), { ariaContext: name }) : nothing}
+      ${webhook.suspended_at ? nothing : button(t("webhook.test"), () => sendTest(name), options)}
       ${webhook.has_operator_events ? nothing : changes}
-      ${button(t("webhook.remove"), () => removeWebhook(name), { ...look, isDestructive: true })}
+      ${button(t("webhook.remove"), () => removeWebhook(name), { ...options, isDestructive: true })}
     </div>
   </div>`;
 }

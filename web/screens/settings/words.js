@@ -1,14 +1,14 @@
 /** The party's shared words: topics of conversations, and members' interests and competences. */
 
-/** @import { Resource } from "../../parts/loading.js" */
+/** @import { Resource } from "../../ui/resource.js" */
 import { getAll, patch, post } from "../../api/client.js";
-import { Invalid } from "../../parts/errors.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
 import { topicName, withLabels } from "../../texts/names.js";
+import { ValidationError } from "../../ui/errors.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, tag } from "../../ui/layout.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {"topic" | "interest" | "competence"} Kind */
@@ -21,7 +21,7 @@ const KINDS = ["topic", "interest", "competence"];
  * @param {Kind} kind
  * @returns {Promise<Word[]>}
  */
-async function readWords(kind) {
+async function fetchVocabularyEntries(kind) {
   if (kind !== "topic") return withLabels(await getAll("/membership/vocabulary", { query: { kind } }));
   const topics = await getAll("/campaign/topics", {});
   return topics
@@ -31,25 +31,25 @@ async function readWords(kind) {
 
 /** @param {Kind} kind */
 function addWord(kind) {
-  return openForm({
+  return openFormDialog({
     title: t(`words.${kind}.add`),
-    submit: t("words.add"),
+    submitLabel: t("words.add"),
     fields: (fields) =>
       fields.input("word", t("words.word"), {
         maxLength: 50,
         hint: t("words.final"),
-        invalid: t("words.invalid"),
+        errorMessage: t("words.invalid"),
         apiNames: ["words", "label"],
       }),
     save: async (values) => {
       const label = capitalise(values.text("word").normalize().replace(/\s+/g, " "));
       const word = label.toLowerCase();
-      const known = await readWords(kind);
+      const known = await fetchVocabularyEntries(kind);
       if (known.some((knownWord) => [knownWord.word, knownWord.label.toLowerCase()].includes(word)))
-        throw new Invalid({ word: t("words.exists") });
+        throw new ValidationError({ word: t("words.exists") });
       if (kind === "topic") await post("/campaign/topics", { body: { words: [word] } });
       else await post("/membership/vocabulary", { body: { kind, word, label } });
-      return { done: t("words.added", { word: label }) };
+      return { successMessage: t("words.added", { word: label }) };
     },
   });
 }
@@ -67,15 +67,15 @@ function chooseTopics(topics) {
     .map(({ word, label }) => ({ value: word, label }))
     .sort((a, b) => compareTexts(a.label, b.label));
   const values = topics.filter((topic) => !topic.retired).map((topic) => topic.word);
-  return openForm({
+  return openFormDialog({
     title: t("words.topic.choose"),
     fields: (fields) =>
       fields.choices("offered", t("words.topic.offered"), choices, { values, hint: t("words.topic.choose_hint") }),
     save: async (form) => {
-      // A topic has changed if it was retired and is now ticked, or was offered and is now unticked.
+      // A topic has changed if it was retired and is now checked, or was offered and is now unchecked.
       const changed = topics.filter(({ word, retired }) => form.all("offered").includes(word) === retired);
       await toggle(changed, false);
-      return { done: t("words.topic.saved"), undo: () => toggle(changed, true) };
+      return { successMessage: t("words.topic.saved"), undo: () => toggle(changed, true) };
     },
   });
 }
@@ -84,11 +84,11 @@ function chooseTopics(topics) {
  * @param {Kind} kind
  * @param {Resource<Word[]>} words
  */
-function wordCard(kind, words) {
+function renderWordCard(kind, words) {
   const title = t(`words.${kind}`);
-  const add = button(t("words.add"), () => addWord(kind), { icon: "plus", about: title });
+  const add = button(t("words.add"), () => addWord(kind), { icon: "plus", ariaContext: title });
   /** @param {Word[]} all */
-  const list = (all) => {
+  const renderList = (all) => {
     const labels = all
       .filter((word) => !word.retired)
       .map((word) => word.label)
@@ -98,11 +98,14 @@ function wordCard(kind, words) {
       ${retired.length ? html`<p class="soft">${t("words.topic.retired", { words: retired.join(", ") })}</p>` : nothing}
       ${kind === "topic" ? html`<div>${button(t("words.topic.choose"), () => chooseTopics(all))}</div>` : nothing}`;
   };
-  return card({ title, actions: add }, html`<p class="soft">${t(`words.${kind}.about`)}</p>${part(words, list)}`);
+  return card(
+    { title, actions: add },
+    html`<p class="soft">${t(`words.${kind}.about`)}</p>${renderResource(words, renderList)}`,
+  );
 }
 
-/** Starts to load the words, and returns the function that draws their cards. */
-export function wordCards() {
-  const lists = KINDS.map((kind) => ({ kind, words: load(() => readWords(kind)) }));
-  return () => lists.map(({ kind, words }) => wordCard(kind, words));
+/** Starts to load the words, and returns the function that renders their cards. */
+export function createWordCards() {
+  const lists = KINDS.map((kind) => ({ kind, words: createResource(() => fetchVocabularyEntries(kind)) }));
+  return () => lists.map(({ kind, words }) => renderWordCard(kind, words));
 }

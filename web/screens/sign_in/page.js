@@ -4,7 +4,7 @@ import { firstAnswer, token } from "../../canvass/link.js";
 import { refreshLogo } from "../../canvass/logo.js";
 import { t } from "../../texts/start/index.js";
 import { showLink } from "./canvass.js";
-import { show, showOffline } from "./shell.js";
+import { showOffline, updatePage } from "./shell.js";
 
 document.title = `${t("start.title")} – Samtal`;
 document.body.replaceChildren();
@@ -22,4 +22,4 @@ if (token === undefined) {
   if (document.querySelector(".primary"))
     import("../../canvass/offline.js").then(({ installWorker }) => installWorker()).catch(() => {});
 }
-if (document.querySelector("main")) await refreshLogo().then(() => show({}));
+if (document.querySelector("main")) await refreshLogo().then(() => updatePage({}));

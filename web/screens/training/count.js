@@ -10,5 +10,5 @@ export const count = async (unit) =>
   countsOf(await get("/training/obligations/summary", { query: { unit: unit.code, kind: OWED_KINDS[0] } })).owed;
 
 /** Returns how many sessions wait to be recorded. @param {Unit} unit */
-export const countUnreported = async (unit) =>
+export const countUnreportedSessions = async (unit) =>
   (await getAll("/training/sessions", { query: { unit: unit.code, stage: "unreported" } })).length;

@@ -1,25 +1,25 @@
 /** `/courses`: who is owed which training and by when, and the nearest session to offer them. */
 
 /** @import { Screen, Unit } from "../../types.js" */
-/** @import { Column } from "../../parts/table.js" */
-/** @import { Upcoming } from "../../subjects/courses/words.js" */
+/** @import { Column } from "../../ui/table.js" */
+/** @import { Upcoming } from "../../features/courses/words.js" */
 import { get, getAll } from "../../api/client.js";
-import { addressOf, addressWith } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, dateBadge, empty, page, rows, tag } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { listMenu } from "../../parts/menus.js";
-import { Table } from "../../parts/table.js";
-import { loadBranchNames, unitName } from "../../parts/unit_name.js";
-import { PURPOSES, withNames } from "../../subjects/courses/names.js";
-import { offerButtons } from "../../subjects/courses/offers.js";
-import { planSession } from "../../subjects/courses/session_form.js";
-import { besideDate, nearestFirst } from "../../subjects/courses/words.js";
-import { dayCell, personLink, withUnit } from "../../subjects/roles/cells.js";
+import { COURSE_PURPOSES, withNames } from "../../features/courses/names.js";
+import { renderOfferButtons } from "../../features/courses/offers.js";
+import { planSession } from "../../features/courses/session_form.js";
+import { besideDate, nearestFirst } from "../../features/courses/words.js";
+import { renderDayCell, renderPersonLink, withUnit } from "../../features/roles/cells.js";
 import { today } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
-import { byUnitCard } from "./by_unit.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, dateBadge, emptyState, itemList, page, tag } from "../../ui/layout.js";
+import { listMenu } from "../../ui/menus.js";
+import { rerender } from "../../ui/render.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
+import { Table } from "../../ui/table.js";
+import { loadBranchNames, unitName } from "../../ui/unit_name.js";
+import { buildUrl, currentUrlWith } from "../../ui/url.js";
+import { createByUnitCard } from "./by_unit.js";
 import { countsOf } from "./count.js";
 import { OWED_KINDS } from "./kinds.js";
 import sessionsScreen from "./sessions.js";
@@ -46,69 +46,69 @@ export default function trainingScreen(context) {
   /** @type {Filter} */
   const filter = { unit: unit.code, kind, stage: STAGES.find((stage) => stage === query.get("stage")) ?? "owed" };
   loadBranchNames();
-  const counts = load(() => readCounts(unit.code));
-  const sessions = load(() => readSessions(filter));
+  const counts = createResource(() => fetchCounts(unit.code));
+  const sessions = createResource(() => fetchSessions(filter));
   const list = new MemberList(filter, unit);
-  const byUnit = unit.kind === "party" || unit.kind === "district" ? byUnitCard(unit, kind) : () => nothing;
+  const renderByUnit = unit.kind === "party" || unit.kind === "district" ? createByUnitCard(unit, kind) : () => nothing;
   // While members are selected, "Invite" is the primary button.
-  const planButton = () =>
+  const renderPlanButton = () =>
     button(t("courses.plan_session"), () => planSession(unit, { kind }), {
       variant: list.chosen().length ? "secondary" : "primary",
       icon: "plus",
     });
-  const more = [button(t("courses.see_goals"), addressOf("/goals"))];
+  const menuItems = [button(t("courses.see_goals"), buildUrl("/goals"))];
   return () =>
     page(
-      { title: t("courses.title"), actions: planButton(), more },
-      html`<div class="toolbar">${lists(filter, counts.value)}</div>
-        ${card({}, list.view(counts.value?.get(kind)?.[filter.stage]))}
+      { title: t("courses.title"), actions: renderPlanButton(), menuItems },
+      html`<div class="toolbar">${renderLists(filter, counts.value)}</div>
+        ${card({}, list.render(counts.value?.get(kind)?.[filter.stage]))}
         ${filter.stage === "owed" ? html`<p class="soft">${t("courses.not_imported")}</p>` : nothing}
-        ${nearestCard(sessions, unit)}${byUnit()}`,
+        ${renderNearestCard(sessions, unit)}${renderByUnit()}`,
     );
 }
 
 /** @type {(unit: string) => Promise<Counts>} */
-async function readCounts(unit) {
-  const read = async (/** @type {Filter["kind"]} */ kind) =>
+async function fetchCounts(unit) {
+  const fetchCountsOfKind = async (/** @type {Filter["kind"]} */ kind) =>
     /** @type {const} */ ([kind, countsOf(await get("/training/obligations/summary", { query: { unit, kind } }))]);
-  return new Map(await Promise.all(OWED_KINDS.map(read)));
+  return new Map(await Promise.all(OWED_KINDS.map(fetchCountsOfKind)));
 }
 
 /** @param {Filter} filter */
-const readSessions = async ({ unit, kind }) =>
+const fetchSessions = async ({ unit, kind }) =>
   nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), kind);
 
 /** @type {(filter: Filter, kind: string, stage: string) => boolean} */
 const isSelected = (filter, kind, stage) => kind === filter.kind && stage === filter.stage;
 
 /** @type {(filter: Filter, counts: Counts | undefined) => unknown} */
-const lists = (filter, counts) =>
+const renderLists = (filter, counts) =>
   listMenu(
-    t("frame.list"),
+    t("shell.list"),
     OWED_KINDS.flatMap((kind) =>
       STAGES.filter((stage) => MENU_STAGES.includes(stage) || isSelected(filter, kind, stage)).map((stage) => ({
         label: `${courseKindName(kind)}: ${t(`courses.stage.${stage}`).toLowerCase()}`,
-        address: addressWith({ kind, stage }),
+        href: currentUrlWith({ kind, stage }),
         isCurrent: isSelected(filter, kind, stage),
         count: counts?.get(kind)?.[stage],
       })),
     ),
   );
 
-/** @type {(sessions: ReturnType<typeof load<Upcoming[]>>, unit: Unit) => unknown} */
-function nearestCard(sessions, unit) {
-  const content = part(sessions, (loaded) => nearestRows(loaded, unit));
+/** @type {(sessions: ReturnType<typeof createResource<Upcoming[]>>, unit: Unit) => unknown} */
+function renderNearestCard(sessions, unit) {
+  const content = renderResource(sessions, (loaded) => renderNearestRows(loaded, unit));
   return card({ title: t("courses.nearest") }, content);
 }
 
 /** Lists the nearest sessions that have room, by date. @type {(byDistance: Upcoming[], unit: Unit) => unknown} */
-function nearestRows(byDistance, unit) {
+function renderNearestRows(byDistance, unit) {
   // `free_seats` is null if the seats are unlimited.
   const withRoom = byDistance.filter((session) => session.free_seats !== 0);
   const nearest = withRoom.slice(0, SESSIONS_SHOWN);
   const byDate = nearest.sort((a, b) => (a.starts_on ?? "").localeCompare(b.starts_on ?? ""));
   const entries = byDate.map((session) => sessionEntry(session, unit));
-  return entries.length ? rows(entries) : empty(t("courses.none_near"));
+  return entries.length ? itemList(entries) : emptyState(t("courses.none_near"));
 }
 
 /**
@@ -119,15 +119,15 @@ function sessionEntry(session, unit) {
   const isSelfPaced = !session.starts_on;
   const hasLink = session.unit === unit.code && !isSelfPaced;
   return {
-    lead: session.starts_on && dateBadge(session.starts_on),
-    title: hasLink ? html`<a href=${addressOf(`/courses/sessions/${session.id}`)}>${session.title}</a>` : session.title,
-    about: besideDate(session),
+    leading: session.starts_on && dateBadge(session.starts_on),
+    title: hasLink ? html`<a href=${buildUrl(`/courses/sessions/${session.id}`)}>${session.title}</a>` : session.title,
+    description: besideDate(session),
   };
 }
 
 /** @param {Obligation} obligation */
-const deadline = ({ due_on }) =>
-  due_on && html`${dayCell(due_on)} ${due_on < today() ? tag(t("courses.late"), "warning") : nothing}`;
+const renderDeadline = ({ due_on }) =>
+  due_on && html`${renderDayCell(due_on)} ${due_on < today() ? tag(t("courses.late"), "warning") : nothing}`;
 
 /**
  * The column with the day that matters at this stage. It is never the day of joining (`opened_on`), which can mislead:
@@ -136,14 +136,14 @@ const deadline = ({ due_on }) =>
  */
 const dayColumn = ({ stage }) => {
   if (stage === "offered")
-    return { label: t("courses.offered_on"), cell: (obligation) => dayCell(obligation.offered_on) };
-  return { label: t("courses.offer_by"), cell: deadline };
+    return { label: t("courses.offered_on"), cell: (obligation) => renderDayCell(obligation.offered_on) };
+  return { label: t("courses.offer_by"), cell: renderDeadline };
 };
 
 /** @type {(obligation: Obligation, unit: Unit) => unknown} */
-function nameCell(obligation, unit) {
+function renderNameCell(obligation, unit) {
   if (obligation.name === undefined) return t("courses.moved_away");
-  return withUnit(personLink(obligation.member_id, obligation.name), obligation.unit, unit);
+  return withUnit(renderPersonLink(obligation.member_id, obligation.name), obligation.unit, unit);
 }
 
 /** @type {(filter: Filter, unit: Unit, isInvited: (obligation: Obligation) => boolean) => Column<Obligation>[]} */
@@ -151,7 +151,7 @@ function columns(filter, unit, isInvited) {
   const day = dayColumn(filter);
   const mark = html` ${tag(t("courses.just_invited"), "success")}`;
   return [
-    { label: t("calls.name"), cell: (obligation) => nameCell(obligation, unit) },
+    { label: t("calls.name"), cell: (obligation) => renderNameCell(obligation, unit) },
     {
       ...day,
       cell: (obligation) => (isInvited(obligation) ? html`${day.cell(obligation)}${mark}` : day.cell(obligation)),
@@ -177,11 +177,11 @@ class MemberList {
     // A link such as "Invite the 3 who are waiting" has already said whom to invite. Select them only once, because a
     // reload must not select a member again whom the user has deselected.
     let selectsOnLoad = !MENU_STAGES.includes(filter.stage);
-    this.members = loadPages(async (cursor) => {
+    this.members = createPagedResource(async (cursor) => {
       const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
       // `unitName` starts to load a missing name, so that the units' names load at the same time as the members'.
       for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
-      const named = await withNames(items, PURPOSES.owed);
+      const named = await withNames(items, COURSE_PURPOSES.owed);
       if (selectsOnLoad) this.select(named);
       selectsOnLoad = false;
       return { items: named, next };
@@ -190,10 +190,10 @@ class MemberList {
     this.table = new Table({
       label: t(`courses.stage.${filter.stage}`),
       key: (obligation) => obligation.id,
-      // `selectAs` returns the label of the row's tick box, or null for a row without one.
-      selectAs: (obligation) => (this.canOffer(obligation) ? (obligation.name ?? null) : null),
+      // `checkboxLabel` returns the label of the row's checkbox, or null for a row without one.
+      checkboxLabel: (obligation) => (this.canOffer(obligation) ? (obligation.name ?? null) : null),
       columns: columns(filter, unit, ({ id }) => this.invitedIds.has(id)),
-      empty: empty(t(`courses.empty.${filter.stage}`)),
+      empty: emptyState(t(`courses.empty.${filter.stage}`)),
     });
   }
 
@@ -210,10 +210,10 @@ class MemberList {
   }
 
   /** @param {number | undefined} total */
-  view(total) {
-    return part(
+  render(total) {
+    return renderResource(
       this.members,
-      ({ items, more }) => html`${this.buttons(items)}${this.table.view(items, { more, total })}`,
+      ({ items, loadMore }) => html`${this.buttons(items)}${this.table.render(items, { loadMore, total })}`,
     );
   }
 
@@ -222,10 +222,10 @@ class MemberList {
     const invitable = shown.filter((obligation) => this.canOffer(obligation));
     if (!invitable.length) return nothing;
     const chosen = this.chosen();
-    return offerButtons({
+    return renderOfferButtons({
       ...this.filter,
       chosen: chosen.map(({ member_id }) => member_id),
-      sessions: () => readSessions(this.filter),
+      sessions: () => fetchSessions(this.filter),
       chooseAll: () => this.select(invitable),
       onDone: (way) => this.finishOffer(way, chosen),
     });
@@ -234,7 +234,7 @@ class MemberList {
   /** @param {Obligation[]} members */
   select(members) {
     for (const { id } of members) this.table.selected.add(id);
-    redraw();
+    rerender();
   }
 
   /**

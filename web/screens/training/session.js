@@ -1,49 +1,49 @@
 /** `/courses/sessions/{id}`: one session, with its participants. */
 
 /** @import { Screen } from "../../types.js" */
-/** @import { Session } from "../../subjects/courses/session_form.js" */
+/** @import { Session } from "../../features/courses/session_form.js" */
 import { download, get } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, facts, page } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { unitName } from "../../parts/unit_name.js";
-import { cancelSession } from "../../subjects/courses/cancellation.js";
-import { changeSession } from "../../subjects/courses/session_form.js";
-import { whenOf } from "../../subjects/courses/words.js";
+import { cancelSession } from "../../features/courses/cancellation.js";
+import { changeSession } from "../../features/courses/session_form.js";
+import { whenOf } from "../../features/courses/words.js";
 import { dayOf, formatInstant, formatNumber, formatTime } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
-import { addParticipant, participantCards } from "./participants.js";
+import { html, nothing } from "../../ui/html.js";
+import { button, card, descriptionList, page } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
+import { createResource, renderResource } from "../../ui/resource.js";
+import { unitName } from "../../ui/unit_name.js";
+import { buildUrl } from "../../ui/url.js";
+import { addParticipant, createParticipantCards } from "./participants.js";
 import { t } from "./texts/index.js";
 
 /** @type {Screen} */
 export default function sessionScreen({ path }) {
   const session_id = path.id ?? "";
-  const session = load(async () => ({
+  const session = createResource(async () => ({
     ...(await get("/training/sessions/{session_id}", { path: { session_id } })),
     id: session_id,
   }));
-  /** @type {ReturnType<typeof participantCards> | undefined} */
+  /** @type {ReturnType<typeof createParticipantCards> | undefined} */
   let participants;
   /** @param {Session} shown */
-  const content = (shown) => {
+  const renderContent = (shown) => {
     if (shown.cancel_reason) {
       const reason = t(`courses.reason.${shown.cancel_reason}`);
-      return html`<p class="ds-alert" data-color="warning">${t("courses.cancelled_because", { reason })}</p>${card({}, details(shown))}`;
+      return html`<p class="ds-alert" data-color="warning">${t("courses.cancelled_because", { reason })}</p>${card({}, renderDetails(shown))}`;
     }
-    participants ??= participantCards(shown);
-    return html`${card({}, html`<div class="stack">${details(shown)}${inviteButton(shown)}</div>`)}${participants(shown)}`;
+    participants ??= createParticipantCards(shown);
+    return html`${card({}, html`<div class="stack">${renderDetails(shown)}${renderInviteButton(shown)}</div>`)}${participants(shown)}`;
   };
   return () => {
     const shown = session.value;
     const add =
       shown?.status === "planned" &&
       button(t("courses.add_participant"), () => addParticipant(shown), { variant: "primary", icon: "plus" });
-    const back = { label: t("tab.sessions"), address: addressOf("/courses/sessions") };
+    const back = { label: t("tab.sessions"), href: buildUrl("/courses/sessions") };
     const heading = { title: shown?.title ?? t("courses.session"), subtitle: shown && unitName(shown.unit) };
-    const more = shown && !shown.cancel_reason ? moreButtons(shown) : [];
-    return page({ ...heading, back, actions: add, more }, part(session, content));
+    const menuItems = shown && !shown.cancel_reason ? renderMoreButtons(shown) : [];
+    return page({ ...heading, back, actions: add, menuItems }, renderResource(session, renderContent));
   };
 }
 
@@ -55,10 +55,10 @@ function timesOf(session) {
 }
 
 /** @param {Session} session */
-function details(session) {
+function renderDetails(session) {
   const { mode, address, municipality, link, capacity, enrolled, open } = session;
   const seats = capacity ? t("goals.part_of", { part: enrolled, whole: capacity }) : formatNumber(enrolled);
-  return facts([
+  return descriptionList([
     [t("courses.when"), timesOf(session)],
     [
       t("courses.where"),
@@ -72,14 +72,14 @@ function details(session) {
 }
 
 /** @param {Session} session */
-function inviteButton({ kind, completed, ends_at }) {
+function renderInviteButton({ kind, completed, ends_at }) {
   if (completed || Date.parse(ends_at ?? "") < Date.now()) return nothing;
-  const address = kind in programme.obligations ? addressOf("/courses", { kind }) : addressOf("/members");
-  return html`<div class="buttons">${button(t("courses.choose_invited"), address, { icon: "mail" })}</div>`;
+  const url = kind in programme.obligations ? buildUrl("/courses", { kind }) : buildUrl("/members");
+  return html`<div class="buttons">${button(t("courses.choose_invited"), url, { icon: "mail" })}</div>`;
 }
 
 /** @param {Session} session */
-function moreButtons(session) {
+function renderMoreButtons(session) {
   const { id, completed } = session;
   const saveCalendar = async () => {
     await download(
@@ -87,11 +87,11 @@ function moreButtons(session) {
       { path: { session_id: id } },
       t("courses.calendar_file"),
     );
-    return { done: t("members.exported") };
+    return { successMessage: t("members.exported") };
   };
   return [
     button(t("courses.change"), () => changeSession(session), { icon: "pencil" }),
-    button(t("courses.calendar"), () => act(saveCalendar), { icon: "download" }),
+    button(t("courses.calendar"), () => runMutation(saveCalendar), { icon: "download" }),
     !completed && button(t("courses.cancel"), () => cancelSession(id), { isDestructive: true }),
   ];
 }

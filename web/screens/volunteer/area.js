@@ -1,9 +1,9 @@
 /** An area with doors to knock on. In the `mode` "tally" the server gets only totals, and in "visits" each door. */
 
-import { ApiError, hasCode, newId, sendSigned } from "../../api/requests.js";
+import { ApiError, hasErrorCode, newId, sendSigned } from "../../api/requests.js";
 import { sendQueue } from "../../canvass/deliveries.js";
-import { boundsOf, outline } from "../../canvass/outline.js";
-import { change, log } from "../../canvass/queue.js";
+import { boundsOfBorders, renderOutline } from "../../canvass/outline.js";
+import { changeLog, log } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession } from "./sender.js";
@@ -25,20 +25,20 @@ const MAX_ASSIGNMENT_MS = 12 * 3600_000;
 export async function getArea(session) {
   await forgetExpiredArea();
   const newRequest = handOutRequest(session);
-  await change({ type: "askForArea", request: newRequest });
+  await changeLog({ type: "askForArea", request: newRequest });
   const request = log.areaRequest ?? newRequest;
   const isRetry = request.id !== newRequest.id;
   let area = null;
   try {
-    area = log.area ?? (await readHeld()) ?? (await handOut(request));
+    area = log.area ?? (await fetchHeld()) ?? (await handOut(request));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (!isRetry) {
-      await change({ type: "receiveArea", area: null });
+      await changeLog({ type: "receiveArea", area: null });
       throw error;
     }
   }
-  await change({ type: "receiveArea", area });
+  await changeLog({ type: "receiveArea", area });
   // The old request may be for an earlier canvass, or its area may have been taken back since.
   if (!area && isRetry) await getArea(session);
 }
@@ -56,11 +56,11 @@ function handOutRequest({ unit, activity_id, subject, until }) {
 /** @param {Campaign["HandOutRequest"]} request */
 async function handOut(request) {
   await sendSigned(keepSession, "/campaign/areas/hand-out", request);
-  return readHeld();
+  return fetchHeld();
 }
 
 /** The server's `doors` is a list, but an Area's `doors` is how many have been knocked on. @returns {Promise<Area | null>} */
-async function readHeld() {
+async function fetchHeld() {
   /** @type {Campaign["HeldAreaPage"]} */
   const { items } = await sendSigned(keepSession, "/campaign/areas/held");
   // Doors that nobody has listed can't be shown, so their areas are for other tools.
@@ -94,7 +94,7 @@ export async function releaseArea({ assignment_id: assignmentId }) {
   const { mode, doors, door_count } = log.area;
   const hasDoorsLeft = mode === "visits" && doors < (door_count ?? 0);
   await release(log.area, hasDoorsLeft ? "unfinished" : "done");
-  await change({ type: "endArea", assignmentId });
+  await changeLog({ type: "endArea", assignmentId });
 }
 
 /**
@@ -110,7 +110,7 @@ async function release(area, reason) {
     const hasNoDoors = reason === "done" && error instanceof ApiError && error.errors.reason;
     if (hasNoDoors) return release(area, "unfinished");
     // An officer may have taken the area back, deleted it, or merged its unit into another.
-    const isGone = hasCode(error, "already_recorded", "area_not_assigned", "not_found", "forbidden");
+    const isGone = hasErrorCode(error, "already_recorded", "area_not_assigned", "not_found", "forbidden");
     if (!isGone) throw error;
   }
 }
@@ -119,34 +119,36 @@ async function release(area, reason) {
  * For a tally only. With visits, the stairwell shows the addresses.
  * @param {Area} area
  */
-const addresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("area.addresses")}>
+const renderAddresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("area.addresses")}>
   ${entrances.map(({ label }) => html`<li>${label}</li>`)}
 </ul>`;
 
 /** Without addresses, a border alone does not say which streets are meant. @param {Campaign["GeoPolygon"]} polygon */
-const mapLink = (polygon) => html`<a href="https://www.openstreetmap.org/?bbox=${boundsOf([polygon]).join(",")}"
+const renderMapLink = (
+  polygon,
+) => html`<a href="https://www.openstreetmap.org/?bbox=${boundsOfBorders([polygon]).join(",")}"
   target="_blank" rel="noreferrer">${t("area.map")}</a>`;
 
 /** @type {(doors: number, door_count: number) => unknown} */
-const progress = (doors, door_count) => html`<span id="doors">${t("area.progress", { doors, door_count })}</span>
+const renderProgress = (doors, door_count) => html`<span id="doors">${t("area.progress", { doors, door_count })}</span>
   <progress aria-labelledby="doors" max=${door_count} value=${doors}></progress>`;
 
 /** @param {Area} area */
-export const areaProgress = (area) => html`
+export const renderAreaProgress = (area) => html`
   <div class="area">
     <h2>${area.name}</h2>
-    ${area.door_count ? progress(area.doors, area.door_count) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
+    ${area.door_count ? renderProgress(area.doors, area.door_count) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
   </div>
-  ${area.polygon ? outline([area.polygon], t("area.outline")) : nothing}
-  ${area.polygon && !area.entrances.length ? mapLink(area.polygon) : nothing}
-  ${area.mode === "tally" && area.entrances.length ? addresses(area) : nothing}
+  ${area.polygon ? renderOutline([area.polygon], t("area.outline")) : nothing}
+  ${area.polygon && !area.entrances.length ? renderMapLink(area.polygon) : nothing}
+  ${area.mode === "tally" && area.entrances.length ? renderAddresses(area) : nothing}
   ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
 
 /**
  * @param {(outcome: Outcome) => void} onOutcome
  * @param {Outcome | null} currentOutcome what the door is known to have already
  */
-export const outcomeButtons = (onOutcome, currentOutcome) => html`<div class="outcomes">
+export const renderOutcomeButtons = (onOutcome, currentOutcome) => html`<div class="outcomes">
   ${OUTCOMES.map(
     (
       outcome,

@@ -20,7 +20,7 @@ export async function refreshBoardAnswer() {
 }
 
 /** The answer is unfolded until the day's first conversation. @param {boolean} isBeginning */
-export const boardAnswer = (isBeginning) =>
+export const renderLatestBoardAnswer = (isBeginning) =>
   latest
     ? html`<details class="board-answer" ?open=${isBeginning}>
         <summary>${t("board_answer.title")}</summary>

@@ -3,7 +3,7 @@
 import { isOwnTap, shownLog } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { translate } from "../../texts/language.js";
-import { addresses, programme } from "../../texts/programme.js";
+import { programme, publicPaths } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /** @import { Area, Arena, Last } from "../../canvass/types.js" */
@@ -16,21 +16,21 @@ const MAX_COUNT = 300;
  * After a conversation: topics to choose, and the QR code. Showing it adds a history entry, so that Back closes it.
  * @param {{last: Last | null, area: Area, unit: string}} shown
  * @param {(topic: string) => void} onTopic
- * @param {() => void} redraw
+ * @param {() => void} rerender
  */
-export function afterConversation({ last, area, unit }, onTopic, redraw) {
+export function renderAfterConversation({ last, area, unit }, onTopic, rerender) {
   if (!last?.count) return nothing;
   const [id] = last.ids;
   const showCode = () => {
     if (history.state !== id) history.pushState(id, "");
-    redraw();
+    rerender();
   };
   const canGetTopics = Boolean(last.topicsUntil) && !last.isSent && isOwnTap(shownLog);
   return html`<div class="more">
       <button @click=${showCode}>${t("after.wants_more")}</button>
-      ${area.topics.length ? topicPicker(area.topics, last.topics, canGetTopics ? onTopic : null) : nothing}
+      ${area.topics.length ? renderTopicPicker(area.topics, last.topics, canGetTopics ? onTopic : null) : nothing}
     </div>
-    ${history.state === id ? code(`${location.origin}${addresses.meet}/${unit}#c=${id}`) : nothing}`;
+    ${history.state === id ? renderCode(`${location.origin}${publicPaths.meet}/${unit}#c=${id}`) : nothing}`;
 }
 
 /**
@@ -39,7 +39,7 @@ export function afterConversation({ last, area, unit }, onTopic, redraw) {
  * @param {string[]} chosen
  * @param {((topic: string) => void) | null} onTopic null once the topics cannot change
  */
-function topicPicker(topics, chosen, onTopic) {
+function renderTopicPicker(topics, chosen, onTopic) {
   /** @param {{target: HTMLSelectElement}} event */
   const choose = ({ target }) => {
     const topic = target.value;
@@ -57,11 +57,11 @@ function topicPicker(topics, chosen, onTopic) {
 }
 
 /**
- * The code fills the screen. The phone draws it, so that it also works offline.
- * @param {string} address
+ * The code fills the screen. The phone renders it, so that it also works offline.
+ * @param {string} url
  */
-function code(address) {
-  drawCode(address);
+function renderCode(url) {
+  drawCode(url);
   return html`<dialog aria-label=${t("after.wants_more")} @close=${() => history.state && history.back()}>
     <form method="dialog">
       <p>${t("after.scan")}</p>
@@ -72,30 +72,30 @@ function code(address) {
 }
 
 /**
- * Draws the code and opens its dialog, unless the reader has gone back since.
- * @param {string} address
+ * Renders the code and opens its dialog, unless the user has gone back since.
+ * @param {string} url
  */
-async function drawCode(address) {
+async function drawCode(url) {
   const { generate } = await import("../../lib/lean-qr/nano.mjs");
   const canvas = document.querySelector("canvas");
   if (!canvas) return;
-  generate(address).toCanvas(canvas, { on: [0, 0, 0], off: [255, 255, 255, 255] });
+  generate(url).toCanvas(canvas, { on: [0, 0, 0], off: [255, 255, 255, 255] });
   const dialog = canvas.closest("dialog");
   if (!dialog?.open) dialog?.showModal();
 }
 
 /**
- * @param {{arena: Arena, count: number}} form what the reader has chosen, which this changes
+ * @param {{arena: Arena, count: number}} form what the user has chosen, which this changes
  * @param {unknown} last the line about the last report
  * @param {() => void} onSave
- * @param {() => void} redraw
+ * @param {() => void} rerender
  */
-export function reportForm(form, last, onSave, redraw) {
+export function renderReportForm(form, last, onSave, rerender) {
   const { arena, count } = form;
   /** @param {number} value */
   const setCount = (value) => {
     form.count = Math.min(Math.max(1, Math.trunc(value)), MAX_COUNT);
-    redraw();
+    rerender();
   };
   /** @param {{target: HTMLSelectElement}} event */
   const setArena = ({ target }) => Object.assign(form, { arena: ARENAS[target.selectedIndex] });
@@ -112,7 +112,7 @@ export function reportForm(form, last, onSave, redraw) {
           ${ARENAS.map((listedArena) => html`<option value=${listedArena} .selected=${listedArena === arena}>${t(`arena.${listedArena}`)}</option>`)}
         </select>
       </div>
-      ${countField(count, setCount)}
+      ${renderCountField(count, setCount)}
     </div>
     <div class="thumb">
       <p class="last" role="status">${last}</p>
@@ -125,7 +125,7 @@ export function reportForm(form, last, onSave, redraw) {
  * @param {number} count
  * @param {(count: number) => void} setCount
  */
-const countField = (count, setCount) => html`<div class="field">
+const renderCountField = (count, setCount) => html`<div class="field">
   <label for="count">${t("form.how_many")}</label>
   <div class="row">
     <button type="button" aria-label=${t("form.fewer")} ?disabled=${count <= 1}

@@ -2,16 +2,16 @@
 
 import { IS_DEMO } from "../../api/demo.js";
 import { send } from "../../api/requests.js";
-import { logoImage } from "../../canvass/logo.js";
+import { renderLogoImage } from "../../canvass/logo.js";
 import { phoneCode } from "../../canvass/phone_code.js";
-import { deleteAll, log } from "../../canvass/queue.js";
+import { deleteStoredData, log } from "../../canvass/queue.js";
 import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
-import { addresses } from "../../texts/programme.js";
+import { publicPaths } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
-import { isProposing, proposalButton } from "./proposal.js";
-import { redraw, sendAll, status } from "./sender.js";
+import { isProposing, renderProposalButton } from "./proposal.js";
+import { rerender, sendAll, status } from "./sender.js";
 
 /** @import { Session } from "../../canvass/types.js" */
 
@@ -20,14 +20,14 @@ async function signOut() {
   const count = log.queue.length;
   if (count && !confirm(t("menu.sign_out_anyway", { count }))) return;
   status.isSigningOut = true;
-  redraw();
+  rerender();
   try {
     await send("/access/leave", {});
   } catch (error) {
     status.isSigningOut = false;
     throw error;
   }
-  await deleteAll();
+  await deleteStoredData();
   location.replace("/start");
 }
 
@@ -51,7 +51,7 @@ addEventListener("click", toggleMenu);
 addEventListener("keydown", (event) => event.key === "Escape" && toggleMenu(event));
 
 /** @param {(request: () => Promise<unknown>) => void} ask */
-const otherDeviceButton = (ask) =>
+const renderOtherDeviceButton = (ask) =>
   html`<button ?disabled=${status.isWaiting} @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>`;
 
 const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
@@ -61,17 +61,17 @@ const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t
  * @param {boolean} isEnded
  * @param {(request: () => Promise<unknown>) => void} ask runs what needs coverage, and shows the text that it returns
  */
-export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBar() : nothing}<div>
-  ${logoImage()}
+export const renderHeader = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBar() : nothing}<div>
+  ${renderLogoImage()}
   <p><strong>${session.unit_name}</strong>
     <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
   <button class="quiet" id="menu-button" aria-controls="menu" aria-expanded="false">${t("menu.title")}</button>
   <div id="menu" class="card">
     <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
-    ${status.access === "closed" || isProposing() ? nothing : proposalButton(ask)}
+    ${status.access === "closed" || isProposing() ? nothing : renderProposalButton(ask)}
     ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
-    ${status.access === "closed" || isEnded ? nothing : otherDeviceButton(ask)}
+    ${status.access === "closed" || isEnded ? nothing : renderOtherDeviceButton(ask)}
     <button ?disabled=${status.isWaiting} @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
-    <a href=${addresses.privacy} target="_blank">${t("menu.privacy")}</a>
+    <a href=${publicPaths.privacy} target="_blank">${t("menu.privacy")}</a>
   </div>
 </div></header>`;

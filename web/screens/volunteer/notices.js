@@ -11,22 +11,23 @@ import { now } from "./today.js";
 const LONG_WAIT_MS = 24 * 3600_000;
 
 /** @param {Entry[]} unsent */
-export function queueState({ length: count }) {
+export function renderQueueState({ length: count }) {
   const state = !count ? "all_sent" : status.isOnline && navigator.onLine ? "sending" : "waiting";
   return html`<span class="tag ${state}" role="status">${t(`queue.${state}`, { count })}</span>`;
 }
 
 /** @param {string} message */
-const warning = (message) => html`<p class="notice" role="alert">${message}</p>`;
+const renderWarning = (message) => html`<p class="notice" role="alert">${message}</p>`;
 
-export const withdrawn = () => html`<main><h1>${t("page.title")}</h1>${warning(t("page.withdrawn"))}</main>`;
+export const renderWithdrawn = () =>
+  html`<main><h1>${t("page.title")}</h1>${renderWarning(t("page.withdrawn"))}</main>`;
 
 /**
  * Replaces the page when it cannot work at all.
  * @param {string} message
  */
-export const obstacle = (message) => html`<main><h1>${t("page.title")}</h1>
-  ${warning(message)}
+export const renderObstacle = (message) => html`<main><h1>${t("page.title")}</h1>
+  ${renderWarning(message)}
   <button class="primary" @click=${() => location.reload()}>${t("page.again")}</button>
 </main>`;
 
@@ -34,7 +35,7 @@ export const obstacle = (message) => html`<main><h1>${t("page.title")}</h1>
  * @param {Entry[]} unsent
  * @param {boolean} isEnded
  */
-export function notices(unsent, isEnded) {
+export function renderNotices(unsent, isEnded) {
   const messages = [];
   if (status.access === "closed") messages.push(t(isEnded ? "notice.closed_and_ended" : "notice.closed"));
   else if (isEnded) messages.push(t("notice.ended"));
@@ -43,7 +44,7 @@ export function notices(unsent, isEnded) {
   const hasWaitedLong = unsent.some(({ body }) => now() - Date.parse(body.made_at) > LONG_WAIT_MS);
   if (hasWaitedLong && status.access !== "closed") messages.push(t("notice.waits_long"));
   if (!navigator.serviceWorker) messages.push(t("notice.needs_tls"));
-  return messages.map(warning);
+  return messages.map(renderWarning);
 }
 
 /**
@@ -51,7 +52,7 @@ export function notices(unsent, isEnded) {
  * @param {Remark[]} remarks
  * @param {(id: string) => void} onDismiss
  */
-export const remarkNotices = (remarks, onDismiss) =>
+export const renderRemarkNotices = (remarks, onDismiss) =>
   remarks.map(
     ({ id, cause, effect, count }) => html`<div class="notice remark row">
       <p role="alert">${t(`cause.${cause}`)} ${t(`effect.${effect}`, { count })}</p>
@@ -71,7 +72,7 @@ const isCorrectable = ({ cause, count }) => cause === "outside_link" || (cause =
  * @param {((report: Refused) => void) | null} onCorrect null if the phone can report no more
  * @param {(id: string) => void} onRemove
  */
-export function refusedReports(reports, onCorrect, onRemove) {
+export function renderRefusedReports(reports, onCorrect, onRemove) {
   if (!reports.length) return nothing;
   const items = reports.map((report) => {
     const { id, count, arena, day, cause } = report;

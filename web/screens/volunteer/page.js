@@ -1,6 +1,6 @@
 /**
  * The volunteer's page, which logs conversations online and offline. It shows an area's doors, or a form for
- * conversations elsewhere. It has no frame, so `redraw` and `act` are its own. It draws from two sources:
+ * conversations elsewhere. It has no app shell, so `rerender` and `act` are its own. It renders from two sources:
  *
  * - `status` is what the server last said. Its `access` is "open", "closed" (sign in again) or "withdrawn" (shut out).
  * - `shownLog` is what the phone has stored: the unsent reports, the day's count, the area and the last tap.
@@ -10,8 +10,8 @@ import { ApiError } from "../../api/requests.js";
 import { countOn } from "../../canvass/changes.js";
 import { refreshLogo } from "../../canvass/logo.js";
 import {
-  change,
-  deleteAll,
+  changeLog,
+  deleteStoredData,
   isOnlyInMemory,
   log,
   reloadIfDatabaseIsLost,
@@ -23,12 +23,19 @@ import { readState } from "../../canvass/storage.js";
 import { dayOf } from "../../canvass/time.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { areaProgress, confirmDone, getArea, outcomeButtons, releaseArea } from "./area.js";
-import { boardAnswer, refreshBoardAnswer } from "./board_answer.js";
-import { afterConversation, reportForm } from "./conversations.js";
-import { header } from "./menu.js";
-import { notices, obstacle, queueState, refusedReports, remarkNotices, withdrawn } from "./notices.js";
-import { isProposing, proposalButton, proposalForm } from "./proposal.js";
+import { confirmDone, getArea, releaseArea, renderAreaProgress, renderOutcomeButtons } from "./area.js";
+import { refreshBoardAnswer, renderLatestBoardAnswer } from "./board_answer.js";
+import { renderAfterConversation, renderReportForm } from "./conversations.js";
+import { renderHeader } from "./menu.js";
+import {
+  renderNotices,
+  renderObstacle,
+  renderQueueState,
+  renderRefusedReports,
+  renderRemarkNotices,
+  renderWithdrawn,
+} from "./notices.js";
+import { isProposing, renderProposalButton, renderProposalForm } from "./proposal.js";
 import { noteFailure, startSending, status } from "./sender.js";
 import * as stairwell from "./stairwell.js";
 import * as day from "./today.js";
@@ -52,9 +59,9 @@ let awaitsArea = false;
 /** @param {Session} session */
 const hasCanvassEnded = (session) => day.now() >= Date.parse(session.until);
 
-function redraw() {
+function rerender() {
   if (!status.session && status.access === "closed") location.replace("/start");
-  else render(page(), document.body);
+  else render(renderPage(), document.body);
   // A reload would discard a proposal, and a hidden page may still be sending.
   if (!isProposing() && !document.hidden) reloadIfDatabaseIsLost();
 }
@@ -67,7 +74,7 @@ async function act(action) {
   hint = "";
   const result = await action();
   if (typeof result === "string") hint = result;
-  redraw();
+  rerender();
 }
 
 /**
@@ -78,7 +85,7 @@ async function actOnline(request) {
   if (status.isWaiting) return;
   await act(async () => {
     status.isWaiting = true;
-    redraw();
+    rerender();
     const result = await request().catch(explain);
     status.isWaiting = false;
     return result;
@@ -116,31 +123,31 @@ function correct(refused) {
 }
 
 /** @param {string} noticeId */
-const dismiss = (noticeId) => act(() => change({ type: "dismiss", noticeId }));
+const dismiss = (noticeId) => act(() => changeLog({ type: "dismiss", noticeId }));
 
 function toggleElsewhere() {
   isElsewhere = !isElsewhere;
-  redraw();
+  rerender();
 }
 
-function page() {
+function renderPage() {
   const { session, access } = status;
-  if (access === "withdrawn") return withdrawn();
-  if (storage === "missing") return obstacle(t("page.no_database"));
-  if (!session) return status.isOnline ? nothing : obstacle(t("page.unreachable"));
+  if (access === "withdrawn") return renderWithdrawn();
+  if (storage === "missing") return renderObstacle(t("page.no_database"));
+  if (!session) return status.isOnline ? nothing : renderObstacle(t("page.unreachable"));
   const { queue, refused, remarks } = shownLog;
   const count = countOn(shownLog, dayOf(day.now()));
   const isEnded = hasCanvassEnded(session);
   const hasForm = !isEnded && access !== "closed" && !isProposing();
   const unfoldsBoardAnswer = !count && !isProposing();
-  return html`${header(session, isEnded, actOnline)}
+  return html`${renderHeader(session, isEnded, actOnline)}
     <main>
-      <div class="row today"><h1>${t("page.today", { count })}</h1>${queueState(queue)}</div>
+      <div class="row today"><h1>${t("page.today", { count })}</h1>${renderQueueState(queue)}</div>
       <p class="hint" role="status">${hint || (status.isWaiting ? t("page.waiting") : nothing)}</p>
-      ${notices(queue, isEnded)}
-      ${remarkNotices(remarks, dismiss)}
-      ${refusedReports(refused, hasForm ? correct : null, dismiss)}
-      ${access === "closed" || status.isSigningOut ? nothing : [boardAnswer(unfoldsBoardAnswer), workspace(session)]}
+      ${renderNotices(queue, isEnded)}
+      ${renderRemarkNotices(remarks, dismiss)}
+      ${renderRefusedReports(refused, hasForm ? correct : null, dismiss)}
+      ${access === "closed" || status.isSigningOut ? nothing : [renderLatestBoardAnswer(unfoldsBoardAnswer), renderWorkspace(session)]}
     </main>`;
 }
 
@@ -148,11 +155,11 @@ function page() {
  * The doors of the area, or the form for conversations elsewhere, or the form for a proposal that a voter has made.
  * @param {Session} session
  */
-function workspace(session) {
-  if (isProposing()) return proposalForm(session.unit, actOnline);
-  if (hasCanvassEnded(session)) return proposalButton(actOnline);
+function renderWorkspace(session) {
+  if (isProposing()) return renderProposalForm(session.unit, actOnline);
+  if (hasCanvassEnded(session)) return renderProposalButton(actOnline);
   const area = day.heldArea(shownLog);
-  if (area && !isElsewhere) return doors(area, session);
+  if (area && !isElsewhere) return renderDoors(area, session);
   if (awaitsArea) return nothing;
   const save = () => {
     const { arena, count } = form;
@@ -162,38 +169,38 @@ function workspace(session) {
   const toArea = area
     ? html`<button @click=${toggleElsewhere}>${t("area.back", { area: area.name })}</button>`
     : html`<button ?disabled=${status.isWaiting} @click=${() => actOnline(() => getArea(session))}>${t("area.get")}</button>`;
-  return html`${toArea}${proposalButton(actOnline)}${reportForm(form, lastReport(), () => saveTap(save), redraw)}`;
+  return html`${toArea}${renderProposalButton(actOnline)}${renderReportForm(form, renderLastReport(), () => saveTap(save), rerender)}`;
 }
 
 /**
  * @param {Area} area
  * @param {Session} session
  */
-function doors(area, { unit }) {
+function renderDoors(area, { unit }) {
   const entrance = () =>
     stairwell.entrance(
       area,
-      (door) => act(() => change({ type: "select", door })),
+      (door) => act(() => changeLog({ type: "select", door })),
       (floor) => saveTap(() => day.saveDoors(floor, "no_answer")),
     );
   // A "tally" counts doors without naming them, whereas "visits" reports the selected door.
   const hasDoor = area.mode === "tally" || stairwell.selectedDoor(area);
   const isFinished = area.door_count && area.doors >= area.door_count;
-  return html`<div class="card">${areaProgress(area)} ${area.mode === "visits" ? entrance() : nothing}</div>
-    ${isFinished ? proposalButton(actOnline) : nothing}
+  return html`<div class="card">${renderAreaProgress(area)} ${area.mode === "visits" ? entrance() : nothing}</div>
+    ${isFinished ? renderProposalButton(actOnline) : nothing}
     <div class="row others">
       <button class="quiet" @click=${toggleElsewhere}>${t("area.elsewhere")}</button>
       <button class="quiet" ?disabled=${status.isWaiting}
         @click=${() => confirmDone(area) && actOnline(() => releaseArea(area))}>${t("area.done")}</button>
     </div>
     <div class="thumb">
-      ${afterConversation({ last: shownLog.last, area, unit }, (topic) => act(() => day.chooseTopic(topic)), redraw)}
-      <p class="last" role="status">${lastReport()}</p>
-      ${hasDoor ? outcomeButtons((outcome) => saveTap(() => day.saveDoor(outcome)), stairwell.ownOutcome(area)) : nothing}
+      ${renderAfterConversation({ last: shownLog.last, area, unit }, (topic) => act(() => day.toggleTopic(topic)), rerender)}
+      <p class="last" role="status">${renderLastReport()}</p>
+      ${hasDoor ? renderOutcomeButtons((outcome) => saveTap(() => day.saveDoor(outcome)), stairwell.ownOutcome(area)) : nothing}
     </div>`;
 }
 
-function lastReport() {
+function renderLastReport() {
   const { last } = shownLog;
   if (!last) return nothing;
   const state = isOnlyInMemory(last.ids[0]) ? "not_saved" : "saved";
@@ -203,7 +210,7 @@ function lastReport() {
 
 function stopAwaitingArea() {
   awaitsArea = false;
-  redraw();
+  rerender();
 }
 
 async function prepareOffline() {
@@ -223,7 +230,7 @@ async function restoreSession() {
   status.session = (await readState("session")) ?? null;
   const seenAt = status.session?.seen_at ?? Infinity;
   if (seenAt < Date.now() - FORGET_AFTER_MS) {
-    await deleteAll();
+    await deleteStoredData();
     location.replace("/start");
   }
 }
@@ -237,7 +244,7 @@ async function getFirstArea() {
 }
 
 async function start() {
-  // First, draw what the phone has stored.
+  // First, render what the phone has stored.
   await restoreSession();
   await day.forgetExpiredArea();
   form.arena = log.arena ?? form.arena;
@@ -245,24 +252,24 @@ async function start() {
   awaitsArea = !status.session?.seen_at;
   // With poor coverage, reporting must not wait for an area.
   setTimeout(stopAwaitingArea, AREA_WAIT_MS);
-  redraw();
+  rerender();
   // "Back" closes the QR code.
-  addEventListener("popstate", redraw);
+  addEventListener("popstate", rerender);
   // The canvass or the assignment may end while the page is open.
-  setInterval(() => day.forgetExpiredArea().then(redraw), 60_000);
+  setInterval(() => day.forgetExpiredArea().then(rerender), 60_000);
 
   // Then contact the server, which sends the queue and sets `status.access`.
-  await startSending(redraw);
+  await startSending(rerender);
   await getFirstArea();
   stopAwaitingArea();
   // A phone whose access was withdrawn stores nothing.
   if (status.access !== "withdrawn") prepareOffline().catch(() => {});
-  if (status.access === "open") await Promise.all([refreshBoardAnswer().then(redraw), refreshLogo().then(redraw)]);
+  if (status.access === "open") await Promise.all([refreshBoardAnswer().then(rerender), refreshLogo().then(rerender)]);
 }
 
 reloadOnUpdate();
 document.title = `${t("page.title")} – Samtal`;
 document.body.replaceChildren();
 await syncLog();
-if (storage === "missing") redraw();
+if (storage === "missing") rerender();
 else await start();

@@ -19,7 +19,7 @@ async function setForm(id) {
 }
 
 /** @param {Ask} ask */
-export const proposalButton = (ask) =>
+export const renderProposalButton = (ask) =>
   html`<button ?disabled=${status.isWaiting} @click=${() => ask(() => setForm(newId()))}>${t("proposal.open")}</button>`;
 
 /** @type {(unit: string, values: FormData) => Promise<string>} */
@@ -39,7 +39,7 @@ async function send(unit, values) {
 }
 
 /** @type {(unit: string, ask: Ask) => unknown} */
-export function proposalForm(unit, ask) {
+export function renderProposalForm(unit, ask) {
   /** @param {SubmitEvent & {target: HTMLFormElement}} event */
   const submit = (event) => {
     event.preventDefault();

@@ -1,8 +1,8 @@
 /** Decides when the queue is sent, and knows what hinders it. */
 
-import { ApiError, isAboutSession, isTokenDue, renewToken, Unreachable } from "../../api/requests.js";
+import { ApiError, isAboutSession, isTokenDue, renewToken, ServiceUnavailableError } from "../../api/requests.js";
 import { sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
-import { deleteAll, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
+import { deleteStoredData, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
 import { readState, saveState } from "../../canvass/storage.js";
 
 /** @import { Last, Session } from "../../canvass/types.js" */
@@ -25,7 +25,7 @@ const TOKEN_CHECK_MS = 60_000;
 /** @type {Status} */
 export const status = { session: null, access: "unknown", isOnline: true, isWaiting: false, isSigningOut: false };
 
-export let redraw = () => {};
+export let rerender = () => {};
 let retryTimer = 0;
 let failures = 0;
 
@@ -37,7 +37,7 @@ const waitsForTopics = (last) => Date.now() < (last.topicsUntil ?? 0);
  * @param {() => void} onChange
  */
 export function startSending(onChange) {
-  redraw = onChange;
+  rerender = onChange;
   addEventListener("online", sendDue);
   addEventListener("pagehide", leave);
   addEventListener("click", ({ target }) => target instanceof Element && target.closest("a[href]") && leave());
@@ -80,7 +80,7 @@ async function catchUp() {
   if (stored && !isSameSession && status.access !== "withdrawn") {
     await renewToken().then(keepSession).catch(noteFailure);
   }
-  redraw();
+  rerender();
 }
 
 /** @param {(last: Last) => boolean} mustWait */
@@ -94,13 +94,13 @@ async function trySending(mustWait) {
     status.isOnline = true;
   } catch (error) {
     failures += 1;
-    const askedSeconds = error instanceof Unreachable ? error.seconds : 0;
+    const askedSeconds = error instanceof ServiceUnavailableError ? error.seconds : 0;
     retrySeconds = Math.max(askedSeconds, Math.min(2 ** failures, MAX_RETRY_SECONDS));
     await noteFailure(error);
   }
   clearTimeout(retryTimer);
   if (log.queue.length) retryTimer = setTimeout(sendDue, retrySeconds * 1000);
-  redraw();
+  rerender();
 }
 
 /**
@@ -123,6 +123,6 @@ export async function noteFailure(error) {
   if (isAboutSession(error, "access_ended")) {
     status.access = "withdrawn";
     // The browser may be deleting the same: the server asks it to.
-    await deleteAll().catch(() => {});
+    await deleteStoredData().catch(() => {});
   }
 }

@@ -1,6 +1,6 @@
 /** The doors of an entrance, floor by floor, where each door is reported. The phone keeps no names. */
 
-import { stateOf } from "../../canvass/changes.js";
+import { doorState } from "../../canvass/changes.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 
@@ -49,7 +49,7 @@ export function doorsLeft({ doors, round, entrances }) {
  * @param {Area} area
  * @param {string} door
  */
-const isReportable = (area, door) => stateOf(area, door) !== "done" || door in area.reports;
+const isReportable = (area, door) => doorState(area, door) !== "done" || door in area.reports;
 
 /**
  * The door that the volunteer has chosen, or else the next one.
@@ -99,11 +99,11 @@ export function entrance(area, onSelect, onFloorDone) {
   const openOnFloor = area.open.filter((door) => floorOf(door) === floorOf(selected));
   const rows = floors.map(
     (doors) => html`<li><span>${t("stairwell.floor", { floor: partsOf(doors[0])[1] })}</span>
-      ${doors.map((door) => doorButton(area, door, onSelect))}</li>`,
+      ${doors.map((door) => renderDoorButton(area, door, onSelect))}</li>`,
   );
   const wholeFloor = html`<button class="quiet" @click=${() => onFloorDone(openOnFloor)}
     >${t("stairwell.whole_floor", { floor })}</button>`;
-  return html`${area.entrances.length > 1 ? entrancePicker(area, number, onSelect) : html`<h3>${label}</h3>`}
+  return html`${area.entrances.length > 1 ? renderEntrancePicker(area, number, onSelect) : html`<h3>${label}</h3>`}
     <ol class="floors">${rows}</ol>
     ${openOnFloor.length > 1 ? wholeFloor : nothing}
     ${allDone}`;
@@ -114,7 +114,7 @@ export function entrance(area, onSelect, onFloorDone) {
  * @param {number} number
  * @param {OnSelect} onSelect
  */
-function entrancePicker(area, number, onSelect) {
+function renderEntrancePicker(area, number, onSelect) {
   /** @param {{target: HTMLSelectElement}} event */
   const choose = ({ target }) => {
     const doors = floorsOf(area.entrances[target.selectedIndex], target.selectedIndex + 1).flat();
@@ -131,8 +131,8 @@ function entrancePicker(area, number, onSelect) {
  * @param {string} door
  * @param {OnSelect} onSelect
  */
-function doorButton(area, door, onSelect) {
-  const state = stateOf(area, door);
+function renderDoorButton(area, door, onSelect) {
+  const state = doorState(area, door);
   const label = state === "open" ? describeDoor(door) : `${describeDoor(door)}, ${t(`door.${state}`)}`;
   const mark = { open: partsOf(door)[2], later: "↻", done: "✓" }[state];
   return html`<button class=${state} aria-label=${label} aria-current=${door === selectedDoor(area)}

@@ -4,8 +4,8 @@
  */
 
 import { newId } from "../../api/requests.js";
-import { stateOf } from "../../canvass/changes.js";
-import { change, isOwnTap, log } from "../../canvass/queue.js";
+import { doorState } from "../../canvass/changes.js";
+import { changeLog, isOwnTap, log } from "../../canvass/queue.js";
 import { dayOf } from "../../canvass/time.js";
 import { t } from "../../texts/volunteer/index.js";
 import { sendAll, sendDue, sendLater, status, TOPICS_WAIT_MS } from "./sender.js";
@@ -24,7 +24,7 @@ export const heldArea = ({ area }) => (area && now() < Date.parse(area.until) ? 
 
 /** Forgets the area, with its reports' ids, if its time is up. */
 export async function forgetExpiredArea() {
-  if (log.area && !heldArea(log)) await change({ type: "endArea", assignmentId: log.area.assignment_id });
+  if (log.area && !heldArea(log)) await changeLog({ type: "endArea", assignmentId: log.area.assignment_id });
 }
 
 /**
@@ -73,7 +73,7 @@ function repeatOf(area, { door, reportId, restores }) {
  * @returns {Last["doors"][number]}
  */
 function doorBeforeTap(area, door) {
-  const state = stateOf(area, door);
+  const state = doorState(area, door);
   const reportId = area.reports[door];
   if (!reportId) return { door, state };
   const waiting = log.queue.find(({ body }) => body.id === reportId)?.body;
@@ -91,7 +91,7 @@ async function save(reports, description) {
   const [{ conversations, day }] = reports;
   const last = { ...description, ids, count: conversations ?? 0, day, topics: [] };
   const voids = last.doors.flatMap(({ reportId }) => (reportId ? [voidOf(reportId)] : []));
-  await change({ type: "tap", entries: [...voids, ...reports], last });
+  await changeLog({ type: "tap", entries: [...voids, ...reports], last });
   if (log.ignoredId === ids[0]) return t("page.changed_elsewhere");
   sendLater(last);
   // The day's count needs the server's response to a correction.
@@ -144,7 +144,7 @@ export async function undo() {
   if (!last) return "";
   const voids = last.ids.map(voidOf);
   const repeats = last.doors.flatMap((before) => (area && before.reportId ? [repeatOf(area, before)] : []));
-  await change({ type: "undo", tapId: last.ids[0], isOwnTap: isOwnTap(log), voids, repeats });
+  await changeLog({ type: "undo", tapId: last.ids[0], isOwnTap: isOwnTap(log), voids, repeats });
   if (log.ignoredId === voids[0].body.id) return t("page.changed_elsewhere");
   sendDue();
   return "";
@@ -154,11 +154,11 @@ export async function undo() {
  * Adds a topic to the last conversation, or takes it back.
  * @param {string} topic
  */
-export async function chooseTopic(topic) {
+export async function toggleTopic(topic) {
   const { last } = log;
   if (!last) return "";
   const isAdded = !last.topics.includes(topic);
   const topics = isAdded ? [...last.topics, topic] : last.topics.filter((otherTopic) => otherTopic !== topic);
-  await change({ type: "setTopics", tapId: last.ids[0], topics });
+  await changeLog({ type: "setTopics", tapId: last.ids[0], topics });
   return log.last?.topics.includes(topic) === isAdded ? "" : t("after.too_late");
 }

@@ -9,7 +9,7 @@ const catalogue = (await import(`./${programme.languages[0]}.js`)).default;
 /** @param {keyof typeof catalogue} key */
 export const storedText = (key) => catalogue[key];
 
-/** Returns the function that gives a stored text in the reader's language. It leaves other texts as they are. */
+/** Returns the function that gives a stored text in the user's language. It leaves other texts as they are. */
 export async function loadTranslation() {
   /** @type {Record<string, string>} */
   const own = (await import(`./${language}.js`)).default;

@@ -239,5 +239,5 @@ def new_page(context: BrowserContext) -> Page:
     page = context.new_page()
     page.add_init_script(path=SURROUNDINGS)
     # `window.name` outlasts only a navigation within the site.
-    page.goto("/web/frame/icon.svg")
+    page.goto("/web/shell/icon.svg")
     return page

@@ -3,16 +3,16 @@
 /** @import { Session, Unit } from "../../../types.js" */
 import { getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, empty, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { moreMenu } from "../../../parts/menus.js";
-import { act, askAndAct } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
 import { addDays, formatDate, formatDay, today } from "../../../texts/formats.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, emptyState, tag } from "../../../ui/layout.js";
+import { moreMenu } from "../../../ui/menus.js";
+import { confirmAndMutate, runMutation } from "../../../ui/mutation.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
 import { t } from "../texts/index.js";
-import { followUpTag, unitAddress } from "./needs.js";
+import { renderFollowUpTag, unitUrl } from "./needs.js";
 
 /** @typedef {Membership["ListedSupportAgreement"]} Agreement */
 
@@ -37,40 +37,40 @@ const discard = (id) =>
 export function addAgreement(unit) {
   const id = newId();
   const day = today();
-  return openForm({
+  return openFormDialog({
     title: t("units.agree_with", { unit: unit.name }),
     fields: (fields) => html`
-      ${fields.textarea("text", t("units.what"), { maxLength: 2000, rows: 4, hint: t("units.what_hint"), invalid: t("units.what_invalid") })}
-      ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), invalid: t("units.until_invalid") })}`,
+      ${fields.textarea("text", t("units.what"), { maxLength: 2000, rows: 4, hint: t("units.what_hint"), errorMessage: t("units.what_invalid") })}
+      ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), errorMessage: t("units.until_invalid") })}`,
     save: async (values) => {
       const body = { id, unit: unit.code, agreed_on: day, text: values.text("text"), until: values.text("until") };
       await post("/membership/support-agreements", { body });
-      return { done: t("units.agreed"), undo: () => discard(id) };
+      return { successMessage: t("units.agreed"), undo: () => discard(id) };
     },
   });
 }
 
 /** Ends an open agreement, or reopens an ended one. @param {Agreement} agreement */
 const toggle = ({ id, ended_on }) =>
-  act(async () => {
+  runMutation(async () => {
     if (ended_on) {
       await reopen(id);
-      return { done: t("units.reopened"), undo: () => end(id, ended_on) };
+      return { successMessage: t("units.reopened"), undo: () => end(id, ended_on) };
     }
     await end(id, today());
-    return { done: t("units.ended"), undo: () => reopen(id) };
+    return { successMessage: t("units.ended"), undo: () => reopen(id) };
   });
 
 /** @param {Agreement} agreement */
 async function askAndDiscard({ id }) {
   const question = {
     title: t("units.discard_title"),
-    consequence: t("units.discard_about"),
-    action: t("units.discard"),
+    message: t("units.discard_about"),
+    confirmLabel: t("units.discard"),
   };
-  await askAndAct(question, async () => {
+  await confirmAndMutate(question, async () => {
     await discard(id);
-    return { done: t("units.discarded") };
+    return { successMessage: t("units.discarded") };
   });
 }
 
@@ -78,58 +78,58 @@ async function askAndDiscard({ id }) {
  * @param {Agreement} agreement
  * @param {Session} session
  */
-function actions(agreement, session) {
-  const about = agreement.text?.slice(0, 60) ?? formatDay(agreement.agreed_on);
+function renderActions(agreement, session) {
+  const ariaContext = agreement.text?.slice(0, 60) ?? formatDay(agreement.agreed_on);
   // An agreement can count towards a district's commitment (`counted_for`). The supported unit cannot then remove it.
   const canDiscard = !agreement.counted_for || agreement.unit !== session.unit.code;
   const remove = () => askAndDiscard(agreement);
   return html`
     ${
       agreement.ended_on
-        ? button(t("units.reopen"), () => toggle(agreement), { variant: "tertiary", about })
-        : button(t("units.end"), () => toggle(agreement), { icon: "check", about })
+        ? button(t("units.reopen"), () => toggle(agreement), { variant: "tertiary", ariaContext })
+        : button(t("units.end"), () => toggle(agreement), { icon: "check", ariaContext })
     }
-    ${moreMenu([canDiscard && button(t("units.discard"), remove, { isDestructive: true })], about)}`;
+    ${moreMenu([canDiscard && button(t("units.discard"), remove, { isDestructive: true })], ariaContext)}`;
 }
 
 /** @param {Agreement} agreement */
-const state = ({ ended_on, until }) =>
+const renderState = ({ ended_on, until }) =>
   ended_on
     ? tag(html`<span class="nowrap">${t("units.ended_on", { day: formatDay(ended_on) })}</span>`, "success")
-    : followUpTag(until, t("units.follow_up_on", { day: formatDate(until, { day: "numeric", month: "short" }) }));
+    : renderFollowUpTag(until, t("units.follow_up_on", { day: formatDate(until, { day: "numeric", month: "short" }) }));
 
 /** Orders the open ones first, by the day to follow them up. @param {Agreement} agreement */
 const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : Date.parse(agreement.until));
 
 /**
- * Loads the agreements with a unit and the units below it, and returns the function that draws them.
+ * Loads the agreements with a unit and the units below it, and returns the function that renders them.
  * @param {string} unit
  * @param {Session} session
  */
-export function agreementList(unit, session) {
-  const agreements = load(async () => {
+export function createAgreementList(unit, session) {
+  const agreements = createResource(async () => {
     const all = await getAll("/membership/support-agreements", { query: { unit } });
     return all.sort((first, second) => urgency(first) - urgency(second));
   });
   /** @param {Agreement} agreement */
-  const what = (agreement) => html`
-    ${agreement.unit === unit ? nothing : html`<a href=${unitAddress(agreement.unit)}>${agreement.unit_name}</a>`}
+  const renderAgreementCell = (agreement) => html`
+    ${agreement.unit === unit ? nothing : html`<a href=${unitUrl(agreement.unit)}>${agreement.unit_name}</a>`}
     <span class="prose">${agreement.text ?? "–"}</span>`;
   /** @type {Table<Agreement>} */
   const table = new Table({
     label: t("units.list.agreements"),
     key: (agreement) => agreement.id,
-    empty: empty(t("units.no_agreements")),
+    empty: emptyState(t("units.no_agreements")),
     columns: [
-      { label: t("units.agreement"), cell: what },
+      { label: t("units.agreement"), cell: renderAgreementCell },
       {
         label: t("units.agreed_on"),
         cell: (agreement) => html`<span class="nowrap">${formatDay(agreement.agreed_on)}</span>`,
         sortBy: (agreement) => agreement.agreed_on,
       },
-      { label: t("units.state"), cell: state, sortBy: urgency },
-      { cell: (agreement) => actions(agreement, session) },
+      { label: t("units.state"), cell: renderState, sortBy: urgency },
+      { cell: (agreement) => renderActions(agreement, session) },
     ],
   });
-  return () => part(agreements, (all) => table.view(all));
+  return () => renderResource(agreements, (all) => table.render(all));
 }

@@ -2,16 +2,16 @@
 
 import { getAll, patch, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { addressOf } from "../../../parts/address.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { moreMenu } from "../../../parts/menus.js";
-import { askAndAct } from "../../../parts/notice.js";
 import { today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
+import { openDialog } from "../../../ui/dialog.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { moreMenu } from "../../../ui/menus.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["NeedResponse"]} Association */
@@ -19,11 +19,11 @@ import { t } from "../texts/index.js";
 export const hasAssociations = "association" in programme.levels;
 
 /** @type {(code: string, changes: {name?: string, parent?: string, open?: false}) => Promise<unknown>} */
-export const change = (code, changes) =>
+export const patchUnit = (code, changes) =>
   patch("/membership/units/{code}", { path: { code }, body: { on: today(), ...changes } });
 
 /**
- * Throws Invalid if another open unit that matches `query` has the name, since lists and imports tell units apart by name.
+ * Throws ValidationError if another open unit that matches `query` has the name, since lists and imports tell units apart by name.
  * @param {{parent: string} | {kind: Access["PlacedUnit"]["kind"]}} query
  * @param {string} code
  * @param {string} name
@@ -33,15 +33,15 @@ export async function checkNameIsFree(query, code, name, sentence) {
   const units = await getAll("/membership/units", { query });
   const otherUnits = units.filter((unit) => unit.open && unit.code !== code);
   const isTaken = otherUnits.some((unit) => unit.name.toLowerCase() === name.toLowerCase());
-  if (isTaken) throw new Invalid({ name: sentence });
+  if (isTaken) throw new ValidationError({ name: sentence });
 }
 
 /**
  * @param {{title: string, branch: string, code: string, name?: string}} association
- * @param {(name: string) => Promise<import("../../../parts/notice.js").Outcome>} save
+ * @param {(name: string) => Promise<import("../../../ui/mutation.js").MutationResult>} save
  */
 const askForName = ({ title, branch, code, name }, save) =>
-  openForm({
+  openFormDialog({
     title,
     fields: (fields) => fields.input("name", t("associations.name"), { value: name, maxLength: 200 }),
     save: async (values) => {
@@ -56,7 +56,7 @@ function create(branch) {
   const code = `${branch}-${newId().slice(0, 8)}`;
   return askForName({ title: t("associations.new"), branch, code }, async (name) => {
     await post("/membership/units", { body: { code, name, kind: "association", parent: branch } });
-    return { done: t("associations.created"), undo: () => change(code, { open: false }) };
+    return { successMessage: t("associations.created"), undo: () => patchUnit(code, { open: false }) };
   });
 }
 
@@ -66,8 +66,8 @@ function create(branch) {
  */
 const rename = (branch, { unit: code, name }) =>
   askForName({ title: t("associations.rename"), branch, code, name }, async (chosen) => {
-    await change(code, { name: chosen });
-    return { done: t("associations.renamed"), undo: () => change(code, { name }) };
+    await patchUnit(code, { name: chosen });
+    return { successMessage: t("associations.renamed"), undo: () => patchUnit(code, { name }) };
   });
 
 /** @param {Association} association */
@@ -77,7 +77,7 @@ const explainMembers = ({ unit, name, members }) =>
     (close) => html`
       <p>${t("associations.members", { count: members })} ${t("associations.remedy")}</p>
       <div class="buttons">
-        ${button(t("associations.show_members"), addressOf("/members", { unit }), { variant: "primary", count: members })}
+        ${button(t("associations.show_members"), buildUrl("/members", { unit }), { variant: "primary", count: members })}
         ${button(t("action.cancel"), () => close())}
       </div>`,
   );
@@ -86,13 +86,13 @@ const explainMembers = ({ unit, name, members }) =>
 function closeDown(association) {
   if (association.members) return explainMembers(association);
   const { unit, name } = association;
-  return askAndAct(
+  return confirmAndMutate(
     {
       title: t("associations.close_title", { name }),
-      consequence: t("associations.close_about"),
-      action: t("associations.close"),
+      message: t("associations.close_about"),
+      confirmLabel: t("associations.close"),
     },
-    () => change(unit, { open: false }).then(() => ({ done: t("associations.closed") })),
+    () => patchUnit(unit, { open: false }).then(() => ({ successMessage: t("associations.closed") })),
     (error) =>
       error.more.members
         ? `${t("associations.members", { count: Number(error.more.members) })} ${t("associations.remedy")}`
@@ -111,7 +111,7 @@ export const createButton = (branch, variant) =>
  * @param {string} branch
  * @param {Association} association
  */
-export const associationButtons = (branch, association) =>
+export const renderAssociationButtons = (branch, association) =>
   moreMenu(
     [
       button(t("associations.rename"), () => rename(branch, association)),

@@ -1,29 +1,29 @@
 /** The table of units, with the reasons why they need support. */
 
 import { get } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { empty, tag } from "../../../parts/layout.js";
-import { load } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
-import { reasonsOf } from "../../../subjects/needs.js";
+import { reasonsOf } from "../../../features/needs.js";
 import { compareTexts, formatDay, formatNumber, today } from "../../../texts/formats.js";
+import { html, nothing } from "../../../ui/html.js";
+import { emptyState, tag } from "../../../ui/layout.js";
+import { createResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { associationButtons } from "./associations.js";
-import { undoneLines } from "./undone.js";
+import { renderAssociationButtons } from "./associations.js";
+import { renderUndoneLines } from "./undone.js";
 
 /** @typedef {Membership["NeedResponse"]} Need */
 
 /** Loads the units one level down, the greatest need first. Those without members follow by name. @param {string} unit */
 export const loadNeeds = (unit) =>
-  load(async () => {
+  createResource(async () => {
     const { items } = await get("/membership/support-needs", { query: { unit } });
     const unstarted = items.filter(({ members }) => !members).sort((a, b) => compareTexts(a.name, b.name));
     return [...items.filter(({ members }) => members), ...unstarted];
   });
 
 /** @param {string} code */
-export const unitAddress = (code) => addressOf(`/units/${code}`);
+export const unitUrl = (code) => buildUrl(`/units/${code}`);
 
 /** @param {Need} need */
 const changeOf = (need) => need.members - need.members_a_year_ago;
@@ -45,7 +45,7 @@ export function lastActive(need) {
 const isFullyKnown = (kind) => ["party", "district", "branch"].includes(kind);
 
 /** @type {(need: Need, kind: string) => unknown} */
-export function reasons(need, kind) {
+export function renderReasons(need, kind) {
   if (!need.members && !isFullyKnown(kind)) return nothing;
   if (!need.members) return html`<div class="buttons">${tag(t("goals.state.not_started"), "neutral")}</div>`;
   const tags = reasonsOf(need).map((reason) => tag(reason, "warning"));
@@ -53,7 +53,7 @@ export function reasons(need, kind) {
 }
 
 /** Shows the day to follow up an agreement, as a warning once that day has come. @param {string} day */
-export const followUpTag = (day, text = formatDay(day)) =>
+export const renderFollowUpTag = (day, text = formatDay(day)) =>
   tag(html`<span class="nowrap">${text}</span>`, day <= today() ? "warning" : "info");
 
 /**
@@ -66,18 +66,18 @@ export const needTable = (emptyText, parent, undone) =>
   new Table({
     label: t("units.title"),
     key: (need) => need.unit,
-    empty: empty(emptyText),
+    empty: emptyState(emptyText),
     columns: [
       {
         label: t("units.unit"),
-        cell: (need) => html`<a href=${unitAddress(need.unit)}>${need.name}</a>`,
+        cell: (need) => html`<a href=${unitUrl(need.unit)}>${need.name}</a>`,
         sortBy: (need) => need.name,
       },
       {
         label: t("units.state"),
         cell: (need) =>
           html`<div>
-            ${reasons(need, parent.kind === "branch" ? "association" : "branch")}${undoneLines(undone, need.unit)}
+            ${renderReasons(need, parent.kind === "branch" ? "association" : "branch")}${renderUndoneLines(undone, need.unit)}
           </div>`,
         sortBy: (need) => -need.need,
         onPhone: "unlabelled",
@@ -96,11 +96,11 @@ export const needTable = (emptyText, parent, undone) =>
       },
       {
         label: t("units.follow_up"),
-        cell: (need) => need.follow_up_on && followUpTag(need.follow_up_on),
+        cell: (need) => need.follow_up_on && renderFollowUpTag(need.follow_up_on),
         sortBy: (need) => need.follow_up_on,
       },
       ...(parent.kind === "branch"
-        ? [{ cell: (/** @type {Need} */ need) => associationButtons(parent.code, need) }]
+        ? [{ cell: (/** @type {Need} */ need) => renderAssociationButtons(parent.code, need) }]
         : []),
     ],
   });

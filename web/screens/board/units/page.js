@@ -1,18 +1,18 @@
 /** `/units`: the units below, which of them need support, and what was agreed with them. */
 
+import { renderBreakDownButton } from "../../../features/goals/target_links.js";
+import { html, nothing } from "../../../ui/html.js";
+import { card, page } from "../../../ui/layout.js";
+import { listMenu } from "../../../ui/menus.js";
+import { renderResource } from "../../../ui/resource.js";
 /** @import { Screen } from "../../../types.js" */
-import { addressWith } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { card, page } from "../../../parts/layout.js";
-import { part } from "../../../parts/loading.js";
-import { listMenu } from "../../../parts/menus.js";
-import { breakDownButton } from "../../../subjects/goals/target_links.js";
+import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { agreementList } from "./agreements.js";
+import { createAgreementList } from "./agreements.js";
 import { hasAssociations } from "./associations.js";
 import { loadNeeds, needTable } from "./needs.js";
-import { addButton } from "./reorganise.js";
-import { loadUndone, undoneNotice } from "./undone.js";
+import { renderAddButton } from "./reorganise.js";
+import { loadUndone, renderUndoneNotice } from "./undone.js";
 
 const LISTS = /** @type {const} */ (["all", "support", "undone", "agreements"]);
 
@@ -34,20 +34,22 @@ export default function units({ session, unit, query }) {
     unit,
     undone,
   );
-  function unitTable() {
+  function renderUnitTable() {
     const shown = listed()[list];
     // Without all facts, an empty list must not say that nothing is undone.
     const isUnknown = list === "undone" && !shown?.length && undone.value?.missing.length;
-    return html`${undoneNotice(undone)}${shown && !isUnknown ? table.view(shown) : nothing}`;
+    return html`${renderUndoneNotice(undone)}${shown && !isUnknown ? table.render(shown) : nothing}`;
   }
-  const breakDown = () => (needs.value?.length ? breakDownButton(unit.code, isBranch ? "secondary" : "primary") : null);
-  const add = addButton(unit, "primary");
-  const content = list === "agreements" ? agreementList(unit.code, session) : () => part(needs, unitTable);
+  const renderBreakDown = () =>
+    needs.value?.length ? renderBreakDownButton(unit.code, isBranch ? "secondary" : "primary") : null;
+  const add = renderAddButton(unit, "primary");
+  const renderContent =
+    list === "agreements" ? createAgreementList(unit.code, session) : () => renderResource(needs, renderUnitTable);
 
   const entries = () =>
     LISTS.map((listName) => ({
       label: t(`units.list.${listName}`),
-      address: addressWith({ list: listName === "all" ? null : listName }),
+      href: currentUrlWith({ list: listName === "all" ? null : listName }),
       isCurrent: listName === list,
       count: listed()[listName]?.length,
     }));
@@ -57,11 +59,11 @@ export default function units({ session, unit, query }) {
       {
         title: t("place.board"),
         tabTitle: t("units.title"),
-        actions: isBranch ? add : breakDown(),
-        more: [isBranch ? breakDown() : add],
+        actions: isBranch ? add : renderBreakDown(),
+        menuItems: [isBranch ? renderBreakDown() : add],
       },
-      html`<div class="toolbar">${listMenu(t("frame.list"), entries())}
+      html`<div class="toolbar">${listMenu(t("shell.list"), entries())}
           ${list === "agreements" ? nothing : html`<span class="soft">${t("units.about")}</span>`}</div>
-        ${card({}, content())}`,
+        ${card({}, renderContent())}`,
     );
 }

@@ -3,15 +3,15 @@
 import { getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
-import { addressOf } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { askAndAct, leaveFor } from "../../../parts/notice.js";
-import { pick } from "../../../parts/pickers.js";
 import { programme } from "../../../texts/programme.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { openPicker } from "../../../ui/pickers.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { change, checkNameIsFree, createButton, hasAssociations } from "./associations.js";
+import { checkNameIsFree, createButton, hasAssociations, patchUnit } from "./associations.js";
 
 /** @typedef {Access["PlacedUnit"]} Placed */
 
@@ -32,7 +32,7 @@ async function waitForUnit(code, isChanged) {
 }
 
 /** @type {(code: string, name: string) => Promise<void>} */
-const setName = (code, name) => change(code, { name }).then(() => waitForUnit(code, (unit) => unit.name === name));
+const setName = (code, name) => patchUnit(code, { name }).then(() => waitForUnit(code, (unit) => unit.name === name));
 
 /** Returns a code that is readable in the unit's public address, and that no other unit has. @param {string} name */
 function codeOf(name) {
@@ -52,7 +52,7 @@ function codeOf(name) {
 function create(kind, parent) {
   /** The same name gets the same code, so that a second attempt is a replay. @type {Map<string, string>} */
   const codes = new Map();
-  return openForm({
+  return openFormDialog({
     title: t(`reorganise.new_${kind}`),
     fields: (fields) => html`
       ${fields.input("name", t("reorganise.name"), { maxLength: 200 })}
@@ -65,20 +65,20 @@ function create(kind, parent) {
       const population = values.optional("population") ? values.number("population") : null;
       await post("/membership/units", { body: { code, name, kind, parent, population } });
       await waitForUnit(code, () => true);
-      return { done: t("reorganise.created", { name }), undo: () => change(code, { open: false }) };
+      return { successMessage: t("reorganise.created", { name }), undo: () => patchUnit(code, { open: false }) };
     },
   });
 }
 
 /** @param {Placed} unit */
 const rename = ({ code, kind, name }) =>
-  openForm({
+  openFormDialog({
     title: t("associations.rename"),
     fields: (fields) => fields.input("name", t("reorganise.name"), { value: name, maxLength: 200 }),
     save: async (values) => {
       await checkNameIsFree({ kind }, code, values.text("name"), t("reorganise.name_taken"));
       await setName(code, values.text("name"));
-      return { done: t("reorganise.renamed"), undo: () => setName(code, name) };
+      return { successMessage: t("reorganise.renamed"), undo: () => setName(code, name) };
     },
   });
 
@@ -90,7 +90,7 @@ const rename = ({ code, kind, name }) =>
  */
 function pickOther(title, query, except) {
   const units = getAll("/membership/units", { query });
-  return pick({
+  return openPicker({
     title,
     label: t("reorganise.search"),
     search: async (text) =>
@@ -106,17 +106,17 @@ async function move({ code, name, ancestors: [parent] }) {
   const target = await pickOther(t("reorganise.move_to", { name }), { kind: "district" }, parent);
   if (!target) return;
   const names = { name, other: target.name };
-  await askAndAct(
+  await confirmAndMutate(
     {
       title: t("reorganise.move_title", names),
-      consequence: t("reorganise.move_consequence", names),
-      action: t("reorganise.move"),
+      message: t("reorganise.move_consequence", names),
+      confirmLabel: t("reorganise.move"),
       isDestructive: false,
     },
     async () => {
-      await change(code, { parent: target.code });
+      await patchUnit(code, { parent: target.code });
       await waitForUnit(code, ({ ancestors }) => ancestors[0] === target.code);
-      return { done: t("reorganise.moved", names) };
+      return { successMessage: t("reorganise.moved", names) };
     },
   );
 }
@@ -131,15 +131,15 @@ async function merge({ code, kind, name }, roleUnit) {
   const target = await pickOther(t("reorganise.merge_into", { name }), query, code);
   if (!target) return;
   const names = { name, other: target.name };
-  await askAndAct(
+  await confirmAndMutate(
     {
       title: t("reorganise.merge_title", names),
-      consequence: t("reorganise.merge_consequence", names),
-      action: t("reorganise.merge"),
+      message: t("reorganise.merge_consequence", names),
+      confirmLabel: t("reorganise.merge"),
     },
     async () => {
       await post("/membership/units/{code}/merge", { path: { code }, body: { into: target.code } });
-      return leaveFor(addressOf(`/units/${target.code}`), t("reorganise.merged", names));
+      return navigateWithToast(buildUrl(`/units/${target.code}`), t("reorganise.merged", names));
     },
     ({ code }) => (code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined),
   );
@@ -150,7 +150,7 @@ async function merge({ code, kind, name }, roleUnit) {
  * @param {{code: string, kind: string}} parent
  * @param {"primary" | "secondary"} variant The look of a branch's button. Adding a higher unit is rare.
  */
-export function addButton({ code, kind }, variant) {
+export function renderAddButton({ code, kind }, variant) {
   if (kind === "branch") return hasAssociations ? createButton(code, variant) : nothing;
   if (kind !== "party" && kind !== "district") return nothing;
   const level = kind === "party" ? "district" : "branch";
@@ -162,7 +162,7 @@ export function addButton({ code, kind }, variant) {
  * @param {Placed} unit
  * @param {string} roleUnit The unit of the user's role.
  */
-export function reorganiseButtons(unit, roleUnit) {
+export function renderReorganiseButtons(unit, roleUnit) {
   if (unit.kind !== "district" && unit.kind !== "branch") return [];
   return [
     button(t("associations.rename"), () => rename(unit)),

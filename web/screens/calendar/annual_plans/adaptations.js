@@ -3,15 +3,15 @@
 /** @import { Unit } from "../../../types.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
 import { get, put } from "../../../api/client.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { difference, openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { loadOnce, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
-import { inReadersLanguage, materialOf } from "../../../subjects/activities/material.js";
+import { inReadersLanguage, renderMaterial } from "../../../features/activities/material.js";
+import { openDialog } from "../../../ui/dialog.js";
+import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { entryFields, entryValues, periodOf } from "./entries.js";
+import { entryValues, formatEntryPeriod, renderEntryFields } from "./entries.js";
 
 /** @typedef {Campaign["EntryWhole"]} Whole */
 
@@ -45,8 +45,8 @@ async function adapt(unit, entry, changes) {
 
 /** @type {(unit: Unit, annualPlan: AnnualPlan, entry: Entry, dropped: boolean) => Promise<void>} */
 export const setDropped = (unit, annualPlan, entry, dropped) =>
-  act(async () => ({
-    done: t(dropped ? "annual_plan.dropped" : "annual_plan.restored"),
+  runMutation(async () => ({
+    successMessage: t(dropped ? "annual_plan.dropped" : "annual_plan.restored"),
     undo: await adapt(unit, await getWhole(unit, annualPlan, entry), { dropped }),
   }));
 
@@ -58,16 +58,22 @@ export const setDropped = (unit, annualPlan, entry, dropped) =>
 function adaptEntry(unit, annualPlan, entry) {
   const { title, from, to } = entry;
   const material = entry.material ? inReadersLanguage(entry.material) : null;
-  const text = { invalid: t("activities.impersonal"), isOptional: true, rows: 8, maxLength: 20_000, value: material };
-  return openForm({
+  const text = {
+    errorMessage: t("activities.impersonal"),
+    isOptional: true,
+    rows: 8,
+    maxLength: 20_000,
+    value: material,
+  };
+  return openFormDialog({
     title: t("annual_plan.adapt"),
     fields: (fields) => html`
       <p class="soft">${t("annual_plan.adapt_about", { unit: unit.name })}</p>
-      ${entryFields(fields, annualPlan, entry)} ${fields.textarea("material", t("activities.material"), text)}`,
+      ${renderEntryFields(fields, annualPlan, entry)} ${fields.textarea("material", t("activities.material"), text)}`,
     async save(values) {
       const after = { ...entryValues(values), material: values.optional("material") };
-      const { changes } = difference({ title, from, to, material }, after);
-      return { done: t("annual_plan.changed"), undo: await adapt(unit, entry, changes) };
+      const { changes } = diffValues({ title, from, to, material }, after);
+      return { successMessage: t("annual_plan.changed"), undo: await adapt(unit, entry, changes) };
     },
   });
 }
@@ -78,13 +84,13 @@ function adaptEntry(unit, annualPlan, entry) {
  * @param {Entry} entry
  */
 export async function openEntry(unit, annualPlan, entry) {
-  const whole = loadOnce(() => getWhole(unit, annualPlan, entry));
+  const whole = createStaticResource(() => getWhole(unit, annualPlan, entry));
   const choice = await openDialog(entry.title, (close) => {
     const buttons = html`<div class="buttons">
       ${button(t("annual_plan.adapt"), () => close("adapt"), { icon: "pencil" })}
       ${button(t("annual_plan.drop"), () => close("drop"), { variant: "tertiary" })}</div>`;
-    return html`<p class="soft">${periodOf(entry)}</p>
-      ${part(whole, (loaded) => html`${annualPlan.unit === unit.code ? nothing : buttons}${materialOf(loaded)}`)}`;
+    return html`<p class="soft">${formatEntryPeriod(entry)}</p>
+      ${renderResource(whole, (loaded) => html`${annualPlan.unit === unit.code ? nothing : buttons}${renderMaterial(loaded)}`)}`;
   });
   if (choice === "adapt" && whole.value) await adaptEntry(unit, annualPlan, whole.value);
   if (choice === "drop") await setDropped(unit, annualPlan, entry, true);

@@ -2,12 +2,12 @@
 
 /** @import { Unit } from "../../../types.js" */
 import { get } from "../../../api/client.js";
-import { addressWith } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { card, empty } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
 import { compareTexts, formatNumber } from "../../../texts/formats.js";
+import { html, nothing } from "../../../ui/html.js";
+import { card, emptyState } from "../../../ui/layout.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { getPublished } from "./entries.js";
 
@@ -21,24 +21,27 @@ function newTable() {
     label: t("annual_plan.units"),
     key: (row) => row.unit,
     columns: [
-      { label: t("annual_plan.unit"), cell: (row) => html`<a href=${addressWith({ unit: row.unit })}>${row.name}</a>` },
+      {
+        label: t("annual_plan.unit"),
+        cell: (row) => html`<a href=${currentUrlWith({ unit: row.unit })}>${row.name}</a>`,
+      },
       { label: t("annual_plan.begun"), cell: (row) => t("annual_plan.of", { some: row.planned, all: row.entries }) },
       count(t("annual_plan.held"), "activities_held"),
       count(t("annual_plan.planned"), "activities_planned"),
     ],
-    empty: empty(t("annual_plan.no_units")),
+    empty: emptyState(t("annual_plan.no_units")),
   });
 }
 
 /**
- * Loads one card for each annual plan of the year, and returns the function that draws them.
+ * Loads one card for each annual plan of the year, and returns the function that renders them.
  * @param {Unit} unit
  * @param {number} year
  */
-export function adoptionCards(unit, year) {
+export function createAdoptionCards(unit, year) {
   /** @type {Table<Adoption>[]} */
   const tables = [];
-  const annualPlans = load(async () => {
+  const annualPlans = createResource(async () => {
     const reads = (await getPublished(unit, year)).map(async ({ id = "", title }) => {
       const request = { path: { plan_id: id }, query: { unit: unit.code } };
       const { children } = await get("/campaign/annual-plans/{plan_id}/adoption", request);
@@ -50,7 +53,7 @@ export function adoptionCards(unit, year) {
   /** @type {(annualPlan: {title: string, units: Adoption[]}, index: number) => unknown} */
   const view = ({ title, units }, index) => {
     tables[index] ??= newTable();
-    return card({ title: t("annual_plan.adoption", { title }) }, tables[index].view(units));
+    return card({ title: t("annual_plan.adoption", { title }) }, tables[index].render(units));
   };
-  return () => (annualPlans.value || annualPlans.error ? part(annualPlans, (all) => all.map(view)) : nothing);
+  return () => (annualPlans.value || annualPlans.error ? renderResource(annualPlans, (all) => all.map(view)) : nothing);
 }

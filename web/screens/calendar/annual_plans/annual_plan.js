@@ -3,15 +3,15 @@
 /** @import { Unit } from "../../../types.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
 import { get } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, empty, rows, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { planActivity } from "../../../subjects/activities/activity_form.js";
+import { planActivity } from "../../../features/activities/activity_form.js";
 import { today } from "../../../texts/formats.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, emptyState, itemList, tag } from "../../../ui/layout.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { openEntry, setDropped } from "./adaptations.js";
-import { byStart, getPublished, months, touchesYear } from "./entries.js";
+import { byStart, getPublished, renderMonths, touchesYear } from "./entries.js";
 
 /** @typedef {Entry & {annualPlan: AnnualPlan}} Listed */
 
@@ -44,7 +44,7 @@ function row(unit, year, entry) {
   const { id = null, template_id, title, kind, from, to, held, planned } = entry;
   if (entry.dropped) {
     const restore = () => setDropped(unit, entry.annualPlan, entry, false);
-    return { title, end: button(t("annual_plan.restore"), restore, { variant: "tertiary", about: title }) };
+    return { title, trailing: button(t("annual_plan.restore"), restore, { variant: "tertiary", ariaContext: title }) };
   }
   // An entry without a `unit_kind` is for every level.
   const isForThisLevel = (entry.unit_kind ?? unit.kind) === unit.kind;
@@ -52,12 +52,12 @@ function row(unit, year, entry) {
   const plan = () => planActivity(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
   return {
     title: html`<button class="as-link" type="button" @click=${() => openEntry(unit, entry.annualPlan, entry)}>${title}</button>`,
-    about: months(entry, year),
-    end: html`
+    description: renderMonths(entry, year),
+    trailing: html`
       ${held ? tag(t("plan.held", { count: held }), "success") : nothing}
       ${planned ? tag(t("plan.planned", { count: planned }), "info") : nothing}
       ${to < today() && !held && !planned ? tag(t("plan.not_held")) : nothing}
-      ${canPlan ? button(t("plan.plan"), plan, { variant: held || planned ? "tertiary" : "secondary", about: title }) : nothing}`,
+      ${canPlan ? button(t("plan.plan"), plan, { variant: held || planned ? "tertiary" : "secondary", ariaContext: title }) : nothing}`,
   };
 }
 
@@ -72,30 +72,30 @@ function groupOf({ from, to, dropped }) {
  * @param {Unit} unit
  * @param {number} year
  */
-function noEntries(unit, year) {
-  if (unit.kind === "party") return empty(t("annual_plan.unpublished", { year }));
+function renderNoEntries(unit, year) {
+  if (unit.kind === "party") return emptyState(t("annual_plan.unpublished", { year }));
   const text = t(unit.kind === "district" ? "plan.for_branches" : "plan.no_annual_plan", { year });
-  return empty(text, button(t("plan.to_activities"), addressOf("/activities")));
+  return emptyState(text, button(t("plan.to_activities"), buildUrl("/activities")));
 }
 
 /**
- * Loads the annual plan, and returns the function that draws it.
+ * Loads the annual plan, and returns the function that renders it.
  * @param {Unit} unit
  * @param {number} year
  */
-export function annualPlan(unit, year) {
-  const entries = load(() => getEntries(unit, year));
+export function createAnnualPlanView(unit, year) {
+  const entries = createResource(() => getEntries(unit, year));
 
   /** @param {Listed[]} all */
   function view(all) {
-    if (!all.length) return noEntries(unit, year);
+    if (!all.length) return renderNoEntries(unit, year);
     return /** @type {const} */ (["now", "later", "earlier", "dropped"]).map((group) => {
       const list = all.filter((entry) => groupOf(entry) === group);
       if (!list.length) return nothing;
       return html`<h3 class="soft">${t(`plan.time.${group}`, { count: list.length })}</h3>
-        ${rows(list.map((entry) => row(unit, year, entry)))}`;
+        ${itemList(list.map((entry) => row(unit, year, entry)))}`;
     });
   }
 
-  return () => part(entries, view);
+  return () => renderResource(entries, view);
 }

@@ -2,22 +2,22 @@
 
 /** @import { Screen, Unit } from "../../../types.js" */
 import { get, getAll, post } from "../../../api/client.js";
-import { hasCode } from "../../../api/requests.js";
-import { addressOf, addressWith } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, dateBadge, empty, page, rows } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { listMenu } from "../../../parts/menus.js";
-import { askAndAct } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { cacheNames, unitName } from "../../../parts/unit_name.js";
-import { planActivity } from "../../../subjects/activities/activity_form.js";
-import { kindWith, placeOf } from "../../../subjects/activities/details.js";
-import { hoursOf, Times } from "../../../subjects/activities/times.js";
+import { hasErrorCode } from "../../../api/requests.js";
+import { planActivity } from "../../../features/activities/activity_form.js";
+import { kindWith, venueOf } from "../../../features/activities/details.js";
+import { hoursOf, Times } from "../../../features/activities/times.js";
 import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, dateBadge, emptyState, itemList, page } from "../../../ui/layout.js";
+import { listMenu } from "../../../ui/menus.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { cacheNames, unitName } from "../../../ui/unit_name.js";
+import { buildUrl, currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { yearOf, yearSteps } from "./years.js";
+import { renderYearSteps, yearOf } from "./years.js";
 
 /** @typedef {Campaign["ConferenceResponse"] & {activity: Campaign["ActivityResponse"] | null}} Conference */
 
@@ -39,14 +39,14 @@ async function getConference(unit, year) {
       ...INVITED_KINDS.map(loadNames),
     ]);
     const path = { activity_id: conference.activity_id };
-    // Only head office may read an activity that is held or is not open, so other readers do without it.
+    // Only head office may read an activity that is held or is not open, so other users do without it.
     const activity = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
-      if (hasCode(error, "forbidden")) return null;
+      if (hasErrorCode(error, "forbidden")) return null;
       throw error;
     });
     return { ...conference, activity };
   } catch (error) {
-    if (hasCode(error, "not_found")) return null;
+    if (hasErrorCode(error, "not_found")) return null;
     throw error;
   }
 }
@@ -55,8 +55,8 @@ async function getConference(unit, year) {
  * @param {Unit} unit
  * @param {number} year
  */
-function noConference(unit, year) {
-  if (unit.kind !== "party" || year < thisYear()) return card({}, empty(t("conference.none", { year })));
+function renderNoConference(unit, year) {
+  if (unit.kind !== "party" || year < thisYear()) return card({}, emptyState(t("conference.none", { year })));
   const hours = { starts_at: instantOf(today(), "09:00"), ends_at: instantOf(today(), "17:00"), all_day: false };
   const kind = kindWith("conference") ?? "";
   const preset = {
@@ -65,7 +65,10 @@ function noConference(unit, year) {
     from: `${year}-01-01`,
   };
   const plan = () => planActivity(unit, preset, new Times(hours));
-  return card({}, empty(t("conference.none", { year }), button(t("conference.plan"), plan, { variant: "primary" })));
+  return card(
+    {},
+    emptyState(t("conference.none", { year }), button(t("conference.plan"), plan, { variant: "primary" })),
+  );
 }
 
 /**
@@ -77,36 +80,39 @@ function recordPresence({ activity_id }, units) {
   const names = units.slice(0, 10).map(unitName).join(", ") + (count > 10 ? " …" : "");
   const question = {
     title: t("conference.record_title", { count }),
-    consequence: t("conference.record_about", { names }),
+    message: t("conference.record_about", { names }),
   };
-  return askAndAct({ ...question, action: t("conference.record"), isDestructive: false }, async () => {
+  return confirmAndMutate({ ...question, confirmLabel: t("conference.record"), isDestructive: false }, async () => {
     await post("/campaign/conferences/{activity_id}/attendance", { path: { activity_id }, body: { units } });
-    return { done: t("conference.recorded") };
+    return { successMessage: t("conference.recorded") };
   });
 }
 
 /** @param {Conference} conference */
-function activityCard({ activity, activity_id, held_on }) {
+function renderActivityCard({ activity, activity_id, held_on }) {
   if (!activity) return card({ title: t("conference.title") }, html`<p>${formatDay(held_on)}</p>`);
-  const title = html`<a href=${addressOf(`/activities/${activity_id}`)}>${activity.title}</a>`;
-  const about = [hoursOf(activity), placeOf(activity)].filter(Boolean).join(" · ");
-  return card({ title: t("conference.title") }, rows([{ lead: dateBadge(activity.starts_at), title, about }]));
+  const title = html`<a href=${buildUrl(`/activities/${activity_id}`)}>${activity.title}</a>`;
+  const description = [hoursOf(activity), venueOf(activity)].filter(Boolean).join(" · ");
+  return card(
+    { title: t("conference.title") },
+    itemList([{ leading: dateBadge(activity.starts_at), title, description }]),
+  );
 }
 
 /** @param {(typeof LISTS)[number]} list */
-function attendanceCard(list) {
+function createAttendanceCard(list) {
   /** @type {Table<string>} */
   const table = new Table({
     label: t(`conference.list.${list}`),
     key: (code) => code,
     columns: [{ label: t("annual_plan.unit"), cell: unitName }],
-    empty: empty(t(`conference.empty.${list}`)),
-    // `selectAs` gives each row a tick box, so that absent units can be recorded as present.
-    ...(list === "absent" && { selectAs: unitName }),
+    empty: emptyState(t(`conference.empty.${list}`)),
+    // `checkboxLabel` gives each row a checkbox, so that absent units can be recorded as present.
+    ...(list === "absent" && { checkboxLabel: unitName }),
   });
   return (/** @type {Conference} */ conference) => {
     const startsAt = conference.activity?.starts_at ?? instantOf(conference.held_on);
-    if (Date.parse(startsAt) > Date.now()) return card({}, empty(t("conference.not_begun")));
+    if (Date.parse(startsAt) > Date.now()) return card({}, emptyState(t("conference.not_begun")));
     const units = [...conference[list]].sort((a, b) => compareTexts(unitName(a), unitName(b)));
     const chosen = units.filter((code) => table.selected.has(code));
     const action = chosen.length
@@ -116,13 +122,13 @@ function attendanceCard(list) {
     const bar = html`<div class="buttons list-actions ${chosen.length ? "chosen" : ""}">${action}</div>`;
     const entries = LISTS.map((name) => ({
       label: t(`conference.list.${name}`),
-      address: addressWith({ list: name }),
+      href: currentUrlWith({ list: name }),
       isCurrent: name === list,
       count: conference[name].length,
     }));
     const canTick = list === "absent" && units.length > 0;
     const menu = html`<div class="toolbar">${listMenu(t("conference.attendance"), entries)}</div>`;
-    return card({}, html`${menu}${canTick ? bar : nothing}${table.view(units)}`);
+    return card({}, html`${menu}${canTick ? bar : nothing}${table.render(units)}`);
   };
 }
 
@@ -130,11 +136,13 @@ function attendanceCard(list) {
 export default function conferenceScreen(context) {
   const { unit, query } = context;
   const year = yearOf(context);
-  const conference = load(() => getConference(unit, year));
-  const attendance = attendanceCard(query.get("list") === "present" ? "present" : "absent");
+  const conference = createResource(() => getConference(unit, year));
+  const renderAttendance = createAttendanceCard(query.get("list") === "present" ? "present" : "absent");
   const isInvited = ["party", ...INVITED_KINDS].includes(unit.kind);
   /** @param {Conference | null} loaded */
   const view = (loaded) =>
-    loaded ? html`${activityCard(loaded)}${isInvited ? attendance(loaded) : nothing}` : noConference(unit, year);
-  return () => page({ title: t("place.calendar") }, html`${yearSteps(year)}${part(conference, view)}`);
+    loaded
+      ? html`${renderActivityCard(loaded)}${isInvited ? renderAttendance(loaded) : nothing}`
+      : renderNoConference(unit, year);
+  return () => page({ title: t("place.calendar") }, html`${renderYearSteps(year)}${renderResource(conference, view)}`);
 }

@@ -3,17 +3,17 @@
 /** @import { Screen, Unit } from "../../../types.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
 import { get, getAll, post } from "../../../api/client.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, deadEnd, empty, page, rows, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { moreMenu } from "../../../parts/menus.js";
-import { act, askAndAct } from "../../../parts/notice.js";
 import { formatDay, thisYear } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, itemList, messagePage, page, tag } from "../../../ui/layout.js";
+import { moreMenu } from "../../../ui/menus.js";
+import { confirmAndMutate, runMutation } from "../../../ui/mutation.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { byStart, canOwnAnnualPlan, months, touchesYear } from "./entries.js";
+import { byStart, canOwnAnnualPlan, renderMonths, touchesYear } from "./entries.js";
 import { addEntry, changeEntry, setWithdrawn } from "./entry_forms.js";
-import { addressInYear, yearOf, yearSteps } from "./years.js";
+import { addressInYear, renderYearSteps, yearOf } from "./years.js";
 
 /** @typedef {Campaign["AnnualPlanWhole"]} PlanWithEntries An annual plan with its entries. */
 
@@ -58,8 +58,8 @@ async function idOf({ code }, year) {
 function beginAnnualPlan(unit, year, earlier) {
   const name = `${storedText("annual_plan.title")} ${year}${unit.kind === "party" ? "" : `, ${unit.name}`}`;
   const title = t("annual_plan.begin_title", { year });
-  const consequence = t("annual_plan.draft_about");
-  return askAndAct({ title, consequence, action: t("annual_plan.begin"), isDestructive: false }, async () => {
+  const message = t("annual_plan.draft_about");
+  return confirmAndMutate({ title, message, confirmLabel: t("annual_plan.begin"), isDestructive: false }, async () => {
     const named = { id: await idOf(unit, year), title: name };
     if (earlier) {
       const body = { ...named, years: year - firstYearOf(earlier) };
@@ -68,7 +68,7 @@ function beginAnnualPlan(unit, year, earlier) {
       const term = { starts_on: `${year}-01-01`, ends_on: `${year}-12-31` };
       await post("/campaign/annual-plans", { body: { ...named, unit: unit.code, ...term } });
     }
-    return { done: t("annual_plan.draft_made") };
+    return { successMessage: t("annual_plan.draft_made") };
   });
 }
 
@@ -82,16 +82,16 @@ const postUnpublish = ({ id = "" }) =>
 
 /** @param {PlanWithEntries} annualPlan */
 const publish = (annualPlan) =>
-  act(async () => {
+  runMutation(async () => {
     await postPublish(annualPlan);
-    return { done: t("annual_plan.published"), undo: () => postUnpublish(annualPlan) };
+    return { successMessage: t("annual_plan.published"), undo: () => postUnpublish(annualPlan) };
   });
 
 /** @param {PlanWithEntries} annualPlan */
 const unpublish = (annualPlan) =>
-  act(async () => {
+  runMutation(async () => {
     await postUnpublish(annualPlan);
-    return { done: t("annual_plan.draft_again"), undo: () => postPublish(annualPlan) };
+    return { successMessage: t("annual_plan.draft_again"), undo: () => postPublish(annualPlan) };
   });
 
 /**
@@ -99,8 +99,9 @@ const unpublish = (annualPlan) =>
  * @param {number} year
  * @param {AnnualPlan} [earlier]
  */
-function noAnnualPlan(unit, year, earlier) {
-  if (year < thisYear() || year > thisYear() + MAX_YEARS_AHEAD) return card({}, empty(t("annual_plan.none", { year })));
+function renderNoAnnualPlan(unit, year, earlier) {
+  if (year < thisYear() || year > thisYear() + MAX_YEARS_AHEAD)
+    return card({}, emptyState(t("annual_plan.none", { year })));
   const copy =
     earlier &&
     button(t("annual_plan.copy", { title: earlier.title }), () => beginAnnualPlan(unit, year, earlier), {
@@ -110,7 +111,7 @@ function noAnnualPlan(unit, year, earlier) {
   const variant = earlier ? "secondary" : "primary";
   const blank = button(t("annual_plan.blank"), () => beginAnnualPlan(unit, year), { variant });
   const text = t(unit.kind === "party" ? "annual_plan.none" : "annual_plan.none_own", { year });
-  return card({}, empty(text, html`<div class="buttons">${copy}${blank}</div>`));
+  return card({}, emptyState(text, html`<div class="buttons">${copy}${blank}</div>`));
 }
 
 /**
@@ -119,15 +120,18 @@ function noAnnualPlan(unit, year, earlier) {
  * @param {Entry} entry
  */
 function row(annualPlan, year, entry) {
-  const look = /** @type {const} */ ({ variant: "tertiary", about: entry.title });
+  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: entry.title });
   if (entry.withdrawn_at)
-    return { title: entry.title, end: button(t("annual_plan.restore"), () => setWithdrawn(entry, false), look) };
+    return {
+      title: entry.title,
+      trailing: button(t("annual_plan.restore"), () => setWithdrawn(entry, false), options),
+    };
   return {
     title: entry.title,
-    about: months(entry, year),
-    end: html`${entry.unit_kind === "district" ? tag(t("annual_plan.for.district")) : nothing}
-      ${button(t("activities.change"), () => changeEntry(annualPlan, entry), look)}
-      ${button(t("annual_plan.withdraw"), () => setWithdrawn(entry, true), look)}`,
+    description: renderMonths(entry, year),
+    trailing: html`${entry.unit_kind === "district" ? tag(t("annual_plan.for.district")) : nothing}
+      ${button(t("activities.change"), () => changeEntry(annualPlan, entry), options)}
+      ${button(t("annual_plan.withdraw"), () => setWithdrawn(entry, true), options)}`,
   };
 }
 
@@ -135,7 +139,7 @@ function row(annualPlan, year, entry) {
  * @param {PlanWithEntries} annualPlan
  * @param {number} year
  */
-function annualPlanCard(annualPlan, year) {
+function renderAnnualPlanCard(annualPlan, year) {
   const entries = annualPlan.entries.filter((entry) => touchesYear(entry.from, entry.to, year)).sort(byStart);
   const active = entries.filter((entry) => !entry.withdrawn_at);
   const withdrawn = entries.filter((entry) => entry.withdrawn_at);
@@ -150,15 +154,15 @@ function annualPlanCard(annualPlan, year) {
     ? html`${tag(t("annual_plan.published_on", { day: formatDay(annualPlan.published_at) }), "success")} ${t("annual_plan.changes_show")}`
     : html`${tag(t("annual_plan.draft"), "warning")} ${t("annual_plan.draft_about")}`;
   /** @type {(title: string, list: Entry[]) => unknown} */
-  const group = (title, list) =>
+  const renderGroup = (title, list) =>
     list.length
-      ? html`<h3 class="soft">${title}</h3>${rows(list.map((entry) => row(annualPlan, year, entry)))}`
+      ? html`<h3 class="soft">${title}</h3>${itemList(list.map((entry) => row(annualPlan, year, entry)))}`
       : nothing;
   return card(
     { title: annualPlan.title, actions },
     html`<p class="buttons soft">${status}</p>
-      ${active.length ? group(t("annual_plan.entries", { count: active.length }), active) : empty(t("annual_plan.no_entries"))}
-      ${group(t("annual_plan.withdrawn_entries", { count: withdrawn.length }), withdrawn)}`,
+      ${active.length ? renderGroup(t("annual_plan.entries", { count: active.length }), active) : emptyState(t("annual_plan.no_entries"))}
+      ${renderGroup(t("annual_plan.withdrawn_entries", { count: withdrawn.length }), withdrawn)}`,
   );
 }
 
@@ -166,16 +170,16 @@ function annualPlanCard(annualPlan, year) {
 export default function editor(context) {
   const { unit } = context;
   const year = yearOf(context);
-  const back = { label: t("plan.title"), address: addressInYear("/plan", year) };
+  const back = { label: t("plan.title"), href: addressInYear("/plan", year) };
   if (!canOwnAnnualPlan(unit))
-    return () => deadEnd(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.address));
-  const loaded = load(() => getAnnualPlans(unit, year));
+    return () => messagePage(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.href));
+  const loaded = createResource(() => getAnnualPlans(unit, year));
   const view = () =>
-    part(loaded, ({ annualPlans, earlier }) =>
+    renderResource(loaded, ({ annualPlans, earlier }) =>
       annualPlans.length
-        ? annualPlans.map((annualPlan) => annualPlanCard(annualPlan, year))
-        : noAnnualPlan(unit, year, earlier),
+        ? annualPlans.map((annualPlan) => renderAnnualPlanCard(annualPlan, year))
+        : renderNoAnnualPlan(unit, year, earlier),
     );
   const title = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
-  return () => page({ title, back }, html`${yearSteps(year)}${view()}`);
+  return () => page({ title, back }, html`${renderYearSteps(year)}${view()}`);
 }

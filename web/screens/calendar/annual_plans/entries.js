@@ -1,10 +1,10 @@
 /** What a unit's view of the annual plan and head office's editor share. */
 
 /** @import { Unit } from "../../../types.js" */
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { getAll } from "../../../api/client.js";
-import { html } from "../../../parts/html.js";
 import { compareTexts, formatDate, formatDay, today } from "../../../texts/formats.js";
+import { html } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["EntryPlanned"]} Entry */
@@ -32,15 +32,15 @@ export async function getPublished(unit, year) {
 }
 
 /** @param {Pick<Entry, "from" | "to">} entry */
-export const periodOf = ({ from, to }) => `${formatDay(from)} – ${formatDay(to)}`;
+export const formatEntryPeriod = ({ from, to }) => `${formatDay(from)} – ${formatDay(to)}`;
 
 /**
  * The year's twelve months, with those of the entry marked.
  * @param {Entry} entry
  * @param {number} year
  */
-export function months(entry, year) {
-  const period = periodOf(entry);
+export function renderMonths(entry, year) {
+  const period = formatEntryPeriod(entry);
   const cells = Array.from({ length: 12 }, (_, index) => {
     const month = `${year}-${String(index + 1).padStart(2, "0")}`;
     const isWithin = entry.from.slice(0, 7) <= month && month <= entry.to.slice(0, 7);
@@ -55,14 +55,19 @@ export function months(entry, year) {
  * @param {AnnualPlan} annualPlan
  * @param {{title?: string, from: string, to: string}} entry
  */
-export function entryFields(fields, annualPlan, { title, from, to }) {
-  const name = { value: title, maxLength: 200, invalid: t("activities.impersonal"), isOptional: title === undefined };
+export function renderEntryFields(fields, annualPlan, { title, from, to }) {
+  const name = {
+    value: title,
+    maxLength: 200,
+    errorMessage: t("activities.impersonal"),
+    isOptional: title === undefined,
+  };
   const day = { type: "date", min: annualPlan.starts_on, max: annualPlan.ends_on };
   return html`
     ${fields.input("title", t("annual_plan.name"), { ...name, hint: name.isOptional && t("annual_plan.name_hint") })}
     <div class="columns">
       ${fields.input("from", t("annual_plan.from"), { ...day, value: from })}
-      ${fields.input("to", t("annual_plan.to"), { ...day, value: to, invalid: t("annual_plan.invalid_to") })}
+      ${fields.input("to", t("annual_plan.to"), { ...day, value: to, errorMessage: t("annual_plan.invalid_to") })}
     </div>`;
 }
 

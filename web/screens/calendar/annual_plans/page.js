@@ -1,21 +1,21 @@
 /** `/plan`: a unit's year, with the activities of the annual plans that it follows. */
 
-/** @import { Screen } from "../../../types.js" */
-import { html } from "../../../parts/html.js";
-import { button, card, page } from "../../../parts/layout.js";
 import { programme } from "../../../texts/programme.js";
+/** @import { Screen } from "../../../types.js" */
+import { html } from "../../../ui/html.js";
+import { button, card, page } from "../../../ui/layout.js";
 import { t } from "../texts/index.js";
-import { adoptionCards } from "./adoption.js";
-import { annualPlan } from "./annual_plan.js";
+import { createAdoptionCards } from "./adoption.js";
+import { createAnnualPlanView } from "./annual_plan.js";
 import { canOwnAnnualPlan } from "./entries.js";
-import { addressInYear, yearOf, yearSteps } from "./years.js";
+import { addressInYear, renderYearSteps, yearOf } from "./years.js";
 
 /** @type {Screen} */
 export default function plan(context) {
   const { unit } = context;
   const year = yearOf(context);
-  const activities = annualPlan(unit, year);
-  const adoption = canOwnAnnualPlan(unit) ? adoptionCards(unit, year) : undefined;
+  const renderActivities = createAnnualPlanView(unit, year);
+  const renderAdoption = canOwnAnnualPlan(unit) ? createAdoptionCards(unit, year) : undefined;
   const label = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
   const actions = canOwnAnnualPlan(unit) && button(label, addressInYear("/plan/edit", year), { icon: "pencil" });
   const commitments = programme.has_commitments
@@ -23,10 +23,10 @@ export default function plan(context) {
     : null;
   // A branch has no tab for the conference, where it can only record that it took part.
   const hasConference = programme.features.conference && unit.kind === "branch";
-  const more = [hasConference && button(t("tab.conference"), addressInYear("/plan/conference", year))];
+  const menuItems = [hasConference && button(t("tab.conference"), addressInYear("/plan/conference", year))];
   return () =>
     page(
-      { title: t("place.calendar"), actions, more },
-      html`${card({}, html`${yearSteps(year)}${activities()}`)}${adoption?.()}${commitments}`,
+      { title: t("place.calendar"), actions, menuItems },
+      html`${card({}, html`${renderYearSteps(year)}${renderActivities()}`)}${renderAdoption?.()}${commitments}`,
     );
 }

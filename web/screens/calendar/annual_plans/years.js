@@ -1,11 +1,11 @@
 /** The year that the annual plan and the conference show. */
 
-/** @import { Context } from "../../../types.js" */
-import { addressOf, addressWith } from "../../../parts/address.js";
-import { loadStyles } from "../../../parts/drawing.js";
-import { html } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
 import { thisYear } from "../../../texts/formats.js";
+import { html } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { loadStyles } from "../../../ui/render.js";
+/** @import { Context } from "../../../types.js" */
+import { buildUrl, currentUrlWith } from "../../../ui/url.js";
 
 await loadStyles(new URL("plan.css", import.meta.url));
 
@@ -25,15 +25,15 @@ export function yearOf({ query }) {
 const inQuery = (year) => ({ year: year === thisYear() ? null : year });
 
 /** @type {(path: string, year: number) => string} */
-export const addressInYear = (path, year) => addressOf(path, inQuery(year));
+export const addressInYear = (path, year) => buildUrl(path, inQuery(year));
 
 /**
  * @param {number} year
  * @param {"chevron-left" | "chevron-right"} icon
  */
-const yearLink = (year, icon) =>
-  isKnown(year) ? button(String(year), addressWith(inQuery(year)), { icon, variant: "tertiary" }) : null;
+const renderYearLink = (year, icon) =>
+  isKnown(year) ? button(String(year), currentUrlWith(inQuery(year)), { icon, variant: "tertiary" }) : null;
 
 /** The year, between links to the one before and the one after. @param {number} year */
-export const yearSteps = (year) => html`<div class="year-steps">
-  ${yearLink(year - 1, "chevron-left")}<h2>${year}</h2>${yearLink(year + 1, "chevron-right")}</div>`;
+export const renderYearSteps = (year) => html`<div class="year-steps">
+  ${renderYearLink(year - 1, "chevron-left")}<h2>${year}</h2>${renderYearLink(year + 1, "chevron-right")}</div>`;

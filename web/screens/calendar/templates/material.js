@@ -1,15 +1,15 @@
 /** The forms that write and review a template. */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { addressOf } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { leaveFor } from "../../../parts/notice.js";
-import { FIRST_KIND, kinds } from "../../../subjects/activities/details.js";
-import { TRANSLATION } from "../../../subjects/activities/material.js";
+import { FIRST_KIND, kinds } from "../../../features/activities/details.js";
+import { TRANSLATION } from "../../../features/activities/material.js";
 import { compareTexts, today } from "../../../texts/formats.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { navigateWithToast } from "../../../ui/mutation.js";
+import { buildUrl } from "../../../ui/url.js";
 import { gradeChoices } from "../outcomes.js";
 import { t } from "../texts/index.js";
 
@@ -19,15 +19,15 @@ import { t } from "../texts/index.js";
  * @param {Fields} fields
  * @param {Partial<Template>} template
  */
-function contentFields(fields, { title, material, links = [] }) {
-  const invalid = t("activities.impersonal");
+function renderContentFields(fields, { title, material, links = [] }) {
+  const errorMessage = t("activities.impersonal");
   const translated = TRANSLATION.test(material ?? "") ? t("activities.template.translated") : undefined;
-  const text = { invalid, isOptional: true, rows: 10, maxLength: 20_000, value: material, hint: translated };
+  const text = { errorMessage, isOptional: true, rows: 10, maxLength: 20_000, value: material, hint: translated };
   const linkLines = links.map((link) => `${link.title} ${link.url}`).join("\n");
   const hint = t("activities.template.links_hint");
-  const linkOptions = { isOptional: true, rows: 2, value: linkLines, hint, invalid: t("activities.invalid_link") };
+  const linkOptions = { isOptional: true, rows: 2, value: linkLines, hint, errorMessage: t("activities.invalid_link") };
   return html`
-    ${fields.input("title", t("activities.template.name"), { invalid, maxLength: 200, value: title })}
+    ${fields.input("title", t("activities.template.name"), { errorMessage, maxLength: 200, value: title })}
     ${fields.textarea("material", t("activities.material"), text)}
     ${fields.textarea("links", t("activities.template.links"), linkOptions)}`;
 }
@@ -48,17 +48,17 @@ function contentOf(values) {
 /** @param {string} unit */
 export function addTemplate(unit) {
   const id = newId();
-  return openForm({
+  return openFormDialog({
     title: t("activities.template.new"),
     fields: (fields) => {
       const choices = kinds.value?.map(({ word, label }) => ({ value: word, label }));
       choices?.sort((a, b) => compareTexts(a.label, b.label));
       const kind = choices && fields.select("kind", t("activities.kind"), choices, { value: FIRST_KIND });
-      return html`${contentFields(fields, {})}${kind ?? nothing}`;
+      return html`${renderContentFields(fields, {})}${kind ?? nothing}`;
     },
     async save(values) {
       await post("/campaign/templates", { body: { id, unit, kind: values.optional("kind"), ...contentOf(values) } });
-      await leaveFor(addressOf(`/activities/templates/${id}`), t("activities.template.saved"));
+      await navigateWithToast(buildUrl(`/activities/templates/${id}`), t("activities.template.saved"));
     },
   });
 }
@@ -70,12 +70,12 @@ export function changeTemplate(template) {
   /** @param {Campaign["VersionRequest"]} body */
   const save = (body) =>
     post("/campaign/templates/{template_id}/versions", { path: { template_id: template.id }, body });
-  return openForm({
+  return openFormDialog({
     title: t("activities.template.change"),
-    fields: (fields) => contentFields(fields, template),
+    fields: (fields) => renderContentFields(fields, template),
     async save(values) {
       await save({ id, ...contentOf(values) });
-      return { done: t("activities.template.saved"), undo: () => save({ title, material, links }) };
+      return { successMessage: t("activities.template.saved"), undo: () => save({ title, material, links }) };
     },
   });
 }
@@ -85,8 +85,8 @@ export function changeTemplate(template) {
  * @param {string} unit
  */
 export function reviewTemplate({ id }, unit) {
-  const text = { isOptional: true, maxLength: 2000, invalid: t("activities.impersonal") };
-  return openForm({
+  const text = { isOptional: true, maxLength: 2000, errorMessage: t("activities.impersonal") };
+  return openFormDialog({
     title: t("activities.template.review"),
     fields: (fields) => html`
       <p class="soft">${t("activities.template.review_about")}</p>
@@ -101,7 +101,7 @@ export function reviewTemplate({ id }, unit) {
         text: values.optional("text"),
       };
       await post("/campaign/templates/{template_id}/reviews", { path: { template_id: id }, body });
-      return { done: t("activities.template.reviewed") };
+      return { successMessage: t("activities.template.reviewed") };
     },
   });
 }

@@ -2,17 +2,17 @@
 
 /** @import { Screen } from "../../../types.js" */
 import { getAll, post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
-import { kindOf } from "../../../subjects/activities/details.js";
-import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
+import { planFromTemplate } from "../../../features/activities/activity_form.js";
+import { kindOf } from "../../../features/activities/details.js";
+import { USAGE_COLUMNS } from "../../../features/activities/template_usage.js";
 import { compareTexts } from "../../../texts/formats.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, page } from "../../../ui/layout.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { addTemplate } from "./material.js";
 
@@ -28,24 +28,24 @@ const wordOf = (label) =>
 
 function addKind() {
   const name = { maxLength: 40, apiNames: ["word"], hint: t("activities.kind_about") };
-  return openForm({
+  return openFormDialog({
     title: t("activities.new_kind"),
     fields: (fields) => fields.input("label", t("activities.template.name"), name),
     async save(values) {
       const label = values.text("label");
       await post("/campaign/activity-kinds", { body: { word: wordOf(label), label } });
-      return { done: t("activities.kind_added") };
+      return { successMessage: t("activities.kind_added") };
     },
   });
 }
 
 /** @type {Screen} */
 export default function templatesScreen({ unit }) {
-  const templates = load(async () => {
+  const templates = createResource(async () => {
     const all = await getAll("/campaign/templates", { query: { unit: unit.code } });
     return all.sort((a, b) => compareTexts(a.title, b.title));
   });
-  /** @type {import("../../../parts/table.js").Column<Campaign["TemplateListed"]>[]} */
+  /** @type {import("../../../ui/table.js").Column<Campaign["TemplateListed"]>[]} */
   const usageColumns = USAGE_COLUMNS;
   /** @type {Table<Campaign["TemplateListed"]>} */
   const table = new Table({
@@ -54,7 +54,7 @@ export default function templatesScreen({ unit }) {
     columns: [
       {
         label: t("activities.template"),
-        cell: (template) => html`<a href=${addressOf(`/activities/templates/${template.id}`)}>${template.title}</a>`,
+        cell: (template) => html`<a href=${buildUrl(`/activities/templates/${template.id}`)}>${template.title}</a>`,
         sortBy: (template) => template.title,
       },
       {
@@ -67,17 +67,18 @@ export default function templatesScreen({ unit }) {
       ...usageColumns,
       {
         cell: (template) =>
-          button(t("activities.template.use"), () => planFromTemplate(unit, template), { about: template.title }),
+          button(t("activities.template.use"), () => planFromTemplate(unit, template), { ariaContext: template.title }),
       },
     ],
-    empty: empty(t("activities.template.none")),
+    empty: emptyState(t("activities.template.none")),
   });
   const actions = button(t("activities.template.new"), () => addTemplate(unit.code), {
     variant: "primary",
     icon: "plus",
   });
-  const more = [unit.kind === "party" && button(t("activities.new_kind"), addKind)];
+  const menuItems = [unit.kind === "party" && button(t("activities.new_kind"), addKind)];
   const about = html`<small class="soft">${t("usage.about")}</small>`;
-  const list = () => part(templates, (all) => html`${table.view(all)}${all.length ? about : nothing}`);
-  return () => page({ title: t("place.calendar"), actions, more }, card({}, list()));
+  const renderList = () =>
+    renderResource(templates, (all) => html`${table.render(all)}${all.length ? about : nothing}`);
+  return () => page({ title: t("place.calendar"), actions, menuItems }, card({}, renderList()));
 }

@@ -3,18 +3,18 @@
 /** @import { Screen, Unit } from "../../../types.js" */
 /** @import { Template } from "./material.js" */
 import { get, getAll, post, put } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { html } from "../../../parts/html.js";
-import { button, card, empty, facts, page, rows, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
-import { gradeOf } from "../../../subjects/activities/details.js";
-import { materialOf } from "../../../subjects/activities/material.js";
-import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
-import { takedownButton } from "../../../subjects/takedown.js";
+import { planFromTemplate } from "../../../features/activities/activity_form.js";
+import { gradeOf } from "../../../features/activities/details.js";
+import { renderMaterial } from "../../../features/activities/material.js";
+import { USAGE_COLUMNS } from "../../../features/activities/template_usage.js";
+import { renderTakedownButton } from "../../../features/takedown.js";
 import { formatDay } from "../../../texts/formats.js";
+import { html } from "../../../ui/html.js";
+import { button, card, descriptionList, emptyState, itemList, page, tag } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { changeTemplate, reviewTemplate } from "./material.js";
 
@@ -25,20 +25,20 @@ async function toggleSharing({ id, shared_at }) {
   const unshare = () => post("/campaign/templates/{template_id}/unshare", request);
   await (shared_at ? unshare() : share());
   return {
-    done: t(shared_at ? "activities.template.unshared" : "activities.template.shared"),
+    successMessage: t(shared_at ? "activities.template.unshared" : "activities.template.shared"),
     undo: shared_at ? share : unshare,
   };
 }
 
 /** @param {Template} template */
-function hostingButton({ id, members_may_host: wasAllowed }) {
+function renderHostingButton({ id, members_may_host: wasAllowed }) {
   const toggle = async () => {
     const request = { path: { template_id: id }, body: { members_may_host: !wasAllowed } };
     await put("/campaign/templates/{template_id}/hosting", request);
-    return { done: t(wasAllowed ? "hosting.template.stopped" : "hosting.template.allowed") };
+    return { successMessage: t(wasAllowed ? "hosting.template.stopped" : "hosting.template.allowed") };
   };
   return button(t(wasAllowed ? "hosting.template.stop" : "hosting.template.allow"), () =>
-    act(toggle, ({ code }) => (code === "invalid" ? t("hosting.template.invalid") : undefined)),
+    runMutation(toggle, ({ code }) => (code === "invalid" ? t("hosting.template.invalid") : undefined)),
   );
 }
 
@@ -52,9 +52,9 @@ function actionsOf(template, unit) {
   const canShare = unit.kind !== "party";
   const own = [
     button(t("activities.change"), () => changeTemplate(template), { icon: "pencil" }),
-    canShare && button(sharing, () => act(() => toggleSharing(template))),
-    hostingButton(template),
-    takedownButton(t("takedown.template"), [["reviews", t("takedown.reviews")]], (body) =>
+    canShare && button(sharing, () => runMutation(() => toggleSharing(template))),
+    renderHostingButton(template),
+    renderTakedownButton(t("takedown.template"), [["reviews", t("takedown.reviews")]], (body) =>
       post("/campaign/templates/{template_id}/take-down", { path: { template_id: template.id }, body }),
     ),
   ];
@@ -62,46 +62,46 @@ function actionsOf(template, unit) {
     variant: "primary",
     icon: "plus",
   });
-  return { actions, more: template.unit === unit.code ? own : [] };
+  return { actions, menuItems: template.unit === unit.code ? own : [] };
 }
 
 /** @param {Campaign["ReviewResponse"][]} reviews */
-function reviewList(reviews) {
-  if (!reviews.length) return empty(t("activities.template.no_reviews"));
-  return rows(
+function renderReviewList(reviews) {
+  if (!reviews.length) return emptyState(t("activities.template.no_reviews"));
+  return itemList(
     reviews.map((review) => ({
       title: unitName(review.unit),
-      about: [formatDay(review.tried_on), review.text].filter(Boolean).join(" · "),
-      end: tag(gradeOf(review)),
+      description: [formatDay(review.tried_on), review.text].filter(Boolean).join(" · "),
+      trailing: tag(gradeOf(review)),
     })),
   );
 }
 
 /** @param {Template} template */
-const usageCard = (template) =>
+const renderUsageCard = (template) =>
   card(
     { title: t("usage.title") },
-    html`${facts(USAGE_COLUMNS.map(({ label, cell }) => [label, cell(template)]))}
+    html`${descriptionList(USAGE_COLUMNS.map(({ label, cell }) => [label, cell(template)]))}
       <small class="soft">${t("usage.about")}</small>`,
   );
 
 /** @type {Screen} */
 export default function templateScreen({ path: { id = "" }, unit }) {
   const path = { template_id: id.toLowerCase() };
-  const template = load(() => get("/campaign/templates/{template_id}", { path, query: {} }));
-  const reviews = load(() => getAll("/campaign/templates/{template_id}/reviews", { path }));
-  const back = { label: t("activities.templates"), address: addressOf("/activities/templates") };
+  const template = createResource(() => get("/campaign/templates/{template_id}", { path, query: {} }));
+  const reviews = createResource(() => getAll("/campaign/templates/{template_id}/reviews", { path }));
+  const back = { label: t("activities.templates"), href: buildUrl("/activities/templates") };
   /** @param {Template} loaded */
-  const cards = (loaded) => {
+  const renderCards = (loaded) => {
     const title = t("activities.template.reviews", { count: loaded.reviews });
     const actions = button(t("activities.template.review"), () => reviewTemplate(loaded, unit.code));
     const mark = loaded.members_may_host ? tag(t("hosting.template.marked")) : null;
-    return html`<div class="split">${card({ title: t("activities.material"), actions: mark }, materialOf(loaded))}
-      <div class="stack">${usageCard(loaded)}${card({ title, actions }, part(reviews, reviewList))}</div></div>`;
+    return html`<div class="split">${card({ title: t("activities.material"), actions: mark }, renderMaterial(loaded))}
+      <div class="stack">${renderUsageCard(loaded)}${card({ title, actions }, renderResource(reviews, renderReviewList))}</div></div>`;
   };
   return () => {
     const { value } = template;
     const heading = value && { title: value.title, subtitle: unitName(value.unit), ...actionsOf(value, unit) };
-    return page({ title: t("activities.template"), ...heading, back }, part(template, cards));
+    return page({ title: t("activities.template"), ...heading, back }, renderResource(template, renderCards));
   };
 }

@@ -2,16 +2,16 @@
 
 /** @import { Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { confirm } from "../../../parts/dialog.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, mailLink, page, phoneLink } from "../../../parts/layout.js";
-import { loadPages, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
 import { formatDay } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
-import { posterButton } from "../poster.js";
+import { confirm } from "../../../ui/dialog.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, mailLink, page, phoneLink } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { createPagedResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl } from "../../../ui/url.js";
+import { renderPosterButton } from "../poster.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["ApplicationResponse"]} Application */
@@ -27,25 +27,25 @@ async function decide({ id, applicant, unit_name }, decision) {
   const name = applicant?.name ?? "";
   const isAgreed = await confirm({
     title: t(`applications.${decision}_title`, { name }),
-    consequence: t(`applications.${decision}_about`, { unit: unit_name }),
-    action: t(`applications.${decision}`),
+    message: t(`applications.${decision}_about`, { unit: unit_name }),
+    confirmLabel: t(`applications.${decision}`),
     isDestructive: decision === "decline",
   });
   if (!isAgreed) return;
-  await act(async () => {
+  await runMutation(async () => {
     await post(`/membership/applications/{application_id}/${decision}`, { path: { application_id: id }, body: {} });
-    return { done: t(`applications.${decision}_done`, { name }), rowId: id };
+    return { successMessage: t(`applications.${decision}_done`, { name }), rowId: id };
   });
 }
 
 /** The applicant's name, with links to the records that are `known` or `likely` to be related. @param {Application} application */
-function nameCell({ applicant }) {
+function renderNameCell({ applicant }) {
   const known = applicant?.known;
   const match =
-    known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
+    known && html`<a href=${buildUrl(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
   const likely = applicant?.likely.map(({ member_id, reasons }) => {
     const shared = reasons.map((reason) => t(`duplicates.${reason}`)).join(", ");
-    const link = html`<a href=${addressOf(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
+    const link = html`<a href=${buildUrl(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
     return html`<small class="detail">${link}: ${shared}</small>`;
   });
   return html`<b>${applicant?.name}</b>
@@ -53,22 +53,22 @@ function nameCell({ applicant }) {
 }
 
 /** @param {Application} application */
-const contact = ({ applicant }) =>
+const renderContact = ({ applicant }) =>
   applicant && html`${mailLink(applicant.email)}${applicant.phone ? html`<br>${phoneLink(applicant.phone)}` : nothing}`;
 
 /** @param {Application} application */
-function actions(application) {
-  const about = application.applicant?.name ?? "";
+function renderActions(application) {
+  const ariaContext = application.applicant?.name ?? "";
   return html`
-    ${button(t("applications.approve"), () => decide(application, "approve"), { about })}
-    ${button(t("applications.decline"), () => decide(application, "decline"), { variant: "tertiary", about })}`;
+    ${button(t("applications.approve"), () => decide(application, "approve"), { ariaContext })}
+    ${button(t("applications.decline"), () => decide(application, "decline"), { variant: "tertiary", ariaContext })}`;
 }
 
 /** @type {Screen} */
 export default function applications({ unit }) {
   /** @type {number | undefined} */
   let total;
-  const waiting = loadPages(async (cursor) => {
+  const waiting = createPagedResource(async (cursor) => {
     const query = { unit: unit.code, cursor, limit: PAGE_ROWS };
     const response = await get("/membership/applications", { query, purpose: PURPOSE });
     total = response.total;
@@ -78,17 +78,17 @@ export default function applications({ unit }) {
   const table = new Table({
     label: t("applications.title"),
     key: (application) => application.id,
-    empty: empty(t("applications.none")),
+    empty: emptyState(t("applications.none")),
     columns: [
-      { label: t("meet.name"), cell: nameCell },
-      { label: t("applications.contact"), cell: contact },
+      { label: t("meet.name"), cell: renderNameCell },
+      { label: t("applications.contact"), cell: renderContact },
       { label: t("meet.municipality"), cell: (application) => application.unit_name },
       { label: t("applications.sent"), cell: (application) => formatDay(application.sent_on) },
-      { cell: actions },
+      { cell: renderActions },
     ],
   });
-  const heading = { title: t("calls.title"), more: [posterButton(unit)] };
-  const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));
+  const heading = { title: t("calls.title"), menuItems: [renderPosterButton(unit)] };
+  const renderList = () => renderResource(waiting, ({ items, loadMore }) => table.render(items, { total, loadMore }));
   const kept = html`<p class="soft">${t("applications.kept")}</p>`;
-  return () => page(heading, html`${card({ title: t("applications.waiting") }, list())}${kept}`);
+  return () => page(heading, html`${card({ title: t("applications.waiting") }, renderList())}${kept}`);
 }

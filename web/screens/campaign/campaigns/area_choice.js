@@ -1,10 +1,10 @@
 /** The dialog that chooses which of a unit's areas belong to a campaign. An area belongs to one campaign at most. */
 
 import { getAll, patch } from "../../../api/client.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { act } from "../../../parts/notice.js";
 import { compareTexts } from "../../../texts/formats.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { runMutation } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
 /** @param {{area_id: string, campaign_id: string | null}[]} moves A null takes the area out of its campaign. */
@@ -19,7 +19,7 @@ async function moveAreas(moves) {
  * @param {string} unit
  */
 export const chooseAreas = (campaignId, unit) =>
-  act(async () => {
+  runMutation(async () => {
     const areas = await getAll("/campaign/areas", { query: { unit } });
     areas.sort((a, b) => compareTexts(a.name, b.name));
     const choices = areas.map(({ id, name, campaign_id }) => {
@@ -29,17 +29,17 @@ export const chooseAreas = (campaignId, unit) =>
     const currentIds = areas.filter((area) => area.campaign_id === campaignId).map((area) => area.id);
     const hint = t(areas.length ? "campaigns.areas_hint" : "campaigns.no_areas");
     const options = { values: currentIds, isOptional: true, hint };
-    openForm({
+    openFormDialog({
       title: t("campaigns.choose_areas"),
       fields: (fields) =>
         html`${areas.length > 1 ? fields.checkbox("all", t("campaigns.all_areas", { count: areas.length })) : nothing}
           ${fields.choices("areas", t("doors.areas"), choices, options)}`,
       save: async (values) => {
-        const isChosen = (/** @type {string} */ id) => values.isTicked("all") || values.all("areas").includes(id);
+        const isChosen = (/** @type {string} */ id) => values.isChecked("all") || values.all("areas").includes(id);
         const changed = areas.filter(({ id }) => isChosen(id) !== currentIds.includes(id));
         await moveAreas(changed.map(({ id }) => ({ area_id: id, campaign_id: isChosen(id) ? campaignId : null })));
         return {
-          done: t("campaigns.areas_saved"),
+          successMessage: t("campaigns.areas_saved"),
           undo: () => moveAreas(changed.map(({ id, campaign_id }) => ({ area_id: id, campaign_id }))),
         };
       },

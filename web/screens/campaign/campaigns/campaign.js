@@ -3,24 +3,32 @@
 /** @import { Screen } from "../../../types.js" */
 /** @import { Row } from "./list.js" */
 import { get, post } from "../../../api/client.js";
-import { addressWith } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, facts, page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { askAndAct, leaveFor } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { readStartedFilter } from "../../../subjects/started.js";
-import { capitalise, compareTexts, formatDay, formatShare, today } from "../../../texts/formats.js";
+import { fetchStartedFilter } from "../../../features/started.js";
+import { capitalise, compareTexts, formatDay, formatPercent, today } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
-import { numbers } from "../figures.js";
-import { reportButton } from "../results/report_form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, descriptionList, page } from "../../../ui/layout.js";
+import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { currentUrlWith } from "../../../ui/url.js";
+import { renderNumbers } from "../figures.js";
+import { renderAddReportButton } from "../results/report_form.js";
 import { backTo, isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
 import { chooseAreas } from "./area_choice.js";
 import { changeCampaign, changeOnlineTexts, deleteCampaign, setGoal } from "./campaign_form.js";
 import { withProgress } from "./list.js";
-import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } from "./progress.js";
+import {
+  campaignStage,
+  formatCampaignPeriod,
+  paceOf,
+  renderCampaignBar,
+  renderCountCell,
+  renderShareCell,
+  renderStageTag,
+} from "./progress.js";
 
 /**
  * @typedef {object} Details
@@ -37,7 +45,7 @@ import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } fr
  * @param {string} roleUnit
  * @returns {Promise<Shown>}
  */
-async function readCampaign(campaign_id, unitOnScreen, roleUnit) {
+async function fetchCampaign(campaign_id, unitOnScreen, roleUnit) {
   const path = { campaign_id };
   const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), unitOnScreen);
   const query = { unit: campaign.progress.unit };
@@ -45,72 +53,72 @@ async function readCampaign(campaign_id, unitOnScreen, roleUnit) {
     isWithin(campaign.unit, roleUnit),
     get("/access/unit-tree/{code}", { path: { code: query.unit } }),
     get("/campaign/campaigns/{campaign_id}/silent", { path, query }),
-    readStartedFilter(query.unit),
+    fetchStartedFilter(query.unit),
   ]);
   const isLocal = kind !== "party" && kind !== "district";
-  const listsSilent = !isLocal && stageOf(campaign) === "open";
+  const listsSilent = !isLocal && campaignStage(campaign) === "open";
   return { ...campaign, mayChange, isLocal, silent: listsSilent ? silent.items.filter(hasMembers) : [] };
 }
 
 /** @type {Screen} */
 export default function campaignScreen({ path, unit, session }) {
-  const shown = load(() => readCampaign(path.id ?? "", unit.code, session.unit.code));
+  const shown = createResource(() => fetchCampaign(path.id ?? "", unit.code, session.unit.code));
   const tableOfChildren = childTable();
   const tableOfSilent = silentTable();
   /** @param {Shown} campaign */
   function view(campaign) {
     const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
     rows.sort((a, b) => compareTexts(a.name, b.name));
-    return html`<div class="split">${progressCard(campaign)}${aboutCard(campaign)}</div>
-      ${onlineCard(campaign)}
-      ${rows.length ? card({ title: t("campaigns.below") }, tableOfChildren.view(rows)) : nothing}
-      ${campaign.silent.length ? card({ title: t("campaigns.silent") }, tableOfSilent.view(campaign.silent)) : nothing}`;
+    return html`<div class="split">${renderProgressCard(campaign)}${renderAboutCard(campaign)}</div>
+      ${renderOnlineCard(campaign)}
+      ${rows.length ? card({ title: t("campaigns.below") }, tableOfChildren.render(rows)) : nothing}
+      ${campaign.silent.length ? card({ title: t("campaigns.silent") }, tableOfSilent.render(campaign.silent)) : nothing}`;
   }
   return () => {
     const { value } = shown;
     const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
-    return page({ ...heading, back: backTo("results"), ...(value && buttonsOf(value)) }, part(shown, view));
+    return page({ ...heading, back: backTo("results"), ...(value && buttonsOf(value)) }, renderResource(shown, view));
   };
 }
 
 /** @param {Shown} campaign */
 function buttonsOf(campaign) {
   const { id, mayChange, isLocal, progress } = campaign;
-  const isOpen = stageOf(campaign) === "open";
-  const more = [
+  const isOpen = campaignStage(campaign) === "open";
+  const menuItems = [
     isOpen && isLocal && button(t("campaigns.choose_areas"), () => chooseAreas(id, progress.unit)),
     mayChange && button(t("doors.change"), () => changeCampaign(campaign)),
     mayChange && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
     mayChange && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
   ];
-  return { actions: isOpen && reportButton({ unit: progress.unit, campaign_id: id }), more };
+  return { actions: isOpen && renderAddReportButton({ unit: progress.unit, campaign_id: id }), menuItems };
 }
 
 /** @param {Shown} campaign */
-function progressCard(campaign) {
+function renderProgressCard(campaign) {
   const { progress } = campaign;
-  const actions = button(t("campaigns.set_goal"), () => setGoal(campaign.id, progress), { about: progress.name });
+  const actions = button(t("campaigns.set_goal"), () => setGoal(campaign.id, progress), { ariaContext: progress.name });
   const goal =
     progress.share === null
       ? html`<p class="soft">${t("campaigns.no_goal")}</p>`
-      : html`<p>${t("campaigns.reached", { share: formatShare(progress.share), count: progress.target ?? 0 })}</p>
-          ${goalBar(campaign, progress.share)}
+      : html`<p>${t("campaigns.reached", { share: formatPercent(progress.share), count: progress.target ?? 0 })}</p>
+          ${renderCampaignBar(campaign, progress.share)}
           ${paceOf(campaign) === undefined ? nothing : html`<small class="soft">${t("campaigns.pace")}</small>`}`;
-  const counts = numbers([
+  const counts = renderNumbers([
     [t("campaigns.conversations"), progress.conversations],
     [t("campaigns.volunteers"), progress.volunteers],
     [t("doors.section.workplaces"), progress.workplaces],
   ]);
   return card(
     { title: t("campaigns.progress"), actions },
-    html`<p class="soft">${periodOf(campaign)}</p>${counts}${goal}`,
+    html`<p class="soft">${formatCampaignPeriod(campaign)}</p>${counts}${goal}`,
   );
 }
 
 /** @param {Shown} campaign */
-function aboutCard(campaign) {
-  const pairs = facts([
-    [t("doors.status"), stageTag(campaign)],
+function renderAboutCard(campaign) {
+  const pairs = descriptionList([
+    [t("doors.status"), renderStageTag(campaign)],
     [t("campaigns.owner"), unitName(campaign.unit)],
     [t("campaigns.method"), t(`campaigns.method.${campaign.method}`)],
     [t("doors.section.topics"), capitalise(campaign.topics.map(topicName).join(", "))],
@@ -122,41 +130,41 @@ function aboutCard(campaign) {
 }
 
 /** @param {Shown} campaign */
-function onlineCard(campaign) {
+function renderOnlineCard(campaign) {
   const hasTexts = campaign.share_texts.length + campaign.arguments.length > 0;
-  const canWrite = campaign.mayChange && (hasTexts || stageOf(campaign) !== "over");
+  const canWrite = campaign.mayChange && (hasTexts || campaignStage(campaign) !== "over");
   if (!canWrite && !hasTexts) return nothing;
   /** @type {(title: string, texts: string[]) => unknown} */
-  const list = (title, texts) =>
+  const renderList = (title, texts) =>
     texts.length ? html`<h3>${title}</h3>${texts.map((text) => html`<p class="text-panel">${text}</p>`)}` : nothing;
   const actions = canWrite && button(t("online.write"), () => changeOnlineTexts(campaign));
   return card(
     { title: t("online.title"), actions },
     html`<p class="soft">${t("online.about")}</p>
-      ${list(t("online.texts"), campaign.share_texts)}${list(t("online.arguments"), campaign.arguments)}`,
+      ${renderList(t("online.texts"), campaign.share_texts)}${renderList(t("online.arguments"), campaign.arguments)}`,
   );
 }
 
 /** @param {Shown} campaign */
 function end({ id, name }) {
-  const question = { title: t("campaigns.end_title", { name }), consequence: t("campaigns.end_about") };
-  return askAndAct({ ...question, action: t("campaigns.end") }, async () => {
+  const question = { title: t("campaigns.end_title", { name }), message: t("campaigns.end_about") };
+  return confirmAndMutate({ ...question, confirmLabel: t("campaigns.end") }, async () => {
     await post("/campaign/campaigns/{campaign_id}/end", { path: { campaign_id: id }, body: { ended_on: today() } });
-    return { done: t("campaigns.ended") };
+    return { successMessage: t("campaigns.ended") };
   });
 }
 
 /** @param {Shown} campaign */
 function discard({ id, name }) {
-  const question = { title: t("doors.delete_title", { name }), consequence: t("campaigns.delete_about") };
-  return askAndAct({ ...question, action: t("doors.delete") }, async () => {
+  const question = { title: t("doors.delete_title", { name }), message: t("campaigns.delete_about") };
+  return confirmAndMutate({ ...question, confirmLabel: t("doors.delete") }, async () => {
     await deleteCampaign(id);
-    return leaveFor(backTo("results").address, t("campaigns.deleted"));
+    return navigateWithToast(backTo("results").href, t("campaigns.deleted"));
   });
 }
 
 /** @param {{unit: string, name: string}} row */
-const unitLink = ({ unit, name }) => html`<a href=${addressWith({ unit })}>${name}</a>`;
+const renderUnitLink = ({ unit, name }) => html`<a href=${currentUrlWith({ unit })}>${name}</a>`;
 
 /** @returns {Table<Child>} */
 function childTable() {
@@ -165,19 +173,19 @@ function childTable() {
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("campaigns.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
+      { label: t("campaigns.unit"), cell: (row) => renderUnitLink(row), sortBy: (row) => row.name },
       {
         label: t("campaigns.conversations"),
-        cell: (row) => countCell(row),
+        cell: (row) => renderCountCell(row),
         sortBy: (row) => row.conversations,
         isNumber: true,
       },
-      { label: t("campaigns.of_goal"), cell: (row) => shareCell(row.campaign, row), sortBy: (row) => row.share },
+      { label: t("campaigns.of_goal"), cell: (row) => renderShareCell(row.campaign, row), sortBy: (row) => row.share },
       {
         cell: (row) =>
           button(t("campaigns.set_goal"), () => setGoal(row.campaign.id, row), {
             variant: "tertiary",
-            about: row.name,
+            ariaContext: row.name,
           }),
       },
     ],
@@ -191,7 +199,7 @@ function silentTable() {
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("campaigns.unit"), cell: (row) => unitLink(row) },
+      { label: t("campaigns.unit"), cell: (row) => renderUnitLink(row) },
       { label: t("workplaces.latest"), cell: ({ since }) => (since ? formatDay(since) : t("campaigns.never")) },
     ],
   });

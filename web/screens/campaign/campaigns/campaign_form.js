@@ -1,13 +1,13 @@
 /** The dialogs that create or change a campaign, write its texts for use online, and set a unit's goal in it. */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { patch, post, put, remove } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { difference, openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { act } from "../../../parts/notice.js";
-import { readTopics, topicChoices } from "../../../subjects/topics.js";
+import { fetchTopics, renderTopicChoices } from "../../../features/topics.js";
 import { today } from "../../../texts/formats.js";
+import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { runMutation } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["CampaignResponse"]} Stored */
@@ -22,12 +22,12 @@ const DAY = { type: "date", min: "2015-01-01", max: "2099-12-31" };
  * @param {string[]} words The topics to choose from.
  * @param {Stored} [stored]
  */
-function campaignFields(fields, words, stored) {
-  const invalid = t("campaigns.impersonal");
+function renderCampaignFields(fields, words, stored) {
+  const errorMessage = t("campaigns.impersonal");
   const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
-  const end = { ...DAY, value: stored?.ends_on, isOptional: true, invalid: t("campaigns.invalid_end") };
-  const text = { value: stored?.text, maxLength: 2000, isOptional: true, invalid, hint: t("campaigns.text_hint") };
-  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, invalid });
+  const end = { ...DAY, value: stored?.ends_on, isOptional: true, errorMessage: t("campaigns.invalid_end") };
+  const text = { value: stored?.text, maxLength: 2000, isOptional: true, errorMessage, hint: t("campaigns.text_hint") };
+  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, errorMessage });
   if (stored?.ended_on) return html`${name}${fields.textarea("text", t("campaigns.text"), text)}`;
   return html`
     ${name}
@@ -38,11 +38,11 @@ function campaignFields(fields, words, stored) {
     </div>
     ${stored ? nothing : fields.input("target", t("campaigns.target_field"), TARGET)}
     ${fields.textarea("text", t("campaigns.text"), text)}
-    ${topicChoices(fields, {
+    ${renderTopicChoices(fields, {
       summary: t("campaigns.limit_topics"),
       label: t("doors.section.topics"),
       hint: t("campaigns.topics_hint"),
-      invalid: t("topics.too_many"),
+      errorMessage: t("topics.too_many"),
       words,
       values: stored?.topics ?? [],
     })}`;
@@ -69,38 +69,38 @@ export const deleteCampaign = (campaign_id) => remove("/campaign/campaigns/{camp
 
 /** @param {string} unit */
 export const createCampaign = (unit) =>
-  act(async () => {
+  runMutation(async () => {
     const id = newId();
-    const words = await readTopics();
-    openForm({
+    const words = await fetchTopics();
+    openFormDialog({
       title: t("campaigns.new"),
-      fields: (fields) => campaignFields(fields, words),
+      fields: (fields) => renderCampaignFields(fields, words),
       save: async (values) => {
         const method = METHODS.find((knownMethod) => knownMethod === values.text("method")) ?? "door_knocking";
         const body = { id, unit, method, starts_on: values.text("starts_on"), ...changeOf(values) };
         await post("/campaign/campaigns", { body });
         if (values.number("target")) await putGoal(id, unit, values.number("target"));
-        return { done: t("campaigns.saved"), undo: () => deleteCampaign(id) };
+        return { successMessage: t("campaigns.saved"), undo: () => deleteCampaign(id) };
       },
     });
   });
 
 /** @param {Stored} stored */
 export const changeCampaign = (stored) =>
-  act(async () => {
-    const words = await readTopics();
+  runMutation(async () => {
+    const words = await fetchTopics();
     const path = { campaign_id: stored.id };
     const before = { name: stored.name, ends_on: stored.ends_on, text: stored.text, topics: stored.topics };
-    openForm({
+    openFormDialog({
       title: t("campaigns.change_title"),
-      fields: (fields) => campaignFields(fields, words, stored),
+      fields: (fields) => renderCampaignFields(fields, words, stored),
       save: async (values) => {
         // The form of an ended campaign lacks these two fields, which must not count as emptied.
         const fixed = stored.ended_on ? { ends_on: stored.ends_on, topics: stored.topics } : {};
-        const { changes, earlier } = difference(before, { ...changeOf(values), ...fixed });
+        const { changes, earlier } = diffValues(before, { ...changeOf(values), ...fixed });
         await patch("/campaign/campaigns/{campaign_id}", { path, body: changes });
         return {
-          done: t("campaigns.saved"),
+          successMessage: t("campaigns.saved"),
           undo: () => patch("/campaign/campaigns/{campaign_id}", { path, body: earlier }),
         };
       },
@@ -111,8 +111,8 @@ export const changeCampaign = (stored) =>
 export function changeOnlineTexts({ id, share_texts, arguments: points }) {
   /** @param {Campaign["CampaignChange"]} body */
   const save = (body) => patch("/campaign/campaigns/{campaign_id}", { path: { campaign_id: id }, body });
-  const options = { rows: 6, isOptional: true, hint: t("online.hint"), invalid: t("online.invalid") };
-  return openForm({
+  const options = { rows: 6, isOptional: true, hint: t("online.hint"), errorMessage: t("online.invalid") };
+  return openFormDialog({
     title: t("online.title"),
     fields: (fields) => html`
       ${fields.textarea("share_texts", t("online.texts"), { ...options, value: share_texts.join("\n\n") })}
@@ -124,7 +124,7 @@ export function changeOnlineTexts({ id, share_texts, arguments: points }) {
           .split(/\s*\n\s*\n\s*/)
           .filter(Boolean);
       await save({ share_texts: paragraphs("share_texts"), arguments: paragraphs("arguments") });
-      return { done: t("campaigns.saved"), undo: () => save({ share_texts, arguments: points }) };
+      return { successMessage: t("campaigns.saved"), undo: () => save({ share_texts, arguments: points }) };
     },
   });
 }
@@ -134,11 +134,11 @@ export function changeOnlineTexts({ id, share_texts, arguments: points }) {
  * @param {Campaign["CampaignChildResponse"]} progress
  */
 export const setGoal = (campaignId, { unit, name, target }) =>
-  openForm({
+  openFormDialog({
     title: t("campaigns.goal_of", { name }),
     fields: (fields) => fields.input("target", t("campaigns.target_field"), { ...TARGET, value: target }),
     save: async (values) => {
       await putGoal(campaignId, unit, values.number("target") || null);
-      return { done: t("campaigns.goal_saved"), undo: () => putGoal(campaignId, unit, target) };
+      return { successMessage: t("campaigns.goal_saved"), undo: () => putGoal(campaignId, unit, target) };
     },
   });

@@ -2,15 +2,15 @@
 
 /** @import { Stored } from "./campaign_form.js" */
 import { get } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { card } from "../../../parts/layout.js";
-import { loadPages, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
+import { html, nothing } from "../../../ui/html.js";
+import { card } from "../../../ui/layout.js";
+import { createPagedResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { buildUrl } from "../../../ui/url.js";
 import { isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
-import { countCell, periodOf, shareCell, stageTag } from "./progress.js";
+import { formatCampaignPeriod, renderCountCell, renderShareCell, renderStageTag } from "./progress.js";
 
 /** @typedef {Stored & {progress: Campaign["CampaignProgressResponse"]}} Row */
 
@@ -25,14 +25,14 @@ export async function withProgress(campaign, chosen) {
   return { ...campaign, progress: await get("/campaign/campaigns/{campaign_id}/progress", options) };
 }
 
-/** Starts to load the campaigns, and returns the function that draws them if there are any. @param {string} unit */
-export function campaignsCard(unit) {
-  const list = loadPages(async (cursor) => {
+/** Starts to load the campaigns, and returns the function that renders them if there are any. @param {string} unit */
+export function createCampaignsCard(unit) {
+  const list = createPagedResource(async (cursor) => {
     const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 3, cursor } });
     return { items: await Promise.all(items.map((campaign) => withProgress(campaign, unit))), next };
   });
   /** @param {Row} row */
-  const nameCell = (row) => html`<a href=${addressOf(`/doors/campaigns/${row.id}`)}>${row.name}</a>
+  const renderNameCell = (row) => html`<a href=${buildUrl(`/doors/campaigns/${row.id}`)}>${row.name}</a>
     <small class="detail">${unitName(row.unit)}</small>`;
   /** @type {Table<Row>} */
   const table = new Table({
@@ -40,14 +40,14 @@ export function campaignsCard(unit) {
     key: (row) => row.id,
     empty: nothing,
     columns: [
-      { label: t("campaigns.campaign"), cell: nameCell },
-      { label: t("doors.status"), cell: stageTag, onPhone: "unlabelled" },
-      { label: t("campaigns.period"), cell: periodOf, onPhone: "unlabelled" },
-      { label: t("campaigns.conversations"), cell: (row) => countCell(row.progress), isNumber: true },
-      { label: t("campaigns.of_goal"), cell: (row) => shareCell(row, row.progress) },
+      { label: t("campaigns.campaign"), cell: renderNameCell },
+      { label: t("doors.status"), cell: renderStageTag, onPhone: "unlabelled" },
+      { label: t("campaigns.period"), cell: formatCampaignPeriod, onPhone: "unlabelled" },
+      { label: t("campaigns.conversations"), cell: (row) => renderCountCell(row.progress), isNumber: true },
+      { label: t("campaigns.of_goal"), cell: (row) => renderShareCell(row, row.progress) },
     ],
   });
-  const view = () => part(list, ({ items, more }) => table.view(items, { more }));
+  const view = () => renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }));
   return () =>
     list.error || list.value?.items.length ? card({ title: t("doors.section.campaigns") }, view()) : nothing;
 }

@@ -1,8 +1,8 @@
 /** Reads a file of election districts, and picks out a branch's. */
 
-/** @import { Layout, Remembered, Table } from "../import/tables.js" */
-import { Invalid } from "../../../parts/errors.js";
 import { programme } from "../../../texts/programme.js";
+/** @import { Layout, Remembered, Table } from "../import/tables.js" */
+import { ValidationError } from "../../../ui/errors.js";
 import { cellReader, featureTable, listSome } from "../import/tables.js";
 import { readFeatures } from "../import/text_files.js";
 import { t } from "../texts/index.js";
@@ -21,7 +21,7 @@ export const BORDERS = {
 };
 
 /**
- * Returns the districts whose codes begin with the branch's. Raises Invalid if there are none.
+ * Returns the districts whose codes begin with the branch's. Throws ValidationError if there are none.
  * @template {{code: string}} District
  * @param {District[]} districts
  * @param {Branch} branch
@@ -34,7 +34,7 @@ export function pickOwn(districts, branch) {
     .filter(({ code }) => code.startsWith(branch.code));
   if (own.length) return own;
   const found = listSome(districts.slice(0, 3).map(({ code }) => code));
-  throw new Invalid({ file: t("districts.none_here", { name: branch.name, code: branch.code, found }) });
+  throw new ValidationError({ file: t("districts.none_here", { name: branch.name, code: branch.code, found }) });
 }
 
 /**
@@ -42,7 +42,8 @@ export function pickOwn(districts, branch) {
  * @param {Remembered} remembered
  */
 export async function openBorders(file, remembered) {
-  if (file.size > MAX_MEGABYTES * 1e6) throw new Invalid({ file: t("districts.too_large", { limit: MAX_MEGABYTES }) });
+  if (file.size > MAX_MEGABYTES * 1e6)
+    throw new ValidationError({ file: t("districts.too_large", { limit: MAX_MEGABYTES }) });
   return featureTable(await readFeatures(file), BORDERS, remembered);
 }
 
@@ -60,6 +61,6 @@ export function readBorders(table, branch) {
     const { type, coordinates } = table.features?.[index]?.geometry ?? {};
     if (code && name && coordinates) districts.push({ code, name, geometry: { type, coordinates } });
   }
-  if (!districts.length) throw new Invalid({ file: t("districts.no_districts", { source: elections.source }) });
+  if (!districts.length) throw new ValidationError({ file: t("districts.no_districts", { source: elections.source }) });
   return pickOwn(districts, branch);
 }

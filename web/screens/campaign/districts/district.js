@@ -3,12 +3,12 @@
 /** @import { District } from "./page.js" */
 import { post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { outline } from "../../../canvass/outline.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, facts } from "../../../parts/layout.js";
-import { act } from "../../../parts/notice.js";
-import { formatNumber, formatShare } from "../../../texts/formats.js";
+import { renderOutline } from "../../../canvass/outline.js";
+import { formatNumber, formatPercent } from "../../../texts/formats.js";
+import { openDialog } from "../../../ui/dialog.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, descriptionList } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
 import { openAddressForm } from "../import/addresses.js";
 import { deleteAreas } from "../import/area_batch.js";
 import { t } from "../texts/index.js";
@@ -27,7 +27,7 @@ export const measureLabel = (measure) => t(`districts.measure.${measure}`, { par
 /** @type {(measure: Measure, value: number | null | undefined) => string} */
 export function formatMeasure(measure, value) {
   if (typeof value !== "number") return "";
-  return measure === "potential" ? formatNumber(value) : formatShare(value);
+  return measure === "potential" ? formatNumber(value) : formatPercent(value);
 }
 
 /**
@@ -47,7 +47,7 @@ async function createOutlines(unit, { code, name, borders }) {
     await deleteAreas(ids);
     throw error;
   }
-  return { done: t("districts.outlined", { count: ids.length }), undo: () => deleteAreas(ids) };
+  return { successMessage: t("districts.outlined", { count: ids.length }), undo: () => deleteAreas(ids) };
 }
 
 /**
@@ -57,7 +57,7 @@ async function createOutlines(unit, { code, name, borders }) {
  */
 export async function openDistrict(unit, district, areaList = nothing) {
   const { name, borders, eligible, areas: areaCount } = district;
-  const figures = facts([
+  const figures = descriptionList([
     [t("districts.eligible"), eligible && formatNumber(eligible)],
     ...MEASURES.map(
       (measure) => /** @type {[string, string]} */ ([measureLabel(measure), formatMeasure(measure, district[measure])]),
@@ -67,7 +67,7 @@ export async function openDistrict(unit, district, areaList = nothing) {
     name,
     (close) => html`${figures}
       ${district.potential ? html`<p class="soft">${t("districts.potential_about")}</p>` : nothing}
-      ${borders.length ? outline(borders, t("doors.border")) : nothing}${areaList}
+      ${borders.length ? renderOutline(borders, t("doors.border")) : nothing}${areaList}
       <p>${areaCount ? t("districts.has_areas", { count: areaCount }) : t("districts.next")}</p>
       <div class="buttons">
         ${button(t("addresses.title"), () => close("addresses"), { variant: "primary" })}
@@ -75,5 +75,5 @@ export async function openDistrict(unit, district, areaList = nothing) {
       </div>`,
   );
   if (choice === "addresses") await openAddressForm(unit, { district });
-  if (choice === "outline") await act(() => createOutlines(unit, district));
+  if (choice === "outline") await runMutation(() => createOutlines(unit, district));
 }

@@ -4,10 +4,10 @@
 /** @import { Table } from "../import/tables.js" */
 import { put } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
 import { programme } from "../../../texts/programme.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
 import { MappedFile } from "../import/mapped_file.js";
 import { t } from "../texts/index.js";
 import { BORDERS, elections, openBorders, readBorders } from "./borders_file.js";
@@ -21,23 +21,23 @@ const { source } = elections;
  */
 export function openBordersForm(unit, isReplacing) {
   const projection = programme.country.projection ?? "WGS 84";
-  const invalid = t("districts.bad_borders", { projection });
-  const look = { accept: ".json,.geojson", hint: t("districts.file_hint"), apiNames: ["districts"], invalid };
+  const errorMessage = t("districts.bad_borders", { projection });
+  const options = { accept: ".json,.geojson", hint: t("districts.file_hint"), apiNames: ["districts"], errorMessage };
   const read = (/** @type {Table} */ table) => readBorders(table, unit);
   const file = new MappedFile(unit.code, { name: "borders", layout: BORDERS, open: openBorders, read });
-  return openForm({
+  return openFormDialog({
     title: t("districts.read_borders"),
     isWide: true,
-    submit: t("districts.read"),
+    submitLabel: t("districts.read"),
     fields: (f) => html`${isReplacing ? html`<p>${t("districts.replaces")}</p>` : nothing}
-      ${file.view(f, t("districts.file", { source }), look)}`,
+      ${file.render(f, t("districts.file", { source }), options)}`,
     save: async () => {
       const body = { unit: unit.code, districts: await file.read() };
       await file.remember();
       const { districts } = await put("/campaign/election-districts", { body });
       const withoutBorder = districts.filter(({ borders }) => !borders.length).length;
       const refused = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";
-      return { done: t("districts.created", { count: districts.length }) + refused };
+      return { successMessage: t("districts.created", { count: districts.length }) + refused };
     },
   });
 }
@@ -45,15 +45,20 @@ export function openBordersForm(unit, isReplacing) {
 /** @param {Unit} unit */
 export function openResultsForm(unit) {
   const hint = t("districts.results_hint");
-  const look = { accept: ".xlsx,.csv,.tsv,.txt", hint, apiNames: ["results"], invalid: t("districts.bad_results") };
+  const options = {
+    accept: ".xlsx,.csv,.tsv,.txt",
+    hint,
+    apiNames: ["results"],
+    errorMessage: t("districts.bad_results"),
+  };
   const read = (/** @type {Table} */ table) => readResults(table, unit);
   const file = new MappedFile(unit.code, { name: "results", layout: RESULTS, open: openResults, read });
-  const election = { maxLength: 100, hint: t("districts.election_hint"), invalid: t("doors.invalid_text") };
-  return openForm({
+  const election = { maxLength: 100, hint: t("districts.election_hint"), errorMessage: t("doors.invalid_text") };
+  return openFormDialog({
     title: t("districts.read_results"),
     isWide: true,
-    submit: t("districts.read"),
-    fields: (f) => html`${file.view(f, t("districts.file", { source }), look)}
+    submitLabel: t("districts.read"),
+    fields: (f) => html`${file.render(f, t("districts.file", { source }), options)}
       ${f.input("election", t("districts.election"), election)}`,
     save: async (values) => {
       const { results, unplaced, duplicates } = await file.read();
@@ -62,14 +67,14 @@ export function openResultsForm(unit) {
       await put("/campaign/election-results", { body }).catch(explainResults);
       const rest = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
       const repeated = duplicates ? ` ${t("columns.duplicates", { count: duplicates })}` : "";
-      return { done: t("districts.results_read", { count: results.length }) + rest + repeated };
+      return { successMessage: t("districts.results_read", { count: results.length }) + rest + repeated };
     },
   });
 }
 
-/** Rethrows the error, as Invalid if it lists districts that suggest a file from another election. @param {unknown} error */
+/** Rethrows the error, as ValidationError if it lists districts that suggest a file from another election. @param {unknown} error */
 function explainResults(error) {
   const names = error instanceof ApiError ? error.more.districts : undefined;
   if (!Array.isArray(names)) throw error;
-  throw new Invalid({ file: t("districts.other_election", { count: names.length, name: names[0] }) });
+  throw new ValidationError({ file: t("districts.other_election", { count: names.length, name: names[0] }) });
 }

@@ -1,9 +1,9 @@
 /** The election districts on a map, shaded by one of their figures. */
 
+import { html, nothing, svg } from "../../../ui/html.js";
 /** @import { Measure } from "./district.js" */
 /** @import { District } from "./page.js" */
-import { redraw } from "../../../parts/drawing.js";
-import { html, nothing, svg } from "../../../parts/html.js";
+import { rerender } from "../../../ui/render.js";
 import { BorderMap } from "../border_map.js";
 import { t } from "../texts/index.js";
 import { formatMeasure, MEASURES, measureLabel } from "./district.js";
@@ -25,12 +25,12 @@ export class DistrictMap {
    * @param {District[]} districts
    * @param {District[]} suggested
    */
-  view(districts, suggested) {
+  render(districts, suggested) {
     const values = districts.flatMap((district) => district[this.#measure] ?? []);
     const low = Math.min(...values);
     const high = Math.max(...values);
     /** @type {(district: District, path: string) => unknown} */
-    const shape = (district, path) => {
+    const renderShape = (district, path) => {
       const value = district[this.#measure];
       const shade =
         typeof value === "number" ? LIGHTEST + ((DARKEST - LIGHTEST) * (value - low)) / (high - low || 1) : 0;
@@ -40,17 +40,17 @@ export class DistrictMap {
     // The suggested come last, so that no neighbour covers their outline.
     const ordered = [...districts.filter((district) => !suggested.includes(district)), ...suggested];
     return html`<div class="toolbar">
-        ${values.length ? this.#measureMenu() : nothing}
+        ${values.length ? this.#renderMeasureMenu() : nothing}
         ${this.#map.buttons()}
       </div>
-      ${this.#map.view(ordered, shape)}
+      ${this.#map.render(ordered, renderShape)}
       ${values.length ? this.#legend(low, high) : nothing}`;
   }
 
-  #measureMenu() {
+  #renderMeasureMenu() {
     const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) => {
       this.#measure = MEASURES[event.target.selectedIndex];
-      redraw();
+      rerender();
     };
     return html`<select class="ds-input shaded-by" aria-label=${t("districts.shading")} @change=${choose}>
       ${MEASURES.map((measure) => html`<option ?selected=${measure === this.#measure}>${measureLabel(measure)}</option>`)}

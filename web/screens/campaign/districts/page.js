@@ -2,12 +2,12 @@
 
 /** @import { Screen, Unit } from "../../../types.js" */
 import { get } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { loadStyles } from "../../../parts/drawing.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, page, rows, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, itemList, page, tag } from "../../../ui/layout.js";
+import { loadStyles } from "../../../ui/render.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { elections } from "./borders_file.js";
 import { formatMeasure, MEASURES, measureLabel, openDistrict } from "./district.js";
@@ -22,37 +22,37 @@ const SUGGESTIONS = 3;
 
 /** @type {Screen} */
 export default function districtsPage({ unit }) {
-  const heading = { title: t("districts.page"), back: { label: t("tab.doors"), address: addressOf("/doors") } };
-  if (unit.kind !== "branch") return () => page(heading, card({}, empty(t("districts.choose_branch"))));
-  const resource = load(() => get("/campaign/election-districts", { query: { unit: unit.code } }));
+  const heading = { title: t("districts.page"), back: { label: t("tab.doors"), href: buildUrl("/doors") } };
+  if (unit.kind !== "branch") return () => page(heading, card({}, emptyState(t("districts.choose_branch"))));
+  const resource = createResource(() => get("/campaign/election-districts", { query: { unit: unit.code } }));
   const map = new DistrictMap((district) => openDistrict(unit.code, district));
   const plainTable = districtTable(unit, { hasResults: false });
   const resultsTable = districtTable(unit, { hasResults: true });
 
   /** @param {Campaign["DistrictsResponse"]} response */
-  function content({ election, districts }) {
+  function renderContent({ election, districts }) {
     const { source } = elections;
     if (!districts.length) {
       const read = button(t("districts.read_borders"), () => openBordersForm(unit, false), { variant: "primary" });
-      return card({}, empty(t("districts.about", { source }), read));
+      return card({}, emptyState(t("districts.about", { source }), read));
     }
     const read = button(t("districts.read_results"), () => openResultsForm(unit), { variant: "primary" });
     const suggested = districts.filter(({ areas, potential }) => potential && !areas).slice(0, SUGGESTIONS);
-    const start = election ? suggestion(unit, suggested) : empty(t("districts.no_results"), read);
+    const start = election ? renderSuggestion(unit, suggested) : emptyState(t("districts.no_results"), read);
     const credit = html`<p class="soft">${t("districts.source", { source })}${election ? `, ${election}` : ""}</p>`;
     return html`<div class="columns wide">
-        ${card({ title: t("districts.begin") }, start)}${card({}, [map.view(districts, suggested), credit])}
+        ${card({ title: t("districts.begin") }, start)}${card({}, [map.render(districts, suggested), credit])}
       </div>
-      ${card({}, (election ? resultsTable : plainTable).view(districts))}`;
+      ${card({}, (election ? resultsTable : plainTable).render(districts))}`;
   }
 
   return () => {
     const { election, districts } = resource.value ?? {};
-    const more = [
+    const menuItems = [
       election && button(t("districts.read_results"), () => openResultsForm(unit)),
       districts?.[0] && button(t("districts.read_borders"), () => openBordersForm(unit, true)),
     ];
-    return page({ ...heading, more }, part(resource, content));
+    return page({ ...heading, menuItems }, renderResource(resource, renderContent));
   };
 }
 
@@ -60,16 +60,16 @@ export default function districtsPage({ unit }) {
  * @param {Unit} unit
  * @param {District[]} districts
  */
-function suggestion(unit, districts) {
+function renderSuggestion(unit, districts) {
   const entries = districts.map((district, index) => ({
     title: district.name,
-    about: t("districts.suggestion", { count: district.potential ?? 0 }),
-    end: button(t("districts.choose"), () => openDistrict(unit.code, district), {
+    description: t("districts.suggestion", { count: district.potential ?? 0 }),
+    trailing: button(t("districts.choose"), () => openDistrict(unit.code, district), {
       variant: index === 0 ? "primary" : "secondary",
-      about: district.name,
+      ariaContext: district.name,
     }),
   }));
-  return html`${entries.length ? rows(entries) : html`<p>${t("districts.all_begun")}</p>`}
+  return html`${entries.length ? itemList(entries) : html`<p>${t("districts.all_begun")}</p>`}
     <p class="soft">${t("districts.potential_about")} ${t("districts.without_areas")}</p>`;
 }
 
@@ -80,7 +80,7 @@ function suggestion(unit, districts) {
  */
 function districtTable(unit, { hasResults }) {
   /** @param {District} district */
-  const nameCell = (district) =>
+  const renderNameCell = (district) =>
     html`${district.name} ${district.borders.length ? nothing : tag(t("districts.no_border"), "warning")}`;
   const figures = MEASURES.map((measure) => ({
     label: measureLabel(measure),
@@ -93,14 +93,14 @@ function districtTable(unit, { hasResults }) {
     key: (district) => district.code,
     empty: nothing,
     columns: [
-      { label: t("doors.name"), cell: nameCell, sortBy: (district) => district.name },
+      { label: t("doors.name"), cell: renderNameCell, sortBy: (district) => district.name },
       ...(hasResults ? figures : []),
       { label: t("doors.areas"), cell: ({ areas }) => areas || "", sortBy: ({ areas }) => areas, isNumber: true },
       {
         cell: (district) =>
           button(t("action.open"), () => openDistrict(unit.code, district), {
             variant: "tertiary",
-            about: district.name,
+            ariaContext: district.name,
           }),
       },
     ],

@@ -7,8 +7,8 @@
 
 /** @import { Layout, Remembered, Table } from "../import/tables.js" */
 /** @import { Branch } from "./borders_file.js" */
-import { Invalid } from "../../../parts/errors.js";
-import { readSheets } from "../import/sheets.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { fetchSheets } from "../import/sheets.js";
 import { cellReader, findTable, isNamed, listSome } from "../import/tables.js";
 import { t } from "../texts/index.js";
 import { BORDERS, elections, pickOwn } from "./borders_file.js";
@@ -34,10 +34,10 @@ export const RESULTS = {
  * @param {File} file
  * @param {Remembered} remembered
  */
-export const openResults = async (file, remembered) => findTable(await readSheets(file), RESULTS, remembered);
+export const openResults = async (file, remembered) => findTable(await fetchSheets(file), RESULTS, remembered);
 
 /**
- * Returns the branch's rows, with the figures that each has. Raises Invalid if the file lacks one of the figures.
+ * Returns the branch's rows, with the figures that each has. Throws ValidationError if the file lacks one of the figures.
  * @param {Table} table
  * @param {Branch} branch
  * @returns {Row[]}
@@ -52,7 +52,7 @@ function readRows(table, branch) {
   const missing = figuresInRows.find((figure) => !categories.some(isNamed(elections[figure])));
   if (missing) {
     const expected = elections[missing].join(" / ");
-    throw new Invalid({ file: t("districts.no_category", { expected, found: listSome(categories) }) });
+    throw new ValidationError({ file: t("districts.no_category", { expected, found: listSome(categories) }) });
   }
   const districts = table.rows.map((row) => ({ code: cell(row, "code"), name: cell(row, "name"), row }));
   return pickOwn(districts, branch).map(({ code, name, row }) => {
@@ -63,7 +63,9 @@ function readRows(table, branch) {
       const text = cell(row, isRowOfFigure ? "votes" : figure);
       if (!text || text === "-") continue;
       if (!COUNT.test(text))
-        throw new Invalid({ file: t("districts.no_count", { name, field: RESULTS[figure].label, found: text }) });
+        throw new ValidationError({
+          file: t("districts.no_count", { name, field: RESULTS[figure].label, found: text }),
+        });
       figures[figure] = Number(text.replace(/\.0$|\D/g, ""));
     }
     return { code, name, figures };
@@ -83,7 +85,7 @@ function splitRepeated(rows) {
   return { distinct: [...distinct.values()], repeated };
 }
 
-/** Returns one row for each district, with all its figures. Raises Invalid if two rows disagree. @param {Row[]} rows */
+/** Returns one row for each district, with all its figures. Throws ValidationError if two rows disagree. @param {Row[]} rows */
 function mergeByDistrict(rows) {
   /** @type {Map<string, Row>} */
   const districts = new Map();
@@ -92,17 +94,17 @@ function mergeByDistrict(rows) {
     const differs = Object.keys(figures).some(
       (figure) => figure in earlier.figures && earlier.figures[figure] !== figures[figure],
     );
-    if (differs || name !== earlier.name) throw new Invalid({ file: t("districts.twice", { name, code }) });
+    if (differs || name !== earlier.name) throw new ValidationError({ file: t("districts.twice", { name, code }) });
     districts.set(code, { code, name, figures: { ...earlier.figures, ...figures } });
   }
   return [...districts.values()];
 }
 
-/** A party without votes has no row, but a district without totals has not been counted, and raises Invalid. @param {Row} district */
+/** A party without votes has no row, but a district without totals has not been counted, and throws ValidationError. @param {Row} district */
 function resultOf({ code, name, figures }) {
   const { eligible, voted, valid, party = 0 } = figures;
   const missing = ["voted", "valid"].find((figure) => !(figure in figures));
-  if (missing) throw new Invalid({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
+  if (missing) throw new ValidationError({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
   return { code, name, votes: { eligible, voted, valid, party } };
 }
 

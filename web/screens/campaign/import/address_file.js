@@ -5,12 +5,12 @@
 
 /** @import { Borders } from "../../../canvass/outline.js" */
 /** @import { Layout, Remembered, Table } from "./tables.js" */
-import { boundsOf } from "../../../canvass/outline.js";
-import { Invalid } from "../../../parts/errors.js";
+import { boundsOfBorders } from "../../../canvass/outline.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { UNKNOWN } from "./address_list.js";
 import { HEADERS } from "./address_words.js";
-import { readSheets } from "./sheets.js";
+import { fetchSheets } from "./sheets.js";
 import { featureTable, findTable, tagsOf } from "./tables.js";
 import { readFeatures, readText } from "./text_files.js";
 
@@ -26,22 +26,23 @@ export const ADDRESSES = Object.fromEntries(
 
 /** The URL of an OpenStreetMap search, from which the officer can export the addresses around the borders. @param {Borders} borders */
 export function mapSearchUrl(borders) {
-  const [west, south, east, north] = boundsOf(borders);
+  const [west, south, east, north] = boundsOfBorders(borders);
   const query = `[out:json];nwr["addr:housenumber"](${[south, west, north, east]});out center;`;
   return `https://overpass-turbo.eu/?Q=${encodeURIComponent(query)}&R`;
 }
 
 /**
- * Raises Invalid if the file is too large or unreadable.
+ * Throws ValidationError if the file is too large or unreadable.
  * @param {File} file
  * @param {Remembered} remembered The fields that were chosen for the columns of earlier files.
  * @returns {Promise<Table>}
  */
 export async function openAddresses(file, remembered) {
-  if (file.size > MAX_MEGABYTES * 1e6) throw new Invalid({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
+  if (file.size > MAX_MEGABYTES * 1e6)
+    throw new ValidationError({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
   const isJson = /^\s*\{/.test(await readText(file.slice(0, 100)));
   if (isJson) return openGeoJson(file, remembered);
-  const sheets = await readSheets(file);
+  const sheets = await fetchSheets(file);
   const table = findTable(sheets, ADDRESSES, remembered);
   const hasKnownHeader = table.columns.some(({ field }) => field);
   if (hasKnownHeader) return withoutRowNumbers(table);

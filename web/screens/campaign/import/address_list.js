@@ -1,6 +1,6 @@
 /** Reads the text of an address list into entrances. `parseLine` shows the forms that a line can have. */
 
-import { Invalid } from "../../../parts/errors.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { MAX_DOORS, readEntrance } from "../floors.js";
 import { t } from "../texts/index.js";
 /** @import { Entrance } from "../floors.js" */
@@ -31,7 +31,7 @@ const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
  * @param {string} text
  */
 const refusal = (problem, line, text) =>
-  new Invalid({ list: t(`addresses.${problem}`, { line, text: text.trim().slice(0, MAX_LABEL) }) });
+  new ValidationError({ list: t(`addresses.${problem}`, { line, text: text.trim().slice(0, MAX_LABEL) }) });
 
 /**
  * Splits a line at semicolons or tabs. A line without them is split at commas only if it looks like CSV, so
@@ -103,13 +103,13 @@ function entranceOf({ label, floors, doors, total, flat, surplus }, flats) {
 }
 
 /**
- * Returns the entrances in the list's order. Raises Invalid for the first line that is wrong.
+ * Returns the entrances in the list's order. Throws ValidationError for the first line that is wrong.
  * @param {string} list
  * @returns {Listed[]}
  */
 export function readAddresses(list) {
   const lines = list.trimEnd().split(/\r\n?|\n/);
-  if (lines.length > MAX_LINES) throw new Invalid({ list: t("addresses.too_long", { limit: MAX_LINES }) });
+  if (lines.length > MAX_LINES) throw new ValidationError({ list: t("addresses.too_long", { limit: MAX_LINES }) });
   /** @type {Map<string, Listed>} */
   const listed = new Map();
   for (const [index, text] of lines.entries()) {
@@ -128,6 +128,6 @@ export function readAddresses(list) {
     const isDoubtful = !statesDoors && !ONE_DOOR.test(label);
     listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, isDoubtful, flats });
   }
-  if (!listed.size) throw new Invalid({ list: t("addresses.none") });
+  if (!listed.size) throw new ValidationError({ list: t("addresses.none") });
   return [...listed.values()];
 }

@@ -12,8 +12,8 @@
 
 /** @import { Borders } from "../../../canvass/outline.js" */
 /** @import { Table } from "./tables.js" */
-import { boundsOf } from "../../../canvass/outline.js";
-import { Invalid } from "../../../parts/errors.js";
+import { boundsOfBorders } from "../../../canvass/outline.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { ADDRESSES } from "./address_file.js";
 import { groupEntrances, removeSpaces, SINGLE_DOOR, writeLines } from "./address_lines.js";
@@ -43,7 +43,7 @@ const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
  */
 
 /**
- * Raises Invalid if the table has no address within the borders, or too many.
+ * Throws ValidationError if the table has no address within the borders, or too many.
  * @param {Table} table
  * @param {Borders} borders The addresses of a GeoJSON file must lie within these, if there are any.
  * @returns {FileContent}
@@ -51,12 +51,13 @@ const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
 export function listAddresses(table, borders) {
   const isGeoJson = Boolean(table.features);
   const all = readRows(table);
-  if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
+  if (!all.some(({ street }) => street)) throw new ValidationError({ file: t("addresses.no_tags") });
   const inside = isGeoJson && borders.length ? all.filter(isWithin(borders)) : all;
   const usable = inside.filter(({ street }) => street);
-  if (!usable.length) throw new Invalid({ file: t("addresses.none_inside", { count: all.length }) });
+  if (!usable.length) throw new ValidationError({ file: t("addresses.none_inside", { count: all.length }) });
   const entrances = groupEntrances(usable);
-  if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
+  if (entrances.length > MAX_LINES)
+    throw new ValidationError({ file: t("addresses.too_many", { count: entrances.length }) });
   const lines = writeLines(entrances, isGeoJson);
   const separatesDuplicates = (/** @type {number} */ column) =>
     entrances.some((rows) => duplicatesDiffer(rows, column));
@@ -168,7 +169,7 @@ function addressesOfFeature(address, feature) {
  * @param {Borders} borders
  */
 function isWithin(borders) {
-  const [west, south, east, north] = boundsOf(borders);
+  const [west, south, east, north] = boundsOfBorders(borders);
   const rings = borders.flatMap(({ coordinates }) => coordinates);
   const edges = rings.flatMap((ring) => ring.slice(1).map((end, index) => [...ring[index], ...end]));
   return (/** @type {Address} */ { point: [x, y] }) => {

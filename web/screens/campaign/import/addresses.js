@@ -6,15 +6,15 @@
  * `floors` has an unknown number of doors, so its area is limited by addresses instead, and is reported as a tally.
  */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { ValidationError } from "../../../ui/errors.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Area } from "../status.js" */
 /** @import { FileContent } from "./address_rows.js" */
 /** @import { Listed } from "./address_list.js" */
 /** @import { Table } from "./tables.js" */
-import { redraw } from "../../../parts/drawing.js";
-import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
+import { rerender } from "../../../ui/render.js";
 import { countDoors } from "../floors.js";
 import { t } from "../texts/index.js";
 import { ADDRESSES, mapSearchUrl, openAddresses } from "./address_file.js";
@@ -32,7 +32,7 @@ const MIN_ADDRESSES = 3;
 const MAX_QUOTED = 3;
 const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat", "unknown"]);
 
-const listHint = () => [
+const renderListHint = () => [
   t("addresses.list_hint"),
   EXAMPLES.map(
     (kind) => html`<br><b class="nowrap">${t(`addresses.line.${kind}`)}</b> – ${t(`addresses.example.${kind}`)}`,
@@ -46,11 +46,11 @@ const listHint = () => [
  */
 export function openAddressForm(unit, origin = {}) {
   const draft = new Draft(unit, origin);
-  return openForm({
+  return openFormDialog({
     title: t("addresses.title"),
     isWide: true,
-    submit: t("addresses.create"),
-    fields: (fields) => draft.view(fields),
+    submitLabel: t("addresses.create"),
+    fields: (fields) => draft.render(fields),
     save: (values) => draft.save(values),
   });
 }
@@ -90,12 +90,12 @@ class Draft {
   /** @param {Partial<Draft>} changes */
   update(changes) {
     Object.assign(this, changes);
-    redraw();
+    rerender();
   }
 
   /**
    * Returns the list's entrances. A doubtful one gets unknown doors, unless the officer has answered "one".
-   * Raises Invalid for the first line that is wrong.
+   * Throws ValidationError for the first line that is wrong.
    */
   readList() {
     const isUnknown = (/** @type {Listed} */ address) => address.isDoubtful && this.doubtfulAnswer !== "one";
@@ -109,7 +109,7 @@ class Draft {
     try {
       return this.readList();
     } catch (error) {
-      if (error instanceof Invalid) return [];
+      if (error instanceof ValidationError) return [];
       throw error;
     }
   }
@@ -145,13 +145,13 @@ class Draft {
   }
 
   /** @param {Fields} f */
-  view(f) {
+  render(f) {
     const listed = this.readListOrEmpty();
     const name = {
       value: this.suggestedName,
       maxLength: 190,
       hint: t("addresses.name_hint"),
-      invalid: t("doors.invalid_text"),
+      errorMessage: t("doors.invalid_text"),
     };
     const search = this.borders.length
       ? html`<a href=${mapSearchUrl(this.borders)} target="_blank" rel="noreferrer">${t("addresses.search")}</a> ${t("addresses.export")}`
@@ -160,8 +160,8 @@ class Draft {
     this.listId = f.idOf("list");
     return html`
       ${f.input("name", t("doors.name"), name)}
-      ${this.file.view(f, t("addresses.file"), file)}
-      ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
+      ${this.file.render(f, t("addresses.file"), file)}
+      ${f.textarea("list", t("addresses.list"), { rows: 7, hint: renderListHint(), onChange: (list) => this.update({ list }) })}
       ${this.warnings(listed)}
       ${this.doubtfulQuestion(f, listed)}
       ${this.sizeFields(f, listed)}
@@ -257,6 +257,6 @@ class Draft {
     const choices = { name: values.text("name"), size: this.size(listed), isByDoor: this.isByDoor };
     const { areaCount, skippedCount } = await this.batch.store(listed, choices);
     const skipped = skippedCount ? ` ${t("addresses.known", { count: skippedCount })}` : "";
-    return { done: t("addresses.created", { count: areaCount }) + skipped, undo: () => this.batch.undo() };
+    return { successMessage: t("addresses.created", { count: areaCount }) + skipped, undo: () => this.batch.undo() };
   }
 }

@@ -7,8 +7,8 @@
 /** @import { Listed } from "./address_list.js" */
 /** @import { Size } from "./area_plan.js" */
 import { getAll, patch, post, remove } from "../../../api/client.js";
-import { ApiError, hasCode, newId } from "../../../api/requests.js";
-import { Invalid } from "../../../parts/errors.js";
+import { ApiError, hasErrorCode, newId } from "../../../api/requests.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { plain } from "./address_lines.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
@@ -20,7 +20,7 @@ import { hasUnknownDoors, planAreas } from "./area_plan.js";
 export async function deleteAreas(ids) {
   for (const area_id of ids) {
     await remove("/campaign/areas/{area_id}", { path: { area_id } }).catch((error) => {
-      if (!hasCode(error, "not_found")) throw error;
+      if (!hasErrorCode(error, "not_found")) throw error;
     });
   }
 }
@@ -49,10 +49,10 @@ export class AreaBatch {
   async store(listed, choices) {
     // An earlier attempt may have failed halfway, and have been unable to clean up.
     await this.#deleteCreated();
-    const existing = await this.#readAreasWithAddresses();
+    const existing = await this.#fetchAreasWithAddresses();
     const takenLabels = new Set(existing.flatMap(({ entrances }) => entrances.map(({ label }) => plain(label))));
     const newAddresses = listed.filter(({ entrance }) => !takenLabels.has(plain(entrance.label)));
-    if (!newAddresses.length) throw new Invalid({ list: t("addresses.all_known") });
+    if (!newAddresses.length) throw new ValidationError({ list: t("addresses.all_known") });
     const groups = planAreas(newAddresses, choices.size, choices.isByDoor);
     try {
       await this.#storeGroups(groups, choices, existing.length);
@@ -71,7 +71,7 @@ export class AreaBatch {
     await patch("/campaign/areas/{area_id}", { path: { area_id: id }, body: { name, door_count, mode, entrances } });
   }
 
-  async #readAreasWithAddresses() {
+  async #fetchAreasWithAddresses() {
     if (!this.districtCode) return [];
     const areas = await getAll("/campaign/areas", { query: { unit: this.unit, district: this.districtCode } });
     return areas.filter(({ entrances }) => entrances.length);
@@ -132,10 +132,10 @@ function errorAtList(error, group) {
   if (!(error instanceof ApiError)) return error;
   const field = Object.keys(error.errors).find((name) => name.startsWith("entrances"));
   if (!field) return error;
-  if (error.code === "doors_in_use") return new Invalid({ list: t("refusal.doors_in_use") });
+  if (error.code === "doors_in_use") return new ValidationError({ list: t("refusal.doors_in_use") });
   // "entrances.2.label" refuses the text of the third address, and "entrances" alone the area's total of doors.
   const [, index] = field.split(".");
   const problem = t(index ? "doors.invalid_text" : "doors.too_many_doors");
   const { line } = group[Number(index ?? 0)];
-  return new Invalid({ list: `${t("addresses.line", { line })} ${problem}` });
+  return new ValidationError({ list: `${t("addresses.line", { line })} ${problem}` });
 }

@@ -1,12 +1,12 @@
 /** The part of a form that reads a file, lets the officer map its columns, and remembers the answers for the unit. */
 
-/** @import { Fields } from "../../../parts/fields.js" */
+/** @import { Fields } from "../../../ui/fields.js" */
 /** @import { Layout, Remembered, Table } from "./tables.js" */
 import { get, put } from "../../../api/client.js";
-import { redraw } from "../../../parts/drawing.js";
-import { Invalid } from "../../../parts/errors.js";
-import { html, nothing } from "../../../parts/html.js";
-import { columnFields } from "../../../subjects/files/columns.js";
+import { renderColumnFields } from "../../../features/files/columns.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { html, nothing } from "../../../ui/html.js";
+import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
 
 /**
@@ -15,7 +15,7 @@ import { t } from "../texts/index.js";
  * @property {"addresses" | "borders" | "results"} name
  * @property {Layout} layout
  * @property {(file: File, remembered: Remembered) => Promise<Table>} open
- * @property {(table: Table) => Content} read Raises Invalid if the table cannot be used as it is mapped.
+ * @property {(table: Table) => Content} read Throws ValidationError if the table cannot be used as it is mapped.
  */
 
 const MAX_HEADER = 200;
@@ -43,22 +43,22 @@ export class MappedFile {
   }
 
   /**
-   * Draws the field `file`, and the columns of the chosen file.
+   * Renders the field `file`, and the columns of the chosen file.
    * @param {Fields} f
    * @param {string} label
    * @param {Parameters<Fields["input"]>[2]} options
    */
-  view(f, label, options) {
+  render(f, label, options) {
     const input = f.input("file", label, { ...options, type: "file", onChange: () => this.#open(f) });
     const waiting = this.#isOpening
       ? html`<p class="ds-alert" data-color="info" role="status">${t("columns.opening")}</p>`
       : nothing;
-    return html`${input}${waiting}${this.#table ? this.#columns(f, this.#table) : nothing}`;
+    return html`${input}${waiting}${this.#table ? this.#renderColumns(f, this.#table) : nothing}`;
   }
 
-  /** Returns the content of the file, once it is open. Raises Invalid if it is unusable. */
+  /** Returns the content of the file, once it is open. Throws ValidationError if it is unusable. */
   async read() {
-    if (!this.#opening) throw new Invalid({ file: t("columns.not_a_table") });
+    if (!this.#opening) throw new ValidationError({ file: t("columns.not_a_table") });
     return this.reader.read(await this.#opening);
   }
 
@@ -75,7 +75,7 @@ export class MappedFile {
    * @param {Fields} f
    * @param {Table} table
    */
-  #columns(f, { columns }) {
+  #renderColumns(f, { columns }) {
     const known = Object.entries(this.reader.layout).map(([value, { label }]) => ({ value, label }));
     /** @type {(index: number, field: string) => void} */
     const change = (index, field) => {
@@ -86,7 +86,7 @@ export class MappedFile {
     const used = columns.filter(({ field }) => field).length;
     return html`<details ?open=${this.#needsMapping}>
       <summary>${t("columns.title", { used, all: columns.length })}</summary>
-      ${columnFields(f, columns, known, change)}</details>`;
+      ${renderColumnFields(f, columns, known, change)}</details>`;
   }
 
   /** @param {Fields} f */
@@ -99,7 +99,7 @@ export class MappedFile {
     this.#needsMapping = false;
     this.#answers.clear();
     f.errors.clear();
-    redraw();
+    rerender();
     // `#check` awaits the same promise below, and shows its error.
     const table = await opening?.catch(() => null);
     const hasChosenAnotherFile = opening !== this.#opening;
@@ -120,12 +120,12 @@ export class MappedFile {
   async #check(f) {
     f.errors.delete("file");
     const content = await this.read().catch((error) => {
-      if (!(error instanceof Invalid)) reportError(error);
-      f.setErrors(error instanceof Invalid ? error.fields : { file: t("columns.not_a_table") });
+      if (!(error instanceof ValidationError)) reportError(error);
+      f.setErrors(error instanceof ValidationError ? error.fields : { file: t("columns.not_a_table") });
       this.#needsMapping = true;
       return null;
     });
     this.onRead?.(content);
-    redraw();
+    rerender();
   }
 }

@@ -5,7 +5,7 @@
  * `t="s"` says that its text is number 7 of the workbook's shared strings.
  */
 
-import { Invalid } from "../../../parts/errors.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { readText } from "./text_files.js";
 
@@ -66,7 +66,7 @@ function readRow(xml, strings) {
 }
 
 /** @param {File} file @returns {Promise<Sheet[]>} */
-async function readWorkbook(file) {
+async function fetchWorkbook(file) {
   const { unzipSync } = await import("../../../lib/fflate/browser.js");
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {
     filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS_PATH || SHEET_PATH.test(part.name)),
@@ -107,16 +107,16 @@ function readCsv(text) {
 }
 
 /**
- * Returns the sheets of an .xlsx file, or a CSV file as one sheet. Raises Invalid for any other file.
+ * Returns the sheets of an .xlsx file, or a CSV file as one sheet. Throws ValidationError for any other file.
  * @param {File} file
  * @returns {Promise<Sheet[]>}
  */
-export async function readSheets(file) {
+export async function fetchSheets(file) {
   const isZip = (await file.slice(0, 4).text()) === "PK\x03\x04";
   const text = isZip ? "" : await readText(file);
-  const sheets = isZip ? await readWorkbook(file).catch(() => []) : [readCsv(text)];
+  const sheets = isZip ? await fetchWorkbook(file).catch(() => []) : [readCsv(text)];
   const filled = sheets.filter((rows) => rows.some((row) => row.some(Boolean)));
   const isBinary = text.includes("\0");
-  if (!filled.length || isBinary) throw new Invalid({ file: t("columns.not_a_table") });
+  if (!filled.length || isBinary) throw new ValidationError({ file: t("columns.not_a_table") });
   return filled;
 }

@@ -1,7 +1,7 @@
 /** Finds the table in a file, and proposes a field for each of its columns. */
 
 /** @import { Sheet } from "./sheets.js" */
-import { Invalid } from "../../../parts/errors.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 
 /**
@@ -126,7 +126,7 @@ export function featureTable(features, layout, remembered, isWanted = () => true
 
 /**
  * Returns a function that gives the value of a field in a row. Several columns of one field are joined.
- * Raises Invalid if a field is repeated though it cannot be, or if no column holds one of the `needed` fields.
+ * Throws ValidationError if a field is repeated though it cannot be, or if no column holds one of the `needed` fields.
  * @param {Table} table
  * @param {Layout} layout
  * @param {string[]} needed
@@ -137,12 +137,14 @@ export function cellReader({ columns }, layout, needed) {
   for (const [field, { label, isRepeatable }] of Object.entries(layout)) {
     positions[field] = columns.flatMap((column, index) => (column.field === field ? [index] : []));
     if (positions[field].length > 1 && !isRepeatable)
-      throw new Invalid({ file: t("import.repeated", { field: label }) });
+      throw new ValidationError({ file: t("import.repeated", { field: label }) });
   }
   const missing = needed.filter((field) => !positions[field].length);
   if (missing.length) {
     const expected = missing.map((field) => `${layout[field].label} (${layout[field].names[0]})`).join(", ");
-    throw new Invalid({ file: t("columns.missing", { expected, found: listSome(columns.map(({ name }) => name)) }) });
+    throw new ValidationError({
+      file: t("columns.missing", { expected, found: listSome(columns.map(({ name }) => name)) }),
+    });
   }
   return (/** @type {string[]} */ row, /** @type {string} */ field) =>
     positions[field].flatMap((index) => row[index] || []).join(", ");

@@ -1,6 +1,6 @@
 /** Reads text and GeoJSON files. A whole country's are large, so the browser picks out what the unit needs. */
 
-import { Invalid } from "../../../parts/errors.js";
+import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 
 /**
@@ -19,7 +19,7 @@ export async function readText(file) {
 }
 
 /**
- * Raises Invalid unless the file is GeoJSON.
+ * Throws ValidationError unless the file is GeoJSON.
  * @param {File} file
  * @returns {Promise<any[]>}
  */
@@ -27,6 +27,6 @@ export async function readFeatures(file) {
   const content = await readText(file)
     .then(JSON.parse)
     .catch(() => null);
-  if (!Array.isArray(content?.features)) throw new Invalid({ file: t("districts.not_geojson") });
+  if (!Array.isArray(content?.features)) throw new ValidationError({ file: t("districts.not_geojson") });
   return content.features;
 }

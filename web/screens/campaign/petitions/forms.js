@@ -1,27 +1,29 @@
 /** The dialogs in which an officer writes and changes a petition. */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { get, patch, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { addressOf } from "../../../parts/address.js";
-import { difference, openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
-import { tag } from "../../../parts/layout.js";
-import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { addDays, today } from "../../../texts/formats.js";
-import { addresses } from "../../../texts/programme.js";
+import { publicPaths } from "../../../texts/programme.js";
+import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { html } from "../../../ui/html.js";
+import { tag } from "../../../ui/layout.js";
+import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["PetitionResponse"]} Petition */
 
 /** @param {string} [petition_id] */
-export const readPetition = (petition_id = "") => get("/membership/petitions/{petition_id}", { path: { petition_id } });
+export const fetchPetition = (petition_id = "") =>
+  get("/membership/petitions/{petition_id}", { path: { petition_id } });
 
 /** @param {Petition} petition */
-export const publicAddress = ({ id }) => `${location.origin}${addresses.petition}/${id}`;
+export const publicUrl = ({ id }) => `${location.origin}${publicPaths.petition}/${id}`;
 
 /** @param {Petition} petition */
-export const statusTag = ({ is_open }) => (is_open ? tag(t("petitions.open"), "success") : tag(t("petitions.closed")));
+export const renderPetitionStatusTag = ({ is_open }) =>
+  is_open ? tag(t("petitions.open"), "success") : tag(t("petitions.closed"));
 
 /** @type {(petition_id: string, body: Membership["PetitionPatch"]) => Promise<unknown>} */
 const save = (petition_id, body) => patch("/membership/petitions/{petition_id}", { path: { petition_id }, body });
@@ -30,7 +32,7 @@ const save = (petition_id, body) => patch("/membership/petitions/{petition_id}",
  * @param {Fields} fields
  * @param {Petition} [petition]
  */
-const wordingFields = (fields, petition) => html`
+const renderWordingFields = (fields, petition) => html`
   ${fields.input("title", t("petitions.demand"), { value: petition?.title, maxLength: 200, hint: t("petitions.demand_hint") })}
   ${fields.textarea("text", t("petitions.text"), { value: petition?.text, maxLength: 5000, rows: 4, hint: t("petitions.links_hint") })}
   ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, maxLength: 200, hint: t("petitions.recipient_hint") })}`;
@@ -41,7 +43,7 @@ const lastDayField = (fields, value) =>
     type: "date",
     value,
     min: today(),
-    invalid: t("petitions.last_day_invalid"),
+    errorMessage: t("petitions.last_day_invalid"),
   });
 
 /** @param {Values} values */
@@ -54,15 +56,15 @@ const wordingOf = (values) => ({
 /** @param {string} unit */
 export function createPetition(unit) {
   const id = newId();
-  return openForm({
+  return openFormDialog({
     title: t("petitions.new"),
-    submit: t("petitions.publish"),
-    fields: (fields) => html`${wordingFields(fields)}${lastDayField(fields, addDays(today(), 60))}
+    submitLabel: t("petitions.publish"),
+    fields: (fields) => html`${renderWordingFields(fields)}${lastDayField(fields, addDays(today(), 60))}
       <p class="soft">${t("petitions.new_about")}</p>`,
     save: async (values) => {
       const body = { id, unit, ...wordingOf(values), last_day: values.text("last_day") };
       await post("/membership/petitions", { body });
-      return leaveFor(addressOf(`/petitions/${id}`), t("petitions.published"));
+      return navigateWithToast(buildUrl(`/petitions/${id}`), t("petitions.published"));
     },
   });
 }
@@ -70,15 +72,15 @@ export function createPetition(unit) {
 /** Once somebody has signed, `online` or on `paper`, the wording is fixed, and only the last day can change. @param {Petition} petition */
 export function changePetition(petition) {
   const isSigned = petition.online + petition.paper > 0;
-  return openForm({
+  return openFormDialog({
     title: t("petitions.change"),
-    fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : wordingFields(fields, petition)}
+    fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : renderWordingFields(fields, petition)}
       ${lastDayField(fields, petition.last_day)}`,
     save: async (values) => {
       const typed = { ...petition, ...(!isSigned && wordingOf(values)), last_day: values.text("last_day") };
-      const { changes, earlier } = difference(petition, typed);
+      const { changes, earlier } = diffValues(petition, typed);
       await save(petition.id, changes);
-      return { done: t("petitions.saved"), undo: () => save(petition.id, earlier) };
+      return { successMessage: t("petitions.saved"), undo: () => save(petition.id, earlier) };
     },
   });
 }
@@ -86,22 +88,22 @@ export function changePetition(petition) {
 /** @param {Petition} petition */
 export function countPaper({ id, paper }) {
   const options = { type: "number", value: paper || null, min: 0, max: 1_000_000, hint: t("petitions.paper_hint") };
-  return openForm({
+  return openFormDialog({
     title: t("petitions.count_paper"),
     fields: (fields) => fields.input("paper", t("petitions.paper_total"), options),
     save: async (values) => {
       await save(id, { paper: values.number("paper") });
-      return { done: t("petitions.saved"), undo: () => save(id, { paper }) };
+      return { successMessage: t("petitions.saved"), undo: () => save(id, { paper }) };
     },
   });
 }
 
 /** @param {Petition} petition */
 export function closePetition({ id }) {
-  const question = { title: t("petitions.close_title"), consequence: t("petitions.close_about") };
-  return askAndAct({ ...question, action: t("petitions.close") }, async () => {
+  const question = { title: t("petitions.close_title"), message: t("petitions.close_about") };
+  return confirmAndMutate({ ...question, confirmLabel: t("petitions.close") }, async () => {
     await post("/membership/petitions/{petition_id}/close", { path: { petition_id: id }, body: {} });
-    return { done: t("petitions.is_closed") };
+    return { successMessage: t("petitions.is_closed") };
   });
 }
 
@@ -109,14 +111,14 @@ export function closePetition({ id }) {
 export function writeOutcome({ id, online, names_until }) {
   const isMailed = online > 0 && today() <= names_until;
   const hint = t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed");
-  return openForm({
+  return openFormDialog({
     title: t("petitions.tell"),
-    submit: t(isMailed ? "petitions.send" : "petitions.publish"),
+    submitLabel: t(isMailed ? "petitions.send" : "petitions.publish"),
     fields: (fields) => fields.textarea("outcome", t("petitions.outcome"), { maxLength: 5000, rows: 6, hint }),
     save: async (values) => {
       const body = { outcome: values.text("outcome") };
       await post("/membership/petitions/{petition_id}/outcome", { path: { petition_id: id }, body });
-      return { done: t(isMailed ? "petitions.told" : "petitions.saved") };
+      return { successMessage: t(isMailed ? "petitions.told" : "petitions.saved") };
     },
   });
 }

@@ -1,31 +1,32 @@
 /** `/petitions/{id}/poster`: the demand, with a code that leads to the public page. */
 
+import { formatLongDay } from "../../../texts/formats.js";
 /** @import { Screen } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
-import { html, nothing } from "../../../parts/html.js";
-import { spellOutLinks } from "../../../parts/links.js";
-import { load, part } from "../../../parts/loading.js";
-import { codePicture, localWarning } from "../../../parts/share.js";
-import { formatLongDay } from "../../../texts/formats.js";
+import { html, nothing } from "../../../ui/html.js";
+import { spellOutLinks } from "../../../ui/links.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { codePicture, localWarning } from "../../../ui/share.js";
 import { t } from "../texts/index.js";
-import { publicAddress, readPetition } from "./forms.js";
-import { sheet, sheetPage } from "./sheet.js";
+import { fetchPetition, publicUrl } from "./forms.js";
+import { renderSheet, renderSheetPage } from "./sheet.js";
 
 /** A longer text would push the code off the sheet. */
 const MAX_TEXT_LENGTH = 350;
 
 /** @param {Petition} petition */
-function poster(petition) {
+function renderPoster(petition) {
   const [lead = ""] = spellOutLinks(petition.text).split("\n");
-  const address = publicAddress(petition);
+  const url = publicUrl(petition);
   const content = html`${petition.title.length + lead.length <= MAX_TEXT_LENGTH ? html`<p class="prose">${lead}</p>` : nothing}
-    ${codePicture(address)}
-    <p class="call"><b>${t("petitions.poster_call", { day: formatLongDay(petition.last_day) })}</b></p><p>${address}</p>`;
-  return html`${localWarning()}${sheet(petition, "poster", content)}`;
+    ${codePicture(url)}
+    <p class="call"><b>${t("petitions.poster_call", { day: formatLongDay(petition.last_day) })}</b></p><p>${url}</p>`;
+  return html`${localWarning()}${renderSheet(petition, "poster", content)}`;
 }
 
 /** @type {Screen} */
 export default function posterScreen({ path }) {
-  const petition = load(() => readPetition(path.id));
-  return () => sheetPage(t("petitions.poster"), path.id, Boolean(petition.value), part(petition, poster));
+  const petition = createResource(() => fetchPetition(path.id));
+  return () =>
+    renderSheetPage(t("petitions.poster"), path.id, Boolean(petition.value), renderResource(petition, renderPoster));
 }

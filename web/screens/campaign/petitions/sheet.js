@@ -1,15 +1,15 @@
 /** What the poster and the list of names share: one sheet to print. */
 
+import { html } from "../../../ui/html.js";
+import { button, page } from "../../../ui/layout.js";
+import { nameIn, organisation } from "../../../ui/organisation.js";
+import { loadStyles } from "../../../ui/render.js";
 /** @import { Content } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
-import { addressOf } from "../../../parts/address.js";
-import { loadStyles } from "../../../parts/drawing.js";
-import { html } from "../../../parts/html.js";
-import { button, page } from "../../../parts/layout.js";
-import { nameIn, organisation } from "../../../parts/organisation.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
-await Promise.all(["../../../parts/sheets.css", "sheet.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
+await Promise.all(["../../../ui/sheets.css", "sheet.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
 /** In large letters, a longer demand would push the poster's code off the sheet. */
 const LONG_TITLE = 80;
@@ -21,13 +21,13 @@ function senderOf({ unit_kind, unit_name }) {
 }
 
 /** @type {(petition: Petition, kind: "poster" | "names", content: Content) => Content} */
-export const sheet = (petition, kind, content) => html`<div class="sheets"><article class="sheet ${kind}">
+export const renderSheet = (petition, kind, content) => html`<div class="sheets"><article class="sheet ${kind}">
   <p><b>${senderOf(petition)}</b></p>
   <h2 class=${petition.title.length > LONG_TITLE ? "long" : ""}>${petition.title}</h2>${content}</article></div>`;
 
 /** @type {(title: string, id: string | undefined, isReady: boolean, content: Content) => Content} */
-export function sheetPage(title, id, isReady, content) {
-  const back = { label: t("petitions.back"), address: addressOf(`/petitions/${id}`) };
+export function renderSheetPage(title, id, isReady, content) {
+  const back = { label: t("petitions.back"), href: buildUrl(`/petitions/${id}`) };
   const actions = isReady && button(t("letters.print"), () => print(), { variant: "primary" });
   return page({ title, back, actions, guide: "petition" }, content);
 }

@@ -1,21 +1,21 @@
 /** The dialog in which an officer reports conversations, or corrects a report. */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
-import { redraw } from "../../../parts/drawing.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { act } from "../../../parts/notice.js";
-import { readTopics, topicChoices } from "../../../subjects/topics.js";
+import { fetchTopics, renderTopicChoices } from "../../../features/topics.js";
 import { today } from "../../../texts/formats.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["ConversationResponse"]} Report */
 /** @typedef {Partial<Report> & {unit: string}} Draft A draft with an id corrects that report. */
-/** @typedef {Awaited<ReturnType<typeof readChoices>>} Choices */
+/** @typedef {Awaited<ReturnType<typeof fetchChoices>>} Choices */
 
 const ARENAS = /** @type {const} */ ([
   "workplace",
@@ -28,10 +28,10 @@ const ARENAS = /** @type {const} */ ([
 ]);
 
 /** @param {string} unit */
-async function readChoices(unit) {
+async function fetchChoices(unit) {
   const query = { unit };
   const [topics, campaigns, workplaces, { ancestors }] = await Promise.all([
-    readTopics(),
+    fetchTopics(),
     getAll("/campaign/campaigns", { query }),
     getAll("/campaign/workplaces", { query }),
     getUnit(unit),
@@ -44,19 +44,19 @@ async function readChoices(unit) {
 }
 
 /** @param {Draft} preset */
-export const reportButton = (preset) =>
+export const renderAddReportButton = (preset) =>
   button(t("reports.add"), () => openReportForm(preset), { icon: "plus", variant: "primary" });
 
 /** @param {Draft} preset */
 export const openReportForm = (preset) =>
-  act(async () => {
-    const choices = await readChoices(preset.unit);
+  runMutation(async () => {
+    const choices = await fetchChoices(preset.unit);
     /** @type {Draft} */
     const draft = { arena: "neighbourhood", held_on: today(), ...preset };
     const id = newId();
-    openForm({
+    openFormDialog({
       title: t(draft.id ? "reports.correct_title" : "reports.add"),
-      fields: (fields) => reportFields(fields, draft, choices),
+      fields: (fields) => renderReportFields(fields, draft, choices),
       save: (values) => save(id, draft, values),
     });
   });
@@ -66,11 +66,11 @@ export const openReportForm = (preset) =>
  * @param {Draft} draft
  * @param {Choices} choices
  */
-function reportFields(fields, draft, { topics, campaigns, workplaces }) {
+function renderReportFields(fields, draft, { topics, campaigns, workplaces }) {
   // The day, the arena and the campaign decide what other fields offer, so a change is stored in the draft at once.
   const storeInDraft = (/** @type {keyof Draft} */ name) => (/** @type {string} */ value) => {
     Object.assign(draft, { [name]: value });
-    redraw();
+    rerender();
   };
   /** @type {(name: "workplace" | "campaign_id", label: string, all: {value: string, label: string}[]) => unknown} */
   const optional = (name, label, all) => {
@@ -100,11 +100,11 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
       t("campaigns.campaign"),
       running.map(({ id, name }) => ({ value: id, label: name })),
     )}
-    ${topicChoices(fields, {
+    ${renderTopicChoices(fields, {
       summary: t(draft.id ? "reports.topics_again" : "reports.choose_topics"),
       label: t("reports.topics"),
       hint: t("reports.topics_hint"),
-      invalid: t("topics.too_many"),
+      errorMessage: t("topics.too_many"),
       words: campaignTopics?.length ? campaignTopics : topics,
       values: [],
     })}`;
@@ -129,10 +129,10 @@ async function save(id, draft, values) {
   };
   if (draft.id) {
     await post("/campaign/conversations/{conversation_id}/correct", { path: { conversation_id: draft.id }, body });
-    return { done: t("reports.corrected") };
+    return { successMessage: t("reports.corrected") };
   }
   await post("/campaign/conversations", { body });
-  return { done: t("reports.added", { count: body.count }), undo: () => voidReport(id) };
+  return { successMessage: t("reports.added", { count: body.count }), undo: () => voidReport(id) };
 }
 
 /** @param {string} conversation_id */

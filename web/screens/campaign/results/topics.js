@@ -1,18 +1,18 @@
 /** What voters bring up, by topic and month. */
 
-/** @import { Context, Unit } from "../../../types.js" */
-/** @import { TopicYear as Row } from "../../../subjects/topics.js" */
-import { addressWith } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
-import { askMembers } from "../../../subjects/consultations/asking.js";
-import { readTopicsOfYear, topicBars } from "../../../subjects/topics.js";
-import { loadYearMenu } from "../../../subjects/years.js";
+import { askMembers } from "../../../features/consultations/asking.js";
+import { fetchTopicsOfYear, renderTopicBars } from "../../../features/topics.js";
+import { loadYearMenu } from "../../../features/years.js";
 import { capitalise, formatDate, formatNumber, thisYear, today } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState } from "../../../ui/layout.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+/** @import { Context, Unit } from "../../../types.js" */
+/** @import { TopicYear as Row } from "../../../features/topics.js" */
+import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
 const FIRST_YEAR = 2000;
@@ -26,9 +26,9 @@ const TOP = 7;
 async function askAboutTopic(unit, topics) {
   const choices = topics.map(({ topic }) => ({ value: topic, label: capitalise(topicName(topic)) }));
   let chosen = "";
-  await openForm({
+  await openFormDialog({
     title: t("topics.ask"),
-    submit: t("topics.continue"),
+    submitLabel: t("topics.continue"),
     fields: (fields) => fields.select("topic", t("topics.topic"), choices),
     save: async (values) => {
       chosen = values.text("topic");
@@ -43,7 +43,7 @@ async function askAboutTopic(unit, topics) {
  */
 function monthTable(year) {
   const months = Array.from({ length: 12 }, (_, index) => `${year}-${String(index + 1).padStart(2, "0")}-01`);
-  /** @type {(label: string, count: (row: Row) => number | undefined) => import("../../../parts/table.js").Column<Row>} */
+  /** @type {(label: string, count: (row: Row) => number | undefined) => import("../../../ui/table.js").Column<Row>} */
   const column = (label, count) => ({
     label,
     cell: (row) => (count(row) ? formatNumber(count(row) ?? 0) : null),
@@ -68,22 +68,22 @@ function monthTable(year) {
   });
 }
 
-/** Starts to load the topics of the chosen year, and returns the function that draws them. @param {Context} context */
-export function yearTopics(context) {
+/** Starts to load the topics of the chosen year, and returns the function that renders them. @param {Context} context */
+export function createYearTopicsView(context) {
   const asked = Number(context.query.get("year"));
   const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
-  const topics = load(() => readTopicsOfYear(context.unit.code, year));
+  const topics = createResource(() => fetchTopicsOfYear(context.unit.code, year));
   const table = monthTable(year);
   const yearMenu = loadYearMenu();
-  const years = () => yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
+  const years = () => yearMenu(year, (chosen) => location.assign(currentUrlWith({ year: chosen })));
   const title = t("topics.title", { year: String(year) });
   const mayAsk = ["membership:organise", "mail:send"].every((scope) => context.session.scopes.includes(scope));
   /** @param {Row[]} all */
   const view = (all) =>
     all.length
-      ? html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}
-          <details class="months"><summary>${t("topics.by_month")}</summary>${table.view(all)}</details>
+      ? html`<p class="soft">${t("topics.about")}</p>${renderTopicBars(all.slice(0, TOP))}
+          <details class="months"><summary>${t("topics.by_month")}</summary>${table.render(all)}</details>
           ${mayAsk ? html`<div>${button(t("topics.ask"), () => askAboutTopic(context.unit, all), { icon: "megaphone" })}</div>` : nothing}`
-      : empty(t("topics.none"));
-  return () => card({ title, actions: years() }, part(topics, view));
+      : emptyState(t("topics.none"));
+  return () => card({ title, actions: years() }, renderResource(topics, view));
 }

@@ -3,23 +3,23 @@
 /** @import { Screen } from "../../../types.js" */
 import { get, getAll, post, remove } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
 import { compareTexts, formatDay, formatNumber } from "../../../texts/formats.js";
-import { numbers } from "../figures.js";
-import { sectionPage } from "../sections.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState } from "../../../ui/layout.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { buildUrl } from "../../../ui/url.js";
+import { renderNumbers } from "../figures.js";
+import { renderSectionPage } from "../sections.js";
 import { t } from "../texts/index.js";
 import { openNameForm } from "./name_form.js";
 
-/** @typedef {Awaited<ReturnType<typeof readWorkplaces>>} Workplaces */
+/** @typedef {Awaited<ReturnType<typeof fetchWorkplaces>>} Workplaces */
 /** @typedef {Workplaces["rows"][number]} Row */
 
 /** @param {string} unit */
-async function readWorkplaces(unit) {
+async function fetchWorkplaces(unit) {
   const [all, reached] = await Promise.all([
     getAll("/campaign/workplaces", { query: { unit } }),
     get("/campaign/workplaces/reached", { query: { unit } }),
@@ -40,7 +40,7 @@ function addWorkplace(unit) {
   return openNameForm(t("workplaces.new"), "", async (name) => {
     await post("/campaign/workplaces", { body: { id, unit, name } });
     return {
-      done: t("workplaces.saved"),
+      successMessage: t("workplaces.saved"),
       undo: () => remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } }),
     };
   });
@@ -52,14 +52,14 @@ function addWorkplace(unit) {
  */
 function workplaceTable(unit) {
   /** @param {Row} row */
-  const nameCell = (row) => html`<a href=${addressOf(`/doors/workplaces/${row.id}`)}>${row.name}</a>
+  const renderNameCell = (row) => html`<a href=${buildUrl(`/doors/workplaces/${row.id}`)}>${row.name}</a>
     ${row.unit === unit ? nothing : html`<small class="detail">${unitName(row.unit)}</small>`}`;
   return new Table({
     label: t("doors.section.workplaces"),
     key: (row) => row.name,
-    empty: empty(t("workplaces.none")),
+    empty: emptyState(t("workplaces.none")),
     columns: [
-      { label: t("workplaces.workplace"), cell: nameCell, sortBy: (row) => row.name },
+      { label: t("workplaces.workplace"), cell: renderNameCell, sortBy: (row) => row.name },
       {
         label: t("workplaces.latest"),
         cell: ({ last_held_on }) => last_held_on && formatDay(last_held_on),
@@ -78,17 +78,17 @@ function workplaceTable(unit) {
 /** @type {Screen} */
 export default function workplaces(context) {
   const unit = context.unit.code;
-  const state = load(() => readWorkplaces(unit));
+  const state = createResource(() => fetchWorkplaces(unit));
   const table = workplaceTable(unit);
   /** @param {Workplaces} value */
   function view({ rows, reached }) {
-    const totals = numbers([
+    const totals = renderNumbers([
       [t("doors.section.workplaces"), rows.length],
       [t("workplaces.reached"), reached.workplaces],
       [t("workplaces.this_year"), reached.conversations],
     ]);
-    return html`${card({}, table.view(rows))}${rows.length ? card({}, totals) : nothing}`;
+    return html`${card({}, table.render(rows))}${rows.length ? card({}, totals) : nothing}`;
   }
-  const add = () => button(t("workplaces.new"), () => addWorkplace(unit), { icon: "plus", variant: "primary" });
-  return () => sectionPage({ actions: add() }, part(state, view));
+  const renderAdd = () => button(t("workplaces.new"), () => addWorkplace(unit), { icon: "plus", variant: "primary" });
+  return () => renderSectionPage({ actions: renderAdd() }, renderResource(state, view));
 }

@@ -1,21 +1,21 @@
 /** The unit's inbox of proposals, and those that it has handled. */
 
 /** @import { Content, Screen, Unit } from "../../../types.js" */
-/** @import { Proposal } from "../../../subjects/proposals/views.js" */
+/** @import { Proposal } from "../../../features/proposals/views.js" */
 import { get } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, page } from "../../../parts/layout.js";
-import { load, loadPages, part } from "../../../parts/loading.js";
-import { listMenu, moreMenu } from "../../../parts/menus.js";
-import { Table } from "../../../parts/table.js";
-import { nameOf, outcomeOf, sourceOf } from "../../../subjects/proposals/views.js";
+import { proposalExcerpt, renderOutcome, sourceOf } from "../../../features/proposals/views.js";
 import { capitalise } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, page } from "../../../ui/layout.js";
+import { listMenu, moreMenu } from "../../../ui/menus.js";
+import { createPagedResource, createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { count } from "./count.js";
-import { answer, chooseTopic, deleteAll, include, join, passUp, separate } from "./outcomes.js";
+import { answer, chooseProposalTopic, deleteProposals, include, join, passUp, separate } from "./outcomes.js";
 
 const VIEWS = /** @type {const} */ (["waiting", "handled"]);
 const MAX_SELECTED = 100;
@@ -24,7 +24,7 @@ const MAX_SELECTED = 100;
 const keyOf = ({ id, status }) => `${id}-${status}`;
 
 /** Returns the buttons for the four outcomes. @type {(proposals: Proposal[], unit: Unit) => Content[]} */
-const outcomeButtons = (proposals, unit) => [
+const renderOutcomeButtons = (proposals, unit) => [
   button(t("proposals.include"), () => include(proposals, unit), { icon: "megaphone" }),
   unit.code !== PARTY ? button(t("proposals.pass"), () => passUp(proposals, unit), { icon: "arrow-up" }) : nothing,
   button(t("proposals.answer"), () => answer(proposals, "answer"), { icon: "reply" }),
@@ -32,86 +32,91 @@ const outcomeButtons = (proposals, unit) => [
 ];
 
 /** @param {Proposal[]} proposals */
-const deleteButton = (proposals) => button(t("proposals.delete"), () => deleteAll(proposals), { icon: "trash" });
+const renderDeleteButton = (proposals) =>
+  button(t("proposals.delete"), () => deleteProposals(proposals), { icon: "trash" });
 
 /** @type {(proposal: Proposal, unit: Unit) => Content} */
-function rowMenu(proposal, unit) {
+function renderRowMenu(proposal, unit) {
   const { to_unit, status, consultation_id, duplicates } = proposal;
   if (to_unit !== unit.code) return nothing;
   const isWaiting = status === "waiting";
   const canSeparate = isWaiting && duplicates.length > 0;
   const entries = [
-    ...(isWaiting ? outcomeButtons([proposal], unit) : []),
-    consultation_id && button(t("proposals.see_consultation"), addressOf(`/consultations/${consultation_id}`)),
+    ...(isWaiting ? renderOutcomeButtons([proposal], unit) : []),
+    consultation_id && button(t("proposals.see_consultation"), buildUrl(`/consultations/${consultation_id}`)),
     canSeparate && button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
-    proposal.topic && button(t("proposals.choose_topic"), () => chooseTopic(proposal), { icon: "pencil" }),
-    deleteButton([proposal]),
+    proposal.topic && button(t("proposals.choose_topic"), () => chooseProposalTopic(proposal), { icon: "pencil" }),
+    renderDeleteButton([proposal]),
   ];
-  return moreMenu(entries, nameOf(proposal));
+  return moreMenu(entries, proposalExcerpt(proposal));
 }
 
 /** A proposal from the doors arrives without a topic. @type {(proposal: Proposal, unit: Unit) => Content} */
-function topicCell(proposal, unit) {
+function renderTopicCell(proposal, unit) {
   if (proposal.topic || proposal.to_unit !== unit.code) return capitalise(topicName(proposal.topic));
-  return button(t("proposals.choose_topic"), () => chooseTopic(proposal), { about: nameOf(proposal) });
+  return button(t("proposals.choose_topic"), () => chooseProposalTopic(proposal), {
+    ariaContext: proposalExcerpt(proposal),
+  });
 }
 
 /** @type {(selected: Proposal[], unit: Unit) => Content} */
-function selectionBar(selected, unit) {
+function renderSelectionBar(selected, unit) {
   if (!selected.length) return html`<p class="soft">${t("proposals.select")}</p>`;
   if (selected.length > MAX_SELECTED)
     return html`<p class="soft">${t("proposals.too_many", { count: MAX_SELECTED })}</p>`;
   if (selected.some(({ status }) => status !== "waiting")) return html`<p class="soft">${t("proposals.in_draft")}</p>`;
-  return html`${outcomeButtons(selected, unit)}
+  return html`${renderOutcomeButtons(selected, unit)}
     ${selected.length > 1 ? button(t("proposals.join"), () => join(selected), { icon: "link" }) : nothing}
-    ${moreMenu([deleteButton(selected)])}`;
+    ${moreMenu([renderDeleteButton(selected)])}`;
 }
 
 /** @type {(proposal: Proposal, isInbox: boolean) => Content} */
 const describe = (proposal, isInbox) => html`<div class="proposal">
   <p><b>${proposal.text}</b><small class="detail">${sourceOf(proposal)}</small></p>
   ${proposal.duplicates.map((duplicate) => html`<p class="duplicate">${duplicate.text}<small class="detail">${sourceOf(duplicate)}</small></p>`)}
-  ${isInbox && proposal.status === "waiting" ? nothing : outcomeOf(proposal)}</div>`;
+  ${isInbox && proposal.status === "waiting" ? nothing : renderOutcome(proposal)}</div>`;
 
 /** @type {Screen} */
 export default function proposals({ unit, query }) {
   const view = query.get("list") === "handled" ? "handled" : "waiting";
   const isInbox = view === "waiting";
-  const list = loadPages((cursor) => get("/campaign/proposals", { query: { unit: unit.code, view, cursor } }));
-  const waiting = load(() => count(unit));
+  const list = createPagedResource((cursor) =>
+    get("/campaign/proposals", { query: { unit: unit.code, view, cursor } }),
+  );
+  const waiting = createResource(() => count(unit));
   /** @type {Table<Proposal>} */
   const table = new Table({
     label: t(`proposals.list.${view}`),
     key: keyOf,
-    // `selectAs` gives each row a tick box.
-    ...(isInbox && { selectAs: (/** @type {Proposal} */ proposal) => nameOf(proposal) }),
-    empty: empty(t(`proposals.none.${view}`)),
+    // `checkboxLabel` gives each row a checkbox.
+    ...(isInbox && { checkboxLabel: (/** @type {Proposal} */ proposal) => proposalExcerpt(proposal) }),
+    empty: emptyState(t(`proposals.none.${view}`)),
     columns: [
       { label: t("proposals.text"), cell: (proposal) => describe(proposal, isInbox) },
       {
         label: t("proposals.topic"),
-        cell: (proposal) => topicCell(proposal, unit),
+        cell: (proposal) => renderTopicCell(proposal, unit),
         sortBy: ({ topic }) => topicName(topic),
       },
-      { cell: (proposal) => rowMenu(proposal, unit) },
+      { cell: (proposal) => renderRowMenu(proposal, unit) },
     ],
   });
   return () => {
     const lists = VIEWS.map((name) => ({
       label: t(`proposals.list.${name}`),
-      address: addressOf("/consultations/proposals", { list: name }),
+      href: buildUrl("/consultations/proposals", { list: name }),
       isCurrent: name === view,
       count: name === "waiting" ? waiting.value : undefined,
     }));
     const shown = list.value?.items ?? [];
     const selected = shown.filter((proposal) => table.selected.has(keyOf(proposal)));
-    const rows = part(list, ({ items, more }) =>
-      table.view(items, { more, total: isInbox ? waiting.value : undefined }),
+    const rows = renderResource(list, ({ items, loadMore }) =>
+      table.render(items, { loadMore, total: isInbox ? waiting.value : undefined }),
     );
     return page(
       { title: t("consultations.title"), tabTitle: t("tab.proposals") },
-      html`<div class="toolbar ${selected.length ? "has-selection" : ""}">${listMenu(t("frame.list"), lists)}
-        ${isInbox && shown.length ? selectionBar(selected, unit) : nothing}</div>${card({}, rows)}`,
+      html`<div class="toolbar ${selected.length ? "has-selection" : ""}">${listMenu(t("shell.list"), lists)}
+        ${isInbox && shown.length ? renderSelectionBar(selected, unit) : nothing}</div>${card({}, rows)}`,
     );
   };
 }

@@ -1,37 +1,37 @@
 /** The annual report as a document, the same on the screen and on paper. */
 
-/** @import { Content } from "../../../types.js" */
-/** @import { Goal, AnnualReport } from "./tables.js" */
-import { loadStyles } from "../../../parts/drawing.js";
-import { html, nothing } from "../../../parts/html.js";
-import { bar } from "../../../parts/layout.js";
-import { logoImage, organisation } from "../../../parts/organisation.js";
 import { capitalise, compareTexts, formatDate, formatDay } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
+import { html, nothing } from "../../../ui/html.js";
+import { bar } from "../../../ui/layout.js";
+import { logoImage, organisation } from "../../../ui/organisation.js";
+/** @import { Content } from "../../../types.js" */
+/** @import { Goal, AnnualReport } from "./tables.js" */
+import { loadStyles } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
-import { goalTable, partsSentence, resultOf, statusOf } from "./goal_table.js";
-import { wholePeriod, yearsOf } from "./period.js";
+import { renderGoalOutcome, renderGoalTable, renderPartsSentence, renderResult } from "./goal_table.js";
+import { renderWholePeriod, yearsOf } from "./period.js";
 import {
-  figureTable,
   hasResult,
   isBrief,
   keyFigures,
-  keyFigureTable,
-  notReported,
   partOf,
-  section,
-  table,
+  renderFigureTable,
+  renderKeyFigureTable,
+  renderNotReported,
+  renderSection,
+  renderTable,
 } from "./tables.js";
 
 await loadStyles(new URL("report.css", import.meta.url));
 
-// Paper is white, also for a reader whose screen is dark.
+// Paper is white, also for a user whose screen is dark.
 const { dataset } = document.documentElement;
 const { colorScheme } = dataset;
 addEventListener("beforeprint", () => Object.assign(dataset, { colorScheme: "light" }));
 addEventListener("afterprint", () => Object.assign(dataset, { colorScheme }));
 
-/** The keys of each chapter's figures without a target, separated by spaces. A goal names its own `chapter`. */
+/** The keys of each chapter's figures without a target, separated by spaces. A goal names its own `renderChapter`. */
 const FIGURES = {
   members: `young_recruited age_unknown_recruited union_active_recruited union_officials_recruited
     union_unknown_recruited prospects prospects_asked prospects_joined mentorships days_to_first_task`,
@@ -45,20 +45,20 @@ const FIGURES = {
 const isYearOver = ({ as_of }) => as_of.endsWith("-12-31");
 
 /** @param {Goal} goal */
-const headline = (goal) => html`<div data-goal=${goal.key}>
+const renderHeadline = (goal) => html`<div data-goal=${goal.key}>
   <b>${translate(goal.name)}</b>
-  <p class="large">${resultOf(goal)}</p>
-  ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${statusOf(goal)}</div>`;
+  <p class="large">${renderResult(goal)}</p>
+  ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${renderGoalOutcome(goal)}</div>`;
 
 /** Says how many of the branches have reported anything, and how many each kind of data. @param {AnnualReport} report */
-function coverage({ coverage: { branches, anything, ...kinds } }) {
+function renderCoverage({ coverage: { branches, anything, ...kinds } }) {
   if (branches < 2) return nothing;
   return html`<li><b>${t("annual_report.coverage", { part: anything, whole: branches })}</b>
     ${anything ? t("annual_report.coverage_kinds", kinds) : nothing}</li>`;
 }
 
-/** What a reader must know before trusting the numbers. @param {AnnualReport} report */
-function notes(report) {
+/** What a user must know before trusting the numbers. @param {AnnualReport} report */
+function renderNotes(report) {
   const imported = report.goals.find(({ counts }) => counts === "recruited")?.split.import;
   const texts = [
     t("annual_report.about_missing"),
@@ -74,22 +74,22 @@ function notes(report) {
     ),
   ];
   const items = texts.filter(Boolean).map((text) => html`<li>${text}</li>`);
-  return section(t("annual_report.notes"), html`<ul>${coverage(report)}${items}</ul>`);
+  return renderSection(t("annual_report.notes"), html`<ul>${renderCoverage(report)}${items}</ul>`);
 }
 
 /** @param {AnnualReport} report */
-function trends(report) {
+function renderTrends(report) {
   const { years, months, key_figures } = report;
   if (!key_figures.length) return nothing;
   const year = (/** @type {string} */ day) =>
     day.endsWith("-12-31") ? day.slice(0, 4) : t("annual_report.year_so_far", { year: day.slice(0, 4) });
-  const byYear = keyFigureTable(
+  const byYear = renderKeyFigureTable(
     report,
     t("goals.year"),
     years.map((row) => [year(row.last_day), row]),
     { hasBars: true },
   );
-  const byMonth = keyFigureTable(
+  const byMonth = renderKeyFigureTable(
     report,
     t("annual_report.month"),
     months.map((row) => [capitalise(formatDate(row.last_day, { month: "long" })), row]),
@@ -97,14 +97,14 @@ function trends(report) {
   );
   const hasMembers = keyFigures(report).some(({ counts }) => counts === "members");
   const about = hasMembers ? html`<p class="soft">${t("annual_report.about_trends")}</p>` : nothing;
-  return section(t("goals.over_time"), html`${about}${years.length > 1 ? byYear : nothing}${byMonth}`);
+  return renderSection(t("goals.over_time"), html`${about}${years.length > 1 ? byYear : nothing}${byMonth}`);
 }
 
 /**
  * @param {AnnualReport} report
  * @param {keyof typeof FIGURES} name
  */
-function chapter(report, name) {
+function renderChapter(report, name) {
   const goals = report.goals.filter((goal) => goal.chapter === name && (hasResult(goal) || !isBrief(report)));
   const isGoal = (/** @type {string} */ key) => goals.some((goal) => goal.key === key);
   // A brief report leaves out the figures that are zero or not reported.
@@ -112,32 +112,32 @@ function chapter(report, name) {
     isBrief(report) ? Boolean(report.figures[key]) : key in report.figures;
   const keys = FIGURES[name].split(/\s+/).filter((key) => hasRow(key) && !isGoal(key));
   if (!goals.length && !keys.length) return nothing;
-  return section(
+  return renderSection(
     t(`goals.chapter.${name}`),
-    html`${goalTable(goals)}${goals.map(partsSentence)}${figureTable(report, keys)}`,
+    html`${renderGoalTable(goals)}${goals.map(renderPartsSentence)}${renderFigureTable(report, keys)}`,
   );
 }
 
 /** @param {AnnualReport} report */
-function panel(report) {
+function renderPanel(report) {
   if (!report.has_panel) return nothing;
   const goals = report.goals.filter(({ kind }) => kind === "panel");
   const wave = goals[0]?.wave;
   if (!wave && isBrief(report)) return nothing;
   const about = wave ? t("annual_report.about_panel", { day: formatDay(wave.closed_on) }) : t("annual_report.no_wave");
-  const content = html`<p class="soft">${goals.length ? about : t("annual_report.no_panel")}</p>${goalTable(wave ? goals : [])}`;
-  return section(t("goals.chapter.panel"), content);
+  const content = html`<p class="soft">${goals.length ? about : t("annual_report.no_panel")}</p>${renderGoalTable(wave ? goals : [])}`;
+  return renderSection(t("goals.chapter.panel"), content);
 }
 
 /** Says how many of a level's units have fulfilled a commitment. The cell is empty if the level lacks it. @param {Metrics["CommitmentLevel"] | undefined} level */
-function fulfilment(level) {
+function renderFulfilment(level) {
   if (!level) return "";
-  if (!level.fulfilled) return notReported();
+  if (!level.fulfilled) return renderNotReported();
   return level.units === 1 ? html`<b>${t("annual_report.fulfilled")}</b>` : partOf(level.fulfilled, level.units);
 }
 
 /** @param {AnnualReport} report */
-function commitmentsSection(report) {
+function renderCommitmentsSection(report) {
   const commitments = report.commitments.filter(
     ({ levels }) => !isBrief(report) || levels.some(({ fulfilled }) => fulfilled),
   );
@@ -146,36 +146,36 @@ function commitmentsSection(report) {
   const levels = /** @type {const} */ (["party", "district", "branch"]).filter((level) => used.has(level));
   const rows = commitments.map((commitment) => [
     capitalise(translate(commitment.undertaking)),
-    ...levels.map((name) => fulfilment(commitment.levels.find(({ level }) => level === name))),
+    ...levels.map((name) => renderFulfilment(commitment.levels.find(({ level }) => level === name))),
   ]);
   const labels = [t("annual_report.commitment"), ...levels.map((level) => t(`annual_report.level.${level}`))];
   const about = html`<p class="soft">${t("annual_report.about_commitments")}</p>`;
-  return section(t("annual_report.commitments"), html`${about}${table(labels, rows, "commitments")}`);
+  return renderSection(t("annual_report.commitments"), html`${about}${renderTable(labels, rows, "commitments")}`);
 }
 
 /** @param {AnnualReport} report */
-function unitsBelow(report) {
+function renderUnitsBelow(report) {
   if (!report.units.length || !report.key_figures.length) return nothing;
   const sorted = [...report.units].sort((a, b) => compareTexts(a.name, b.name));
-  const list = keyFigureTable(
+  const list = renderKeyFigureTable(
     report,
     t("goals.unit"),
     sorted.map((row) => [row.name, row]),
   );
   if (list === nothing) return nothing;
-  return section(t("annual_report.units"), html`<p class="soft">${t("annual_report.about_units")}</p>${list}`);
+  return renderSection(t("annual_report.units"), html`<p class="soft">${t("annual_report.about_units")}</p>${list}`);
 }
 
 /** @param {AnnualReport} report */
-const body = (report) => html`
-  ${wholePeriod(report)}
-  <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
-  ${notes(report)}${trends(report)}${chapter(report, "members")}${chapter(report, "activities")}
-  ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitmentsSection(report)}
-  ${unitsBelow(report)}`;
+const renderBody = (report) => html`
+  ${renderWholePeriod(report)}
+  <div class="headlines">${report.goals.filter(({ main }) => main).map(renderHeadline)}</div>
+  ${renderNotes(report)}${renderTrends(report)}${renderChapter(report, "members")}${renderChapter(report, "activities")}
+  ${renderChapter(report, "education")}${renderPanel(report)}${renderChapter(report, "organisation")}${renderCommitmentsSection(report)}
+  ${renderUnitsBelow(report)}`;
 
 /** `belowHeader` is what the screen adds above the numbers. @type {(report: AnnualReport, belowHeader: Content) => Content} */
-export function reportDocument(report, belowHeader) {
+export function renderReportDocument(report, belowHeader) {
   const unit = report.name;
   const year = report.year;
   return html`<article class="card report">
@@ -186,6 +186,6 @@ export function reportDocument(report, belowHeader) {
       ${report.has_data ? html`<p class="soft">${t("annual_report.made_on", { day: formatDay(report.made_on) })}</p>` : nothing}
     </header>
     ${belowHeader}
-    ${report.has_data ? body(report) : html`<p>${t("annual_report.no_data", { unit, year })}</p>`}
+    ${report.has_data ? renderBody(report) : html`<p>${t("annual_report.no_data", { unit, year })}</p>`}
   </article>`;
 }

@@ -5,24 +5,24 @@
  * calls or course offers has how many members were `due` one, got it (`met`), or are `waiting` with time still left.
  */
 
-/** @import { Goal } from "./tables.js" */
-import { html, nothing } from "../../../parts/html.js";
 import {
-  carriedNote,
-  figure,
   formatValue,
   isJudgedByOwnTarget,
   isOffer,
   labelOf,
-  lapseNote,
-  ownTargetNote,
-  statusTag,
+  renderCarriedNote,
+  renderFigure,
+  renderGoalStatusTag,
+  renderLapseNote,
+  renderOwnTargetNote,
   waitingLabel,
-} from "../../../subjects/goals/goal_card.js";
-import { formatNumber, formatShare } from "../../../texts/formats.js";
+} from "../../../features/goals/goal_card.js";
+import { formatNumber, formatPercent } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
+/** @import { Goal } from "./tables.js" */
+import { html, nothing } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
-import { hasResult, nameWithMeaning, partOf, soft, table } from "./tables.js";
+import { hasResult, partOf, renderNameWithMeaning, renderSoft, renderTable } from "./tables.js";
 
 /** Says why a goal has no result. @param {Goal} goal */
 function missingResult(goal) {
@@ -40,19 +40,19 @@ function loneTarget(goal) {
 }
 
 /** A goal's result and target. @param {Goal} goal */
-export function resultOf(goal) {
-  const notes = html`${ownTargetNote(goal)}${carriedNote(goal.carried_from)}`;
-  if (hasResult(goal)) return html`${figure(goal)}${notes}`;
+export function renderResult(goal) {
+  const notes = html`${renderOwnTargetNote(goal)}${renderCarriedNote(goal.carried_from)}`;
+  if (hasResult(goal)) return html`${renderFigure(goal)}${notes}`;
   const hasTarget = goal.target && !goal.yes_or_no;
   const target = hasTarget ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${notes}` : nothing;
-  return html`${soft(missingResult(goal))}${target}`;
+  return html`${renderSoft(missingResult(goal))}${target}`;
 }
 
 /** The numbers behind a share. A survey has its answers and margin of error. @param {Goal} goal */
-function shareDetails(goal) {
+function renderShareDetails(goal) {
   const { wave } = goal;
-  if (!wave?.answers) return deadlineDetails(goal);
-  const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
+  if (!wave?.answers) return renderDeadlineDetails(goal);
+  const interval = `${formatPercent(wave.low ?? 0)}–${formatPercent(wave.high ?? 1)}`;
   return html`<small>${t("annual_report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
 }
 
@@ -61,7 +61,7 @@ function shareDetails(goal) {
  * "7 of 10", because the two are neither on time nor late yet. Those who took part in a course are counted out of all 12.
  * @param {Goal} goal
  */
-function deadlineDetails({ counts, value, split }) {
+function renderDeadlineDetails({ counts, value, split }) {
   const { due, met = 0, took_part, waiting = 0 } = split;
   if (!due || due === waiting) return nothing;
   const hasShare = value !== null;
@@ -72,36 +72,36 @@ function deadlineDetails({ counts, value, split }) {
 }
 
 /** A goal without a result is neither met nor missed. @param {Goal} goal */
-export const statusOf = ({ status, value, target, provisional }) =>
-  status === "not_reported" || value === null ? "" : statusTag({ status, value, target, provisional });
+export const renderGoalOutcome = ({ status, value, target, provisional }) =>
+  status === "not_reported" || value === null ? "" : renderGoalStatusTag({ status, value, target, provisional });
 
 /** The unit's own target, if the result is compared with another. @param {Goal} goal */
-const ownTarget = (goal) =>
+const renderOwnTarget = (goal) =>
   goal.local_target && !isJudgedByOwnTarget(goal)
-    ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${carriedNote(goal.local_carried_from)}`
+    ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${renderCarriedNote(goal.local_carried_from)}`
     : nothing;
 
 /** @param {Goal} goal */
-function valueCell(goal) {
+function renderValueCell(goal) {
   const provisional = goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing;
-  return html`${resultOf(goal)}${provisional}${shareDetails(goal)}${ownTarget(goal)}`;
+  return html`${renderResult(goal)}${provisional}${renderShareDetails(goal)}${renderOwnTarget(goal)}`;
 }
 
 /** @param {Goal[]} goals */
-export const goalTable = (goals) =>
-  table(
+export const renderGoalTable = (goals) =>
+  renderTable(
     [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
-      html`${nameWithMeaning(translate(goal.name), goal.yes_or_no ? "" : translate(goal.meaning))}${lapseNote(goal)}`,
-      valueCell(goal),
+      html`${renderNameWithMeaning(translate(goal.name), goal.yes_or_no ? "" : translate(goal.meaning))}${renderLapseNote(goal)}`,
+      renderValueCell(goal),
       formatValue(goal, goal.baseline),
-      statusOf(goal),
+      renderGoalOutcome(goal),
     ]),
     "goals",
   );
 
 /** Lists a goal's parts, such as "Conversations: door 120 · phone 30". @param {Goal} goal */
-export function partsSentence({ name, counts, kind, split, part_names }) {
+export function renderPartsSentence({ name, counts, kind, split, part_names }) {
   // "In person" is the sum of other arenas.
   const parts = Object.entries(split).filter(([key]) => key !== "in_person");
   // For example, "conversations.door" counts a single part of the conversations.

@@ -1,13 +1,13 @@
 /** A report that covers several years. */
 
-/** @import { Goal, AnnualReport } from "./tables.js" */
-import { addressWith } from "../../../parts/address.js";
-import { html, keyed, nothing } from "../../../parts/html.js";
-import { formatValue, lapseNote } from "../../../subjects/goals/goal_card.js";
+import { formatValue, renderLapseNote } from "../../../features/goals/goal_card.js";
 import { translate } from "../../../texts/language.js";
+import { html, keyed, nothing } from "../../../ui/html.js";
+/** @import { Goal, AnnualReport } from "./tables.js" */
+import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { resultOf, statusOf } from "./goal_table.js";
-import { hasResult, isBrief, section, table } from "./tables.js";
+import { renderGoalOutcome, renderResult } from "./goal_table.js";
+import { hasResult, isBrief, renderSection, renderTable } from "./tables.js";
 
 /** More do not fit on A4. */
 const YEARS_PER_TABLE = 5;
@@ -21,7 +21,7 @@ export const yearsOf = ({ first_year, year }) => (first_year < year ? `${first_y
  * @param {number} chosen
  * @param {number} year
  */
-export function periodMenu(earliest, chosen, year) {
+export function renderPeriodMenu(earliest, chosen, year) {
   const first = Math.min(earliest, chosen);
   if (first >= year) return nothing;
   const label = (/** @type {number} */ first_year) => {
@@ -30,7 +30,7 @@ export function periodMenu(earliest, chosen, year) {
     return first_year === earliest ? t("annual_report.whole_period", { years }) : years;
   };
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
-    location.assign(addressWith({ year, from: event.target.value }));
+    location.assign(currentUrlWith({ year, from: event.target.value }));
   const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((listedYear) =>
     keyed(
       listedYear,
@@ -41,17 +41,18 @@ export function periodMenu(earliest, chosen, year) {
 }
 
 /** @param {Goal | undefined} goal */
-const resultOfYear = (goal) => (goal ? html`${resultOf(goal)}${lapseNote(goal)}<div>${statusOf(goal)}</div>` : "");
+const renderResultOfYear = (goal) =>
+  goal ? html`${renderResult(goal)}${renderLapseNote(goal)}<div>${renderGoalOutcome(goal)}</div>` : "";
 
 /** Only what is counted anew each year has a sum. @param {Goal[]} years */
-function sumOf(years) {
+function renderSum(years) {
   const reported = years.filter(({ kind, value }) => ["flow", "ceiling"].includes(kind) && value !== null);
   const sum = reported.reduce((total, { value }) => total + (value ?? 0), 0);
   return reported[0] ? html`<b>${formatValue(reported[0], sum)}</b>` : "";
 }
 
 /** Each goal in each year, and the heading for the last year's details. @param {AnnualReport} report */
-export function wholePeriod(report) {
+export function renderWholePeriod(report) {
   const { first_year, year, earlier_goals, goals } = report;
   if (first_year === year) return nothing;
   const all = [...goals, ...earlier_goals];
@@ -65,13 +66,17 @@ export function wholePeriod(report) {
     const hasSum = !years.length;
     const cells = rows.map((row) => [
       translate(row[0]?.name ?? {}),
-      ...shown.map((shownYear) => resultOfYear(row.find((goal) => goal.year === shownYear))),
-      ...(hasSum ? [sumOf(row)] : []),
+      ...shown.map((shownYear) => renderResultOfYear(row.find((goal) => goal.year === shownYear))),
+      ...(hasSum ? [renderSum(row)] : []),
     ]);
     tables.push(
-      table([t("goals.target"), ...shown.map(String), ...(hasSum ? [t("annual_report.sum")] : [])], cells, "period"),
+      renderTable(
+        [t("goals.target"), ...shown.map(String), ...(hasSum ? [t("annual_report.sum")] : [])],
+        cells,
+        "period",
+      ),
     );
   }
-  return html`${section(t("annual_report.year_by_year"), html`<p class="soft">${t("annual_report.about_period")}</p>${tables}`)}
+  return html`${renderSection(t("annual_report.year_by_year"), html`<p class="soft">${t("annual_report.about_period")}</p>${tables}`)}
     <h3>${t("annual_report.last_year", { year: String(year) })}</h3>`;
 }

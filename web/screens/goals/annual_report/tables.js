@@ -1,11 +1,11 @@
 /** The report's layout, and its tables of figures. Unlike the application's tables, these never page, and keep their columns on paper. */
 
-import { html, nothing } from "../../../parts/html.js";
-import { bar } from "../../../parts/layout.js";
 /** @import { Content } from "../../../types.js" */
-import { definitionOf, formatValue, labelOf } from "../../../subjects/goals/goal_card.js";
+import { definitionOf, formatValue, labelOf } from "../../../features/goals/goal_card.js";
 import { formatNumber } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
+import { html, nothing } from "../../../ui/html.js";
+import { bar } from "../../../ui/layout.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Metrics["AnnualReport"]} AnnualReport */
@@ -15,12 +15,12 @@ import { t } from "../texts/index.js";
  * @param {string} title
  * @param {Content} content
  */
-export const section = (title, content) => html`<section><h3>${title}</h3>${content}</section>`;
+export const renderSection = (title, content) => html`<section><h3>${title}</h3>${content}</section>`;
 
 /** @param {string} text */
-export const soft = (text) => html`<span class="soft">${text}</span>`;
+export const renderSoft = (text) => html`<span class="soft">${text}</span>`;
 
-export const notReported = () => soft(t("annual_report.not_reported"));
+export const renderNotReported = () => renderSoft(t("annual_report.not_reported"));
 
 /**
  * A single branch's report is brief, and leaves out empty rows. A report on several branches keeps them, to show what
@@ -33,7 +33,7 @@ export const isBrief = ({ coverage }) => coverage.branches < 2;
 export const hasResult = ({ value, status }) => value !== null && status !== "not_reported";
 
 /** @param {number | null} value */
-export const count = (value) => (value === null ? notReported() : formatNumber(value));
+export const renderCount = (value) => (value === null ? renderNotReported() : formatNumber(value));
 
 /**
  * @param {number} part
@@ -46,19 +46,19 @@ export const partOf = (part, whole) => t("goals.part_of", { part: formatNumber(p
  * @param {string[]} labels
  * @param {Content[][]} rows
  */
-export function table(labels, rows, className = "") {
+export function renderTable(labels, rows, className = "") {
   if (!rows.length) return nothing;
-  const cells = (/** @type {Content[]} */ [name, ...values]) =>
+  const renderCells = (/** @type {Content[]} */ [name, ...values]) =>
     html`<tr><th scope="row">${name}</th>${values.map(
       (value, index) => html`<td data-label=${value === "" ? nothing : labels[index + 1]}><div>${value}</div></td>`,
     )}</tr>`;
   return html`<table class=${className}>
     <thead><tr>${labels.map((label) => html`<th scope="col">${label}</th>`)}</tr></thead>
-    <tbody>${rows.map(cells)}</tbody></table>`;
+    <tbody>${rows.map(renderCells)}</tbody></table>`;
 }
 
 /** @type {(name: string, meaning: string) => Content} */
-export const nameWithMeaning = (name, meaning) =>
+export const renderNameWithMeaning = (name, meaning) =>
   html`<b>${name}</b>${meaning ? html`<small>${meaning}</small>` : nothing}`;
 
 /**
@@ -66,8 +66,8 @@ export const nameWithMeaning = (name, meaning) =>
  * @param {AnnualReport} report
  * @param {string[]} keys
  */
-export const figureTable = ({ figures, year }, keys) =>
-  table(
+export const renderFigureTable = ({ figures, year }, keys) =>
+  renderTable(
     [t("goals.other_figures", { year: String(year) }), t("goals.value")],
     keys.flatMap((key) => {
       const value = figures[key];
@@ -75,8 +75,8 @@ export const figureTable = ({ figures, year }, keys) =>
       // Null usually means not reported. For a group of recruits, such as `young_recruited`, it means too few to show.
       const isGroupOfRecruits = key.endsWith("_recruited");
       const isSuppressed = value === null && isGroupOfRecruits;
-      const cell = isSuppressed ? soft(t("annual_report.too_few")) : count(value);
-      return [[nameWithMeaning(labelOf(key), definitionOf(key)), cell]];
+      const cell = isSuppressed ? renderSoft(t("annual_report.too_few")) : renderCount(value);
+      return [[renderNameWithMeaning(labelOf(key), definitionOf(key)), cell]];
     }),
     "figures",
   );
@@ -92,21 +92,21 @@ export const keyFigures = ({ key_figures, goals }) =>
  * @param {string} label
  * @param {[Content, Pick<Metrics["AnnualReportUnit"], "values">][]} allRows
  */
-export function keyFigureTable(report, label, allRows, { hasBars = false } = {}) {
+export function renderKeyFigureTable(report, label, allRows, { hasBars = false } = {}) {
   const isFull = !isBrief(report);
   const rows = isFull ? allRows : allRows.filter(([, { values }]) => Object.values(values).some(Boolean));
   const hasNumber = (/** @type {Goal} */ goal) => rows.some(([, { values }]) => typeof values[goal.key] === "number");
   const goals = isFull ? keyFigures(report) : keyFigures(report).filter(hasNumber);
   /** @type {(goal: Goal, value: number | null) => Content} */
-  const cell = (goal, value) => {
-    if (value === null) return isFull ? notReported() : soft("–");
+  const renderCell = (goal, value) => {
+    if (value === null) return isFull ? renderNotReported() : renderSoft("–");
     if (!hasBars) return formatValue(goal, value);
     const highest = Math.max(1, ...rows.map(([, { values }]) => values[goal.key] ?? 0));
     return html`<span class="with-bar">${formatValue(goal, value)}${bar(value / highest)}</span>`;
   };
-  return table(
+  return renderTable(
     [label, ...goals.map((goal) => translate(goal.name))],
-    rows.map(([name, { values }]) => [name, ...goals.map((goal) => cell(goal, values[goal.key] ?? null))]),
+    rows.map(([name, { values }]) => [name, ...goals.map((goal) => renderCell(goal, values[goal.key] ?? null))]),
     hasBars ? "key-figures over-time" : "key-figures",
   );
 }

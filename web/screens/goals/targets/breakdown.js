@@ -2,19 +2,19 @@
 
 /** @import { Content } from "../../../types.js" */
 /** @import { Basis, Breakdown, Part } from "./draft.js" */
-/** @import { View } from "../../../subjects/goals/target_links.js" */
+/** @import { View } from "../../../features/goals/target_links.js" */
 import { get } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { redraw } from "../../../parts/drawing.js";
-import { describeError } from "../../../parts/errors.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { carriedNote } from "../../../subjects/goals/goal_card.js";
-import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { renderCarriedNote } from "../../../features/goals/goal_card.js";
+import { targetsUrl } from "../../../features/goals/target_links.js";
 import { compareTexts, formatNumber } from "../../../texts/formats.js";
+import { describeError } from "../../../ui/errors.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, tag } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { rerender } from "../../../ui/render.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
 import { t } from "../texts/index.js";
 import { ADDRESS, Draft } from "./draft.js";
 
@@ -24,16 +24,16 @@ const BASES = /** @type {const} */ (["members", "population", "even"]);
 const count = (value) => (value === null ? "" : formatNumber(value));
 
 /** A target, with a note if it was carried over from an earlier year. @type {(target: number | null, year: number | null) => Content} */
-const marked = (target, year) => (year ? html`${count(target)}${carriedNote(year)}` : count(target));
+const renderMarked = (target, year) => (year ? html`${count(target)}${renderCarriedNote(year)}` : count(target));
 
 /**
  * @param {Draft} draft
  * @param {Part} row
  */
-function targetField(draft, row) {
+function renderTargetField(draft, row) {
   const type = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
     draft.typed.set(row.unit, event.target.value);
-    redraw();
+    rerender();
   };
   const isInvalid = Number.isNaN(draft.targetOf(row));
   const note = isInvalid ? t("targets.whole_number") : draft.typed.has(row.unit) && t("targets.by_hand");
@@ -56,17 +56,17 @@ const partTable = (view, draft) =>
       {
         label: t("units.unit"),
         cell: ({ unit, name, open }) =>
-          html`<a href=${targetsAddress({ ...view, unit })}>${name}</a> ${open ? nothing : tag(t("targets.closed"))}`,
+          html`<a href=${targetsUrl({ ...view, unit })}>${name}</a> ${open ? nothing : tag(t("targets.closed"))}`,
       },
       { label: t("units.members"), cell: (row) => count(row.members), isNumber: true },
       { label: t("targets.population"), cell: (row) => count(row.population), isNumber: true },
       {
         label: t("goals.local_target"),
-        cell: (row) => marked(row.local_target, row.local_carried_from),
+        cell: (row) => renderMarked(row.local_target, row.local_carried_from),
         isNumber: true,
       },
-      { label: t("targets.stored"), cell: (row) => marked(row.target, row.carried_from), isNumber: true },
-      { label: t("targets.target"), cell: (row) => targetField(draft, row), isNumber: true },
+      { label: t("targets.stored"), cell: (row) => renderMarked(row.target, row.carried_from), isNumber: true },
+      { label: t("targets.target"), cell: (row) => renderTargetField(draft, row), isNumber: true },
     ],
   });
 
@@ -75,7 +75,7 @@ const partTable = (view, draft) =>
  * @param {Draft} draft
  * @param {Breakdown} stored
  */
-function explanation(draft, { children, remainder }) {
+function renderExplanation(draft, { children, remainder }) {
   if (!draft.isChanged) {
     const isUneven = remainder && children.some((row) => row.target !== null);
     return t(isUneven ? "targets.uneven" : "targets.choose");
@@ -92,7 +92,7 @@ function explanation(draft, { children, remainder }) {
  * @param {Breakdown} stored
  * @param {number} members
  */
-function directMembers({ children }, members) {
+function renderDirectMembers({ children }, members) {
   const direct = children.reduce((rest, row) => rest - row.members, members);
   if (direct <= 0) return nothing;
   return html`<p class="ds-alert" data-color="info">${t("targets.direct_members", { count: direct, members })}</p>`;
@@ -105,11 +105,11 @@ export function describeRemainder(remainder) {
 }
 
 /** @param {number} remainder */
-const remainderTag = (remainder) =>
+const renderRemainderTag = (remainder) =>
   tag(describeRemainder(remainder), remainder ? (remainder > 0 ? "warning" : "danger") : "success");
 
 /** A breakdown by members misleads while some of them are missing. @param {Metrics["RegisterResponse"]} register */
-function registerWarning({ members, branches, branches_without_members: count }) {
+function renderRegisterWarning({ members, branches, branches_without_members: count }) {
   if (members && !count) return nothing;
   const text = members ? t("targets.incomplete", { count, branches }) : t("targets.no_members");
   return html`<p class="ds-alert" data-color="warning">${text}</p>`;
@@ -131,7 +131,7 @@ class Editor {
   /** @param {Content} problem */
   #show(problem) {
     this.#problem = problem;
-    redraw();
+    rerender();
   }
 
   /** @param {Basis} basis */
@@ -153,11 +153,11 @@ class Editor {
     if (!this.draft.isValid) return this.#show(t("targets.invalid"));
     if (this.draft.remainder(stored) < 0) return this.#show(t("targets.exceeds"));
     this.#show(null);
-    await act(async () => ({ done: t("targets.broken_down"), undo: await this.draft.save(stored) }));
+    await runMutation(async () => ({ successMessage: t("targets.broken_down"), undo: await this.draft.save(stored) }));
   }
 
   /** The sum and the buttons, which stay in sight above a long list. @param {Breakdown} stored */
-  #bar(stored) {
+  #renderBar(stored) {
     const { draft } = this;
     const { basis } = draft;
     const remainder = draft.remainder(stored);
@@ -169,7 +169,7 @@ class Editor {
     // Parts that were set for an earlier year can be saved unchanged, which confirms them for this year.
     const canSave = draft.isChanged || stored.children.some((row) => row.carried_from);
     return html`<div class="buttons list-actions chosen" ?data-unsaved=${draft.typed.size > 0}>
-      <p role="status"><b>${total}</b> ${remainderTag(remainder)}${carriedNote(stored.carried_from)}</p>
+      <p role="status"><b>${total}</b> ${renderRemainderTag(remainder)}${renderCarriedNote(stored.carried_from)}</p>
       ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(basis)) : nothing}
       ${draft.isChanged ? button(t("targets.discard"), discard, { variant: "tertiary" }) : nothing}
       ${canSave ? button(t("action.save"), () => this.#save(stored), { variant: "primary" }) : nothing}
@@ -181,28 +181,31 @@ class Editor {
    * @param {Breakdown} stored
    * @param {number} members
    */
-  view(stored, members) {
-    if (!stored.children.length) return empty(t("units.none"));
-    if (stored.target === null) return empty(t("targets.nothing_to_divide"));
+  render(stored, members) {
+    if (!stored.children.length) return emptyState(t("units.none"));
+    if (stored.target === null) return emptyState(t("targets.nothing_to_divide"));
     const hasPopulation = stored.children.every((row) => row.population || !row.open);
     const bases = BASES.filter((basis) => basis !== "population" || hasPopulation);
     const rows = [...stored.children].sort((a, b) => compareTexts(a.name, b.name));
     return html`
-      ${directMembers(stored, members)}
+      ${renderDirectMembers(stored, members)}
       <div class="buttons">${bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(basis)))}</div>
-      <p aria-live="polite">${explanation(this.draft, stored)}</p>
-      ${this.#bar(stored)}${this.table.view(rows)}`;
+      <p aria-live="polite">${renderExplanation(this.draft, stored)}</p>
+      ${this.#renderBar(stored)}${this.table.render(rows)}`;
   }
 }
 
 /**
- * Loads a target's parts, and returns the function that draws them.
+ * Loads a target's parts, and returns the function that renders them.
  * @param {View} view
  * @param {string} key
  */
-export function breakdownCard(view, key) {
+export function createBreakdownCard(view, key) {
   const editor = new Editor(view, key);
-  const stored = load(() => get(ADDRESS, { path: editor.draft.path }));
+  const stored = createResource(() => get(ADDRESS, { path: editor.draft.path }));
   return (/** @type {Metrics["TargetsResponse"]} */ { register }) =>
-    card({}, html`${registerWarning(register)}${part(stored, (shown) => editor.view(shown, register.members))}`);
+    card(
+      {},
+      html`${renderRegisterWarning(register)}${renderResource(stored, (shown) => editor.render(shown, register.members))}`,
+    );
 }

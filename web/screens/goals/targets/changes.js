@@ -1,10 +1,10 @@
 /** Turns what is entered for targets and baselines into one request, and its undo. */
 
-/** @import { Values } from "../../../parts/fields.js" */
-/** @import { View } from "../../../subjects/goals/target_links.js" */
+/** @import { Values } from "../../../ui/fields.js" */
+/** @import { View } from "../../../features/goals/target_links.js" */
 import { patch } from "../../../api/client.js";
-import { difference } from "../../../parts/form.js";
-import { isShare } from "../../../subjects/goals/goal_card.js";
+import { isShare } from "../../../features/goals/goal_card.js";
+import { diffValues } from "../../../ui/form.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Metrics["ListedTarget"]} Target */
@@ -57,7 +57,7 @@ export async function saveGoals(path, entered) {
   const edits = entered.map(([goal, settings]) => {
     /** @type {Settings} */
     const stored = { target: assigned(goal), local_target: goal.local_target, baseline: ownBaseline(goal) };
-    const { changes, earlier } = difference(stored, settings);
+    const { changes, earlier } = diffValues(stored, settings);
     // Saving a target that was carried over confirms it for this year, also if the number is the same.
     if (goal.carried_from && settings.target !== undefined) changes.target = settings.target;
     if (goal.local_carried_from && settings.local_target !== undefined) changes.local_target = settings.local_target;
@@ -69,5 +69,5 @@ export async function saveGoals(path, entered) {
     return patch("/metrics/targets/{year}/{unit}", { path, body: { goals, force } });
   };
   await send("changes");
-  return { done: t("targets.saved"), undo: () => send("earlier", true) };
+  return { successMessage: t("targets.saved"), undo: () => send("earlier", true) };
 }

@@ -1,6 +1,6 @@
 /** A breakdown that is being edited. Nothing is stored until it is saved. */
 
-/** @import { View } from "../../../subjects/goals/target_links.js" */
+/** @import { View } from "../../../features/goals/target_links.js" */
 import { post, put } from "../../../api/client.js";
 import { MAX_TARGET } from "./changes.js";
 

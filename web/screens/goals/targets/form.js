@@ -1,31 +1,31 @@
 /**
- * All of a unit's targets for a year, in one form. A reader who may not change them gets the same table without fields.
+ * All of a unit's targets for a year, in one form. A user who may not change them gets the same table without fields.
  *
  * A goal has two columns. `target` is assigned from above, which needs the right `canAssign`. `local_target` is the
  * unit's own, and needs only `canEdit`. The party assigns its own targets, and has no second column (`hasLocal`).
  * A `divisible` target can be broken down among the units below.
  */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
-/** @import { Resource } from "../../../parts/loading.js" */
-/** @import { View } from "../../../subjects/goals/target_links.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { Resource } from "../../../ui/resource.js" */
+/** @import { View } from "../../../features/goals/target_links.js" */
 /** @import { Content } from "../../../types.js" */
 /** @import { Settings, Target } from "./changes.js" */
 /** @import { Rights } from "./rights.js" */
 import { get } from "../../../api/client.js";
-import { addressWith } from "../../../parts/address.js";
-import { Form } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card } from "../../../parts/layout.js";
-import { load } from "../../../parts/loading.js";
-import { carriedNote, formatValue, isShare, nameOf, valueText } from "../../../subjects/goals/goal_card.js";
-import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { formatValue, goalName, isShare, renderCarriedNote, valueText } from "../../../features/goals/goal_card.js";
+import { targetsUrl } from "../../../features/goals/target_links.js";
 import { formatNumber, thisYear } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
+import { Form } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card } from "../../../ui/layout.js";
+import { createResource } from "../../../ui/resource.js";
+import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { describeRemainder } from "./breakdown.js";
 import { assigned, fromField, maxOf, saveGoals, toField } from "./changes.js";
-import { originNote } from "./origin.js";
+import { renderOriginNote } from "./origin.js";
 
 /** @typedef {"target" | "local_target"} Column */
 
@@ -34,7 +34,7 @@ const isYearly = ({ key, divisible }) => divisible || programme.goals[key]?.must
 
 /** A goal's name, and how its target is meant. @param {Target} goal */
 function labelOf(goal) {
-  const label = nameOf(goal.key);
+  const label = goalName(goal.key);
   if (isShare(goal)) return t("targets.in_per_cent", { label });
   return goal.kind === "ceiling" ? t("targets.ceiling", { label }) : label;
 }
@@ -57,7 +57,7 @@ function startValue(goal, column) {
 /** Says how much is left of the target above, if a target was refused as too large. @param {{more: Record<string, unknown>}} error */
 const explain = ({ more: { goal, left } }) =>
   typeof left === "number"
-    ? t("targets.too_large", { goal: nameOf(String(goal)), rest: formatNumber(left) })
+    ? t("targets.too_large", { goal: goalName(String(goal)), rest: formatNumber(left) })
     : undefined;
 
 export class TargetForm {
@@ -72,13 +72,15 @@ export class TargetForm {
     this.targets = targets;
     /** @type {Column[]} */
     this.columns = rights.hasLocal ? ["target", "local_target"] : ["target"];
-    this.lastYear = load(() => get("/metrics/goals", { query: { ...view, year: view.year - 1 } }));
-    this.baselinesLink = button(t("targets.background"), addressWith({ list: "baselines" }), { variant: "tertiary" });
+    this.lastYear = createResource(() => get("/metrics/goals", { query: { ...view, year: view.year - 1 } }));
+    this.baselinesLink = button(t("targets.background"), currentUrlWith({ list: "baselines" }), {
+      variant: "tertiary",
+    });
     this.form = new Form({
-      fields: (fields) => this.#tables(fields),
+      fields: (fields) => this.#renderTables(fields),
       save: (values) => this.#save(values),
       secondary: this.baselinesLink,
-      explain,
+      formatError: explain,
     });
   }
 
@@ -112,7 +114,7 @@ export class TargetForm {
   }
 
   /** @type {(goal: Target, column: Column, fields: Fields | null) => Content} */
-  #cell(goal, column, fields) {
+  #renderCell(goal, column, fields) {
     if (!fields || !this.#isEditable(column)) return formatValue(goal, goal[column]);
     const name = fieldName(goal, column);
     const label = `${this.#heading(column)}: ${labelOf(goal)}`;
@@ -124,25 +126,25 @@ export class TargetForm {
   }
 
   /** The link to a target's breakdown. Once that has begun, the link says how much is left to divide. @param {Target} goal */
-  #division({ key, divisible, target, broken_down, remainder, parts_carried_from }) {
+  #renderDivision({ key, divisible, target, broken_down, remainder, parts_carried_from }) {
     if (!divisible || !(target || broken_down)) return nothing;
     const state = broken_down ? describeRemainder(remainder ?? 0) : null;
     if (!this.rights.canEdit) return state && html`<span>${state}</span>`;
     const variant = state ? "tertiary" : "secondary";
-    const link = button(state ?? t("targets.break_down"), targetsAddress(this.period, key), {
+    const link = button(state ?? t("targets.break_down"), targetsUrl(this.period, key), {
       variant,
-      about: nameOf(key),
+      ariaContext: goalName(key),
     });
-    return html`${link}${carriedNote(parts_carried_from)}`;
+    return html`${link}${renderCarriedNote(parts_carried_from)}`;
   }
 
   /** Says that a target is carried over. An officer who can assign it also sees where a default comes from. @param {Target} goal */
-  #notes(goal) {
+  #renderNotes(goal) {
     const hasNone = !goal.target && programme.goals[goal.key]?.years_without_target.includes(this.period.year);
     if (hasNone) return html`<small class="detail">${t("targets.year_without")}</small>`;
     const carried = goal.carried_from ?? goal.local_carried_from;
-    if (carried) return carriedNote(carried);
-    return this.rights.canAssign ? originNote(goal) : nothing;
+    if (carried) return renderCarriedNote(carried);
+    return this.rights.canAssign ? renderOriginNote(goal) : nothing;
   }
 
   /** @param {Target} goal */
@@ -152,43 +154,43 @@ export class TargetForm {
   }
 
   /** @type {(goals: Target[], fields: Fields | null) => Content} */
-  #table(goals, fields) {
+  #renderTable(goals, fields) {
     if (!goals.length) return nothing;
     const year = String(this.period.year - 1);
     const isUnfinished = this.period.year > thisYear();
     const resultHeading = isUnfinished ? t("annual_report.year_so_far", { year }) : `${t("goals.value")} ${year}`;
     const canDivide = Boolean(this.targets.value?.child_units);
     /** @param {Target} goal */
-    const row = (goal) => html`<tr>
-      <th scope="row">${labelOf(goal)}${this.#notes(goal)}</th>
+    const renderRow = (goal) => html`<tr>
+      <th scope="row">${labelOf(goal)}${this.#renderNotes(goal)}</th>
       <td class="soft" data-label=${resultHeading}>${this.#lastResult(goal)}</td>
-      ${this.columns.map((column) => html`<td data-label=${this.#heading(column)}>${this.#cell(goal, column, fields)}</td>`)}
-      ${canDivide ? html`<td class="division">${this.#division(goal)}</td>` : nothing}</tr>`;
+      ${this.columns.map((column) => html`<td data-label=${this.#heading(column)}>${this.#renderCell(goal, column, fields)}</td>`)}
+      ${canDivide ? html`<td class="division">${this.#renderDivision(goal)}</td>` : nothing}</tr>`;
     return html`<table class="target-table">
       <thead><tr>
         <td></td><th scope="col">${resultHeading}</th>
         ${this.columns.map((column) => html`<th scope="col">${this.#heading(column)}</th>`)}
         ${canDivide ? html`<td class="division"></td>` : nothing}
       </tr></thead>
-      <tbody>${goals.map(row)}</tbody></table>`;
+      <tbody>${goals.map(renderRow)}</tbody></table>`;
   }
 
-  /** @param {Fields | null} fields Null draws the tables for reading only. */
-  #tables(fields) {
+  /** @param {Fields | null} fields Null renders the tables for reading only. */
+  #renderTables(fields) {
     const others = this.#goals.filter((goal) => !isYearly(goal));
     const hasError = others.some((goal) => this.columns.some((column) => fields?.errors.has(fieldName(goal, column))));
     const folded = html`<details class="folded" ?open=${hasError}>
-      <summary>${t("targets.others")}</summary>${this.#table(others, fields)}</details>`;
-    return html`${this.#table(this.#goals.filter(isYearly), fields)}${others.length ? folded : nothing}`;
+      <summary>${t("targets.others")}</summary>${this.#renderTable(others, fields)}</details>`;
+    return html`${this.#renderTable(this.#goals.filter(isYearly), fields)}${others.length ? folded : nothing}`;
   }
 
-  view() {
+  render() {
     const { canEdit, canAssign, hasLocal } = this.rights;
-    if (!canEdit) return card({}, html`${this.#tables(null)}<div class="buttons">${this.baselinesLink}</div>`);
+    if (!canEdit) return card({}, html`${this.#renderTables(null)}<div class="buttons">${this.baselinesLink}</div>`);
     const about = t(hasLocal ? "targets.about_local" : "targets.about_party");
     return card(
       {},
-      html`<p class="soft">${about} ${canAssign ? t("targets.default") : nothing}</p>${this.form.view()}`,
+      html`<p class="soft">${about} ${canAssign ? t("targets.default") : nothing}</p>${this.form.render()}`,
     );
   }
 }

@@ -2,31 +2,31 @@
 
 /** @import { Screen } from "../../../types.js" */
 import { get } from "../../../api/client.js";
-import { addressWith } from "../../../parts/address.js";
-import { loadStyles } from "../../../parts/drawing.js";
-import { html, nothing } from "../../../parts/html.js";
-import { page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { listMenu } from "../../../parts/menus.js";
-import { goalAddress, isMeasured, nameOf, notMeasured } from "../../../subjects/goals/goal_card.js";
-import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { goalName, goalUrl, isMeasured, renderNotMeasured } from "../../../features/goals/goal_card.js";
+import { targetsUrl } from "../../../features/goals/target_links.js";
 import { thisYear } from "../../../texts/formats.js";
+import { html, nothing } from "../../../ui/html.js";
+import { page } from "../../../ui/layout.js";
+import { listMenu } from "../../../ui/menus.js";
+import { loadStyles } from "../../../ui/render.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { baselineCard } from "./baselines.js";
-import { breakdownCard } from "./breakdown.js";
+import { createBaselineCard } from "./baselines.js";
+import { createBreakdownCard } from "./breakdown.js";
 import { TargetForm } from "./form.js";
-import { historyCard } from "./history.js";
+import { createTargetHistoryCard } from "./history.js";
 import { rightsOf } from "./rights.js";
 
 await loadStyles(new URL("targets.css", import.meta.url));
 
 /** @param {number} chosen */
-const yearMenu = (chosen) =>
+const renderYearMenu = (chosen) =>
   listMenu(
     t("goals.year"),
     [thisYear(), thisYear() + 1].map((year) => ({
       label: String(year),
-      address: addressWith({ year }),
+      href: currentUrlWith({ year }),
       isCurrent: year === chosen,
     })),
   );
@@ -34,34 +34,34 @@ const yearMenu = (chosen) =>
 /** @type {Screen} */
 export default function targetsScreen(context) {
   const { unit, query } = context;
-  if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
+  if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, renderNotMeasured());
   // The targets of earlier years are settled.
   const view = { unit: unit.code, year: Number(query.get("year")) === thisYear() + 1 ? thisYear() + 1 : thisYear() };
   const rights = rightsOf(context);
-  const targets = load(() => get("/metrics/targets", { query: view }));
+  const targets = createResource(() => get("/metrics/targets", { query: view }));
   const goal = (rights.canEdit && query.get("goal")) || undefined;
 
   if (!goal && query.get("list") !== "baselines") {
     const form = new TargetForm(view, rights, targets);
-    const back = { label: t("goals.all"), address: goalAddress({ ...view, year: thisYear() }) };
+    const back = { label: t("goals.all"), href: goalUrl({ ...view, year: thisYear() }) };
     const heading = { title: t("targets.heading", { year: String(view.year) }), subtitle: unit.name, back };
     return () =>
       page(
-        { ...heading, actions: yearMenu(view.year) },
-        part(targets, () => form.view()),
+        { ...heading, actions: renderYearMenu(view.year) },
+        renderResource(targets, () => form.render()),
       );
   }
 
-  const content = goal ? breakdownCard(view, goal) : baselineCard(view, rights.canAssign);
-  const history = rights.isWithinReach ? historyCard(view, goal) : () => nothing;
+  const renderContent = goal ? createBreakdownCard(view, goal) : createBaselineCard(view, rights.canAssign);
+  const renderHistory = rights.isWithinReach ? createTargetHistoryCard(view, goal) : () => nothing;
   const heading = {
-    title: goal ? t("targets.break_down_title", { goal: nameOf(goal) }) : t("targets.background"),
+    title: goal ? t("targets.break_down_title", { goal: goalName(goal) }) : t("targets.background"),
     subtitle: `${unit.name}, ${view.year}`,
-    back: { label: t("targets.title"), address: targetsAddress(view) },
+    back: { label: t("targets.title"), href: targetsUrl(view) },
   };
   return () =>
     page(
       heading,
-      part(targets, (shown) => html`${content(shown)}${history(shown.items)}`),
+      renderResource(targets, (shown) => html`${renderContent(shown)}${renderHistory(shown.items)}`),
     );
 }

@@ -1,6 +1,6 @@
 /** Who may change which of a unit's targets. */
 
-import { isLowerUnit } from "../../../parts/address.js";
+import { isLowerUnit } from "../../../ui/url.js";
 
 /** @typedef {ReturnType<typeof rightsOf>} Rights */
 

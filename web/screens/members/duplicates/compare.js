@@ -1,26 +1,27 @@
 /** Two members side by side: merge them, or say that they are two people. Both can be undone. */
 
 import { get, post } from "../../../api/client.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { loadStyles, redraw } from "../../../parts/drawing.js";
-import { dropChanges, Form } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { loadOnce, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
 import { storedText } from "../../../texts/stored/index.js";
+import { openDialog } from "../../../ui/dialog.js";
+import { Form, markFormPristine } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { loadStyles, rerender } from "../../../ui/render.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { comparison, isRejoin, nameOf } from "./details.js";
+import { isRejoin, memberName, renderComparison } from "./details.js";
 
 await loadStyles(new URL("duplicates.css", import.meta.url));
 
-export const PURPOSE = storedText("purpose.duplicates");
+export const DUPLICATES_PURPOSE = storedText("purpose.duplicates");
 
 /** @typedef {Membership["ShownMemberResponse"]} Member */
 /** @typedef {{first: string, second: string}} Pair */
 
 /** @param {string} id */
-const getMember = (id) => get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE });
+const getMember = (id) =>
+  get("/membership/members/{member_id}", { path: { member_id: id }, purpose: DUPLICATES_PURPOSE });
 
 /**
  * Reads both members. A member's access log shows each reading with its purpose, and the purpose "duplicates" could reveal
@@ -32,7 +33,10 @@ const getMember = (id) => get("/membership/members/{member_id}", { path: { membe
  */
 async function getBoth({ first, second }, unit) {
   if (!unit) return Promise.all([getMember(first), getMember(second)]);
-  const { items } = await get("/membership/duplicates", { query: { unit, first, second }, purpose: PURPOSE });
+  const { items } = await get("/membership/duplicates", {
+    query: { unit, first, second },
+    purpose: DUPLICATES_PURPOSE,
+  });
   return items[0]?.members ?? [];
 }
 
@@ -41,9 +45,9 @@ const listAgain = (pair) => post("/membership/duplicates/dismiss/void", { body: 
 
 /** Records that the members are two people. @param {Pair} pair */
 export const dismiss = ({ first, second }) =>
-  act(async () => {
+  runMutation(async () => {
     await post("/membership/duplicates/dismiss", { body: { first, second } });
-    return { done: t("duplicates.dismissed"), undo: () => listAgain({ first, second }) };
+    return { successMessage: t("duplicates.dismissed"), undo: () => listAgain({ first, second }) };
   });
 
 /**
@@ -60,7 +64,7 @@ async function merge(kept, dropped) {
     // Voiding also marks the pair as two people. List it again, since the user may only have kept the wrong record.
     await listAgain({ first: kept.id, second: dropped.id });
   };
-  return { done: t("duplicates.merged"), undo, undone: t("duplicates.separated") };
+  return { successMessage: t("duplicates.merged"), undo, undone: t("duplicates.separated") };
 }
 
 /**
@@ -87,7 +91,7 @@ function suggest(first, second) {
  * @param {Member} kept
  * @param {Member} dropped
  */
-function warnings(kept, dropped) {
+function renderWarnings(kept, dropped) {
   const rejoins = isRejoin(kept, dropped);
   const numbers = new Set([kept, dropped].map((member) => member.personal?.personal_number).filter(Boolean));
   const staysMember = kept.status === "member" || rejoins;
@@ -118,7 +122,7 @@ function obstacle(members) {
  * @returns {Promise<string | undefined>}
  */
 export async function compareAndMerge(firstId, secondId, unit) {
-  const members = loadOnce(() => getBoth({ first: firstId, second: secondId }, unit));
+  const members = createStaticResource(() => getBoth({ first: firstId, second: secondId }, unit));
   /** The record that the user has chosen to keep, or else the first suggestion. @type {string | undefined} */
   let keptId;
   /** Undefined until a merge has succeeded. @type {string | undefined} */
@@ -134,27 +138,27 @@ export async function compareAndMerge(firstId, secondId, unit) {
   /** @param {string} id */
   function keep(id) {
     keptId = id;
-    redraw();
+    rerender();
   }
 
   const form = new Form({
     fields: () => {
       const { kept, dropped } = currentChoice();
       return html`
-      ${comparison(members.value ?? [], kept, dropped, keep)}
-      ${warnings(kept, dropped)}
-      <p>${t("duplicates.consequence", { name: nameOf(kept) })}</p>`;
+      ${renderComparison(members.value ?? [], kept, dropped, keep)}
+      ${renderWarnings(kept, dropped)}
+      <p>${t("duplicates.consequence", { name: memberName(kept) })}</p>`;
     },
-    submit: t("duplicates.merge"),
+    submitLabel: t("duplicates.merge"),
     save: async () => {
       const { kept, dropped } = currentChoice();
       const outcome = await merge(kept, dropped);
       remainingId = keptId;
       return outcome;
     },
-    explain: (error) => {
+    formatError: (error) => {
       if (error.code !== "stale_revision") return undefined;
-      members.reload();
+      members.refetch();
       return t("duplicates.stale");
     },
   });
@@ -162,10 +166,10 @@ export async function compareAndMerge(firstId, secondId, unit) {
   /** @param {() => Promise<unknown>} close */
   function view(close) {
     form.options.secondary = button(t("duplicates.dismiss"), () => {
-      dropChanges();
+      markFormPristine();
       return close().then(() => dismiss({ first: firstId, second: secondId }));
     });
-    return part(members, (both) => (obstacle(both) ? html`<p>${obstacle(both)}</p>` : form.view(close)));
+    return renderResource(members, (both) => (obstacle(both) ? html`<p>${obstacle(both)}</p>` : form.render(close)));
   }
 
   await openDialog(t("duplicates.question"), view, { isWide: true });

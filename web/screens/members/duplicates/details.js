@@ -1,16 +1,16 @@
 /** The table that shows two members' details, and which of them a merge would drop. */
 
-import { html, nothing } from "../../../parts/html.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
-import { addressLines } from "../../../subjects/members/postal_address.js";
+import { formatPersonalNumber } from "../../../features/members/personal_numbers.js";
+import { addressLines } from "../../../features/members/postal_address.js";
 import { formatDay, formatPhone } from "../../../texts/formats.js";
+import { html, nothing } from "../../../ui/html.js";
+import { unitName } from "../../../ui/unit_name.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["ShownMemberResponse"]} Member */
 
 /** @param {Member} member */
-export const nameOf = (member) => member.personal?.name ?? "–";
+export const memberName = (member) => member.personal?.name ?? "–";
 
 /**
  * Whether the dropped record is a new membership of the former member who is kept.
@@ -39,7 +39,7 @@ const address = ({ personal }) => addressLines(personal ?? {}).join(", ");
  * @type {[string, (member: Member) => string | null | undefined, ("isLatest" | "isRenewed")?][]}
  */
 const DETAILS = [
-  [t("duplicates.name"), nameOf],
+  [t("duplicates.name"), memberName],
   [t("duplicates.personal_number"), ({ personal }) => formatPersonalNumber(personal?.personal_number ?? "")],
   [t("duplicates.birth_date"), ({ personal }) => dayOrNothing(personal?.birth_date)],
   [t("duplicates.email"), ({ personal }) => personal?.email, "isRenewed"],
@@ -59,9 +59,9 @@ const DETAILS = [
  * @param {Member} dropped
  * @param {(id: string) => void} keep
  */
-export function comparison(members, kept, dropped, keep) {
+export function renderComparison(members, kept, dropped, keep) {
   /** @param {typeof DETAILS[number]} detail */
-  function row([label, read, rule]) {
+  function renderRow([label, read, rule]) {
     if (!read(kept) && !read(dropped)) return nothing;
     const isOutdated = rule === "isLatest" && (kept.paid_until ?? "") < (dropped.paid_until ?? "");
     const loser = isOutdated || (rule && isRejoin(kept, dropped)) ? kept : dropped;
@@ -80,6 +80,6 @@ export function comparison(members, kept, dropped, keep) {
   );
   return html`<table class="comparison" aria-label=${t("duplicates.details")}>
     <thead><tr><td></td>${choices}</tr></thead>
-    <tbody>${DETAILS.map(row)}</tbody>
+    <tbody>${DETAILS.map(renderRow)}</tbody>
   </table>`;
 }

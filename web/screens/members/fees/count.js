@@ -4,7 +4,7 @@
 import { get } from "../../../api/client.js";
 
 /** @param {Unit} unit */
-export const readCounts = (unit) => get("/membership/fees/counts", { query: { unit: unit.code } });
+export const fetchFeeCounts = (unit) => get("/membership/fees/counts", { query: { unit: unit.code } });
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await readCounts(unit)).unpaid;
+export const count = async (unit) => (await fetchFeeCounts(unit)).unpaid;

@@ -2,12 +2,12 @@
 
 /** @import { Unit } from "../../../types.js" */
 import { download, post } from "../../../api/client.js";
-import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { askAndAct } from "../../../parts/notice.js";
 import { today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
 const REASONS = /** @type {const} */ (["unpaid", "own_request", "death", "exclusion"]);
@@ -20,14 +20,14 @@ const REASONS = /** @type {const} */ (["unpaid", "own_request", "death", "exclus
 function downloadChanges(unit, count, hasDetails) {
   const question = {
     title: t("members.export_ask", { count }),
-    consequence: t(hasDetails ? "fees.system.has_details" : "fees.system.has_names"),
-    action: t("fees.system.download"),
+    message: t(hasDetails ? "fees.system.has_details" : "fees.system.has_names"),
+    confirmLabel: t("fees.system.download"),
     isDestructive: false,
   };
-  return askAndAct(question, async () => {
+  return confirmAndMutate(question, async () => {
     const options = { query: { unit: unit.code }, purpose: storedText("purpose.fee_system") };
     await download("/membership/fee-system/changes.xlsx", options, `${t("fees.system.file")}-${today()}.xlsx`);
-    return { done: t("fees.system.downloaded") };
+    return { successMessage: t("fees.system.downloaded") };
   });
 }
 
@@ -36,7 +36,7 @@ function downloadChanges(unit, count, hasDetails) {
  * @param {number | undefined} count How many members the download has.
  * @param {boolean} hasDetails Whether the user may export contact details.
  */
-export const feeSystemButtons = (unit, count, hasDetails) => [
+export const renderFeeSystemButtons = (unit, count, hasDetails) => [
   count ? button(t("fees.system.download"), () => downloadChanges(unit, count, hasDetails)) : null,
 ];
 
@@ -68,20 +68,20 @@ async function endAll(members, body) {
   };
   const names = refused.map(({ name }) => name).join(", ");
   const rest = names ? t("fees.end.refused", { names }) : "";
-  return { done: `${t("fees.end.done", { count: ended.length })} ${rest}`.trim(), undo };
+  return { successMessage: `${t("fees.end.done", { count: ended.length })} ${rest}`.trim(), undo };
 }
 
 /**
- * Asks why, and then ends the memberships of the ticked members.
+ * Asks why, and then ends the memberships of the checked members.
  * @param {{id: string, name: string}[]} members
  * @param {Set<string>} selected
  */
 export function endMemberships(members, selected) {
   const reasons = REASONS.map((value) => ({ value, label: t(`members.reason.${value}`) }));
   const count = members.length;
-  return openForm({
+  return openFormDialog({
     title: t("fees.end.ask", { count }),
-    submit: t("fees.end.submit", { count }),
+    submitLabel: t("fees.end.submit", { count }),
     fields: (fields) => html`<p>${t("fees.end.about")}</p>
       ${fields.choices("reason", t("person.reason"), reasons, { value: "unpaid" })}`,
     save: async (values) => {

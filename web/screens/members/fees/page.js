@@ -1,24 +1,24 @@
 /** `/fees`: who has paid, and who has not. It shows one of `LISTS` at a time, and an officer records payments in its rows. */
 
 /** @import { Screen } from "../../../types.js" */
-/** @import { Column } from "../../../parts/table.js" */
+/** @import { Column } from "../../../ui/table.js" */
 import { get } from "../../../api/client.js";
 import { hasScope } from "../../../api/session.js";
-import { addressOf, addressWith } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, countLink, empty, page, tag } from "../../../parts/layout.js";
-import { load, loadPages, part } from "../../../parts/loading.js";
-import { listMenu } from "../../../parts/menus.js";
-import { act } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { openReminder } from "../../../subjects/mail/fee_reminder.js";
-import { dayCell, withUnit } from "../../../subjects/roles/cells.js";
+import { openReminder } from "../../../features/mail/fee_reminder.js";
+import { renderDayCell, withUnit } from "../../../features/roles/cells.js";
 import { programme } from "../../../texts/programme.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, countLink, emptyState, page, tag } from "../../../ui/layout.js";
+import { listMenu } from "../../../ui/menus.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { createPagedResource, createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl, currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { readCounts } from "./count.js";
-import { endMemberships, feeSystemButtons } from "./fee_system.js";
-import { lapsesBar } from "./lapses.js";
-import { findAndOpenFee, openFeeForm, paidUntilField, purpose, recordPayment, reinstate } from "./payments.js";
+import { fetchFeeCounts } from "./count.js";
+import { endMemberships, renderFeeSystemButtons } from "./fee_system.js";
+import { createLapsesBar } from "./lapses.js";
+import { findAndOpenFee, openFeeForm, purpose, recordPayment, reinstate, renderPaidUntilField } from "./payments.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
@@ -52,50 +52,51 @@ const WITH_REMINDER = ["unpaid", "never_paid", "lapsed"];
  */
 function columnsOf(name, unit, linksToMembers) {
   /** @param {Fee} fee */
-  const nameCell = (fee) =>
+  const renderNameCell = (fee) =>
     withUnit(
-      html`${linksToMembers ? html`<a href=${addressOf(`/members/${fee.id}`)}>${fee.name}</a>` : fee.name}
+      html`${linksToMembers ? html`<a href=${buildUrl(`/members/${fee.id}`)}>${fee.name}</a>` : fee.name}
         ${fee.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
       fee.unit,
       unit,
     );
   /** @param {Fee} fee */
-  function action(fee) {
-    const about = fee.name;
-    if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(fee)), { about });
+  function renderAction(fee) {
+    const ariaContext = fee.name;
+    if (name === "to_reinstate")
+      return button(t("fees.reinstate"), () => runMutation(() => reinstate(fee)), { ariaContext });
     return SETTLED.includes(name)
-      ? button(t("tasks.change"), () => openFeeForm(fee, fee.paid_until), { variant: "tertiary", about })
-      : button(t("fees.mark_paid"), () => recordPayment(fee), { about });
+      ? button(t("tasks.change"), () => openFeeForm(fee, fee.paid_until), { variant: "tertiary", ariaContext })
+      : button(t("fees.mark_paid"), () => recordPayment(fee), { ariaContext });
   }
   return [
-    { label: t("roles.who"), cell: nameCell },
+    { label: t("roles.who"), cell: renderNameCell },
     WITHOUT_PAYMENT.includes(name)
-      ? { label: t("fees.joined"), cell: (fee) => dayCell(fee.joined_on) ?? t("person.unknown") }
-      : { label: t("fees.paid_until"), cell: (fee) => dayCell(fee.paid_until) ?? t("fees.list.never_paid") },
+      ? { label: t("fees.joined"), cell: (fee) => renderDayCell(fee.joined_on) ?? t("person.unknown") }
+      : { label: t("fees.paid_until"), cell: (fee) => renderDayCell(fee.paid_until) ?? t("fees.list.never_paid") },
     name === "missing"
-      ? { label: t("fees.missing_since"), cell: (fee) => dayCell(fee.missing_since) }
-      : { cell: action },
+      ? { label: t("fees.missing_since"), cell: (fee) => renderDayCell(fee.missing_since) }
+      : { cell: renderAction },
   ];
 }
 
 /**
- * Says what the list of the missing is, and offers to end the ticked memberships.
- * @param {Fee[]} ticked
- * @param {Set<string> | null} selected The ids of `ticked`, or null if the user may not end memberships.
+ * Says what the list of the missing is, and offers to end the checked memberships.
+ * @param {Fee[]} checked
+ * @param {Set<string> | null} selected The ids of `checked`, or null if the user may not end memberships.
  */
-function missingBar(ticked, selected) {
-  const count = ticked.length;
+function renderMissingBar(checked, selected) {
+  const count = checked.length;
   const content =
     selected && count
       ? html`<b role="status">${t("members.chosen", { count })}</b>
-        ${button(t("fees.end.open"), () => endMemberships(ticked, selected))}`
+        ${button(t("fees.end.open"), () => endMemberships(checked, selected))}`
       : html`<span class="soft">${t(selected ? "fees.missing_tick" : "fees.missing_about")}</span>`;
   return html`<div class="buttons list-actions ${count ? "chosen" : ""}">${content}</div>`;
 }
 
 /** Links from "unpaid" to "due", which has most of the payments to record in January. @param {number | undefined} count */
-const dueLink = (count) =>
-  count ? html`<p>${countLink(count, addressWith({ list: "due" }), t("fees.due", { count }))}</p>` : nothing;
+const renderDueLink = (count) =>
+  count ? html`<p>${countLink(count, currentUrlWith({ list: "due" }), t("fees.due", { count }))}</p>` : nothing;
 
 /**
  * The menu of lists, with their counts.
@@ -103,7 +104,7 @@ const dueLink = (count) =>
  * @param {Membership["FeeCounts"] | undefined} counts
  * @param {boolean} isRegistrar
  */
-function feeListMenu(current, counts, isRegistrar) {
+function renderFeeListMenu(current, counts, isRegistrar) {
   // Ending the lapsed memberships empties the list "lapsed", but the button that undoes it is on that list. So a registrar
   // keeps the list in the menu, unless the unit records no payments at all.
   const keepsLapsed = isRegistrar && counts?.paid;
@@ -112,11 +113,11 @@ function feeListMenu(current, counts, isRegistrar) {
     !HIDDEN_IF_EMPTY.includes(name) || name === current || counts?.[name] || (name === "lapsed" && keepsLapsed);
   const entries = LISTS.filter(isShown).map((name) => ({
     label: t(`fees.list.${name}`),
-    address: addressWith({ list: name === "unpaid" ? null : name }),
+    href: currentUrlWith({ list: name === "unpaid" ? null : name }),
     isCurrent: name === current,
     count: counts?.[name],
   }));
-  return listMenu(t("frame.list"), entries);
+  return listMenu(t("shell.list"), entries);
 }
 
 /** Explains a list in which payments are recorded, if it needs that. @param {ListName} name */
@@ -130,34 +131,34 @@ function explanationOf(name) {
  * What stands between the menu and the table.
  * @param {ListName} name
  * @param {Fee[]} items
- * @param {Set<string> | null} selected The ids of the ticked rows, or null if rows cannot be ticked.
+ * @param {Set<string> | null} selected The ids of the checked rows, or null if rows cannot be checked.
  */
-function toolsOf(name, items, selected) {
+function renderTools(name, items, selected) {
   if (!items.length || SETTLED.includes(name)) return nothing;
   if (name === "to_reinstate") return html`<p class="soft">${t("fees.to_reinstate_about")}</p>`;
-  const ticked = items.filter(({ id }) => selected?.has(id));
-  if (name === "missing") return missingBar(ticked, selected);
+  const checked = items.filter(({ id }) => selected?.has(id));
+  if (name === "missing") return renderMissingBar(checked, selected);
   const about = explanationOf(name);
-  return html`${about ? html`<p class="soft">${about}</p>` : nothing}${paidUntilField()}`;
+  return html`${about ? html`<p class="soft">${about}</p>` : nothing}${renderPaidUntilField()}`;
 }
 
 /**
- * Only a registrar can end lapsed memberships, and other officers are told so. Returns the function that draws this.
+ * Only a registrar can end lapsed memberships, and other officers are told so. Returns the function that renders this.
  * @param {import("../../../types.js").Unit} unit
  * @param {boolean} isRegistrar
  */
-const lapsedTools = (unit, isRegistrar) =>
-  isRegistrar ? lapsesBar(unit) : () => html`<p class="soft">${t("lapses.for_registrar")}</p>`;
+const createLapsedTools = (unit, isRegistrar) =>
+  isRegistrar ? createLapsesBar(unit) : () => html`<p class="soft">${t("lapses.for_registrar")}</p>`;
 
 /** @type {Screen} */
 export default function fees({ session, unit, query }) {
   const name = LISTS.find((listName) => listName === query.get("list")) ?? "unpaid";
   const isRegistrar = hasScope(session.scopes, "membership:write");
-  // A registrar can tick members who are missing from the fee system, and end their memberships.
+  // A registrar can check members who are missing from the fee system, and end their memberships.
   const mayEnd = name === "missing" && isRegistrar;
-  const lapses = name === "lapsed" ? lapsedTools(unit, isRegistrar) : () => nothing;
-  const counts = load(() => readCounts(unit));
-  const rows = loadPages((cursor) =>
+  const renderLapses = name === "lapsed" ? createLapsedTools(unit, isRegistrar) : () => nothing;
+  const counts = createResource(() => fetchFeeCounts(unit));
+  const rows = createPagedResource((cursor) =>
     get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
   );
   /** @type {Table<Fee>} */
@@ -165,24 +166,25 @@ export default function fees({ session, unit, query }) {
     label: t(`fees.list.${name}`),
     key: (fee) => fee.id,
     columns: columnsOf(name, unit, mayEnd),
-    empty: empty(t(`fees.empty.${name}`)),
-    ...(mayEnd && { selectAs: (fee) => fee.name }),
+    empty: emptyState(t(`fees.empty.${name}`)),
+    ...(mayEnd && { checkboxLabel: (fee) => fee.name }),
   });
-  const tools = () => toolsOf(name, rows.value?.items ?? [], mayEnd ? table.selected : null);
-  const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
+  const renderListTools = () => renderTools(name, rows.value?.items ?? [], mayEnd ? table.selected : null);
+  const actions = html`${button(t("fees.system.import"), buildUrl("/members/import"), { variant: "primary" })}
     ${button(t("fees.find"), () => findAndOpenFee(unit.code), { icon: "search" })}`;
   const title = t("members.title");
   const remind = WITH_REMINDER.includes(name)
     ? button(t("fee_reminder.title"), () => openReminder(unit), { icon: "mail" })
     : nothing;
-  const content = () => html`<div class="buttons">${feeListMenu(name, counts.value, isRegistrar)}${remind}</div>
-    ${name === "unpaid" ? dueLink(counts.value?.due) : nothing}${lapses()}${tools()}
-    ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
+  const renderContent =
+    () => html`<div class="buttons">${renderFeeListMenu(name, counts.value, isRegistrar)}${remind}</div>
+    ${name === "unpaid" ? renderDueLink(counts.value?.due) : nothing}${renderLapses()}${renderListTools()}
+    ${renderResource(rows, ({ items, loadMore }) => table.render(items, { loadMore, total: counts.value?.[name] }))}`;
   const mayExport = hasScope(session.scopes, "membership:export");
   // `lacking` counts the members whose details the party's fee system has yet to get.
   return () =>
     page(
-      { title, actions, more: feeSystemButtons(unit, counts.value?.lacking, mayExport) },
-      html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`,
+      { title, actions, menuItems: renderFeeSystemButtons(unit, counts.value?.lacking, mayExport) },
+      html`${card({}, renderContent())}<p class="soft">${t("members.logged")}</p>`,
     );
 }

@@ -1,14 +1,14 @@
 /** What an officer can do about one member's fee: record a payment, exempt the member, or reinstate an ended membership. */
 
 import { get, post, put } from "../../../api/client.js";
-import { redraw } from "../../../parts/drawing.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { act } from "../../../parts/notice.js";
-import { pickByName } from "../../../parts/pickers.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { pickByName } from "../../../ui/pickers.js";
+import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
@@ -17,13 +17,13 @@ export const purpose = storedText("purpose.fees");
 const NOVEMBER_AND_DECEMBER_DAYS = 61;
 
 /**
- * The day until which a row's button records a payment. The officer can change it in `paidUntilField`, above the table.
+ * The day until which a row's button records a payment. The officer can change it in `renderPaidUntilField`, above the table.
  * It starts as the end of this year, or of the next in November and December, when payments are usually for that.
  */
 let chosenPaidUntil = `${addDays(today(), NOVEMBER_AND_DECEMBER_DAYS).slice(0, 4)}-12-31`;
 
 /**
- * A payment does not reinstate a membership that was ended as unpaid, so the notice then has a button for that.
+ * A payment does not reinstate a membership that was ended as unpaid, so the toast then has a button for that.
  * @param {Fee} member
  * @param {string | null} day The last day that is paid for, or null to remove the payment.
  */
@@ -32,11 +32,11 @@ async function savePayment(member, day) {
   /** The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`. @param {Membership["FeeRequest"]} body */
   const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
   const saved = await set({ paid_until: day, revision });
-  const done = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
+  const successMessage = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
   const undo = () => set({ paid_until: before, revision: saved.revision });
-  if (!saved.awaits_reinstatement) return { done, undo, rowId: id };
-  const next = button(t("fees.reinstate"), () => act(() => reinstate(member)), { variant: "primary" });
-  return { done: t("fees.awaits", { name }), next, undo, rowId: id };
+  if (!saved.awaits_reinstatement) return { successMessage, undo, rowId: id };
+  const next = button(t("fees.reinstate"), () => runMutation(() => reinstate(member)), { variant: "primary" });
+  return { successMessage: t("fees.awaits", { name }), next, undo, rowId: id };
 }
 
 /**
@@ -48,14 +48,14 @@ async function saveExemption({ id, name }, isExempt) {
   const set = (is_fee_exempt) =>
     put("/membership/members/{member_id}/fee-exemption", { path: { member_id: id }, body: { is_fee_exempt } });
   await set(isExempt);
-  const done = t(isExempt ? "fees.exempted" : "fees.exemption_ended", { name });
-  return { done, undo: () => set(!isExempt), rowId: id };
+  const successMessage = t(isExempt ? "fees.exempted" : "fees.exemption_ended", { name });
+  return { successMessage, undo: () => set(!isExempt), rowId: id };
 }
 
 /** @param {Fee} member */
 export async function reinstate({ id, name }) {
   await post("/membership/members/{member_id}/reinstate", { path: { member_id: id }, body: {} });
-  return { done: t("fees.reinstated", { name }), rowId: id };
+  return { successMessage: t("fees.reinstated", { name }), rowId: id };
 }
 
 /**
@@ -70,20 +70,20 @@ export function openFeeForm(member, suggestedDay) {
     value: suggestedDay,
     min,
     isOptional: Boolean(before),
-    invalid: t("person.paid_invalid"),
+    errorMessage: t("person.paid_invalid"),
   };
   const wasExempt = member.is_fee_exempt;
   let isExempt = wasExempt;
-  /** @param {boolean} isTicked */
-  function onChange(isTicked) {
-    isExempt = isTicked;
-    redraw();
+  /** @param {boolean} isChecked */
+  function onChange(isChecked) {
+    isExempt = isChecked;
+    rerender();
   }
   const canExempt = member.status !== "left";
   // The form saves either a payment or an exemption, so that granting or ending an exemption never records the suggested day.
   const isAboutExemption = () => canExempt && (wasExempt || isExempt);
   const warning = member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`;
-  return openForm({
+  return openFormDialog({
     title: name,
     fields: (f) => html`
       <p>${before ? t("fees.now", { day: formatDay(before) }) : t("fees.now_unknown")}</p>
@@ -101,16 +101,16 @@ export function openFeeForm(member, suggestedDay) {
  */
 export function recordPayment(member) {
   const needsForm = !member.is_confirmed || chosenPaidUntil < today();
-  return needsForm ? openFeeForm(member, chosenPaidUntil) : act(() => savePayment(member, chosenPaidUntil));
+  return needsForm ? openFeeForm(member, chosenPaidUntil) : runMutation(() => savePayment(member, chosenPaidUntil));
 }
 
 /** @param {string} unit */
 export async function findAndOpenFee(unit) {
   const hit = await pickByName(t("fees.find"), { unit, purpose });
   if (!hit) return;
-  await act(async () => {
+  await runMutation(async () => {
     const [member] = (await get("/membership/fees", { query: { unit, member_id: hit.id }, purpose })).items;
-    if (!member) return { done: t("fees.not_listed") };
+    if (!member) return { successMessage: t("fees.not_listed") };
     const laterDay = chosenPaidUntil > (member.paid_until ?? "") ? chosenPaidUntil : member.paid_until;
     openFeeForm(member, laterDay);
     return undefined;
@@ -122,5 +122,5 @@ function chooseDay(event) {
   chosenPaidUntil = event.target.value;
 }
 
-export const paidUntilField = () => html`<label class="buttons"><span class="soft">${t("fees.day")}</span>
+export const renderPaidUntilField = () => html`<label class="buttons"><span class="soft">${t("fees.day")}</span>
   <input class="ds-input day" type="date" min=${today()} .value=${chosenPaidUntil} @input=${chooseDay}></label>`;

@@ -1,18 +1,18 @@
 /** The second step: confirm the sheet, and what each column holds. */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Import, Show } from "./imports.js" */
 import { get, post } from "../../../api/client.js";
-import { Invalid } from "../../../parts/errors.js";
-import { Form, openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card } from "../../../parts/layout.js";
-import { loadOnce, part } from "../../../parts/loading.js";
-import { columnFields } from "../../../subjects/files/columns.js";
+import { renderColumnFields } from "../../../features/files/columns.js";
 import { compareTexts } from "../../../texts/formats.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { Form, openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card } from "../../../ui/layout.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { cancelButton, fieldName, pathOf } from "./imports.js";
-import { translated } from "./sentences.js";
+import { fieldName, pathOf, renderCancelButton } from "./imports.js";
+import { renderTranslated } from "./sentences.js";
 
 /** @typedef {Membership["ImportTableResponse"]} Found */
 
@@ -20,7 +20,7 @@ const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp
 const MAX_HEADER_ROW = 1000;
 
 /** @param {Import} upload */
-export const readTable = (upload) => get("/membership/imports/{import_id}/table", pathOf(upload));
+export const fetchTable = (upload) => get("/membership/imports/{import_id}/table", pathOf(upload));
 
 /**
  * Returns the options of a form that says where the table is. A workbook has sheets, and a text file an encoding.
@@ -34,7 +34,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
   const detect = { value: "", label: t("import.detect") };
   const header = { type: "number", min: 1, max: MAX_HEADER_ROW, isOptional: true, hint: t("import.header_hint") };
   return {
-    submit: t("import.read_again"),
+    submitLabel: t("import.read_again"),
     /** @param {Fields} fields */
     fields: (fields) => html`
       ${
@@ -58,7 +58,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
 
 /**
  * Returns the register's field that was chosen for each column, or null for a column without one.
- * Throws Invalid if two columns have a field that cannot be repeated, or if no chosen field identifies a person.
+ * Throws ValidationError if two columns have a field that cannot be repeated, or if no chosen field identifies a person.
  * @param {Found} table
  * @param {Values} values
  */
@@ -69,26 +69,26 @@ function chosenFields({ columns, key_fields, repeatable_fields }, values) {
       ? [[`fields.${index}`, t("import.repeated", { field: fieldName(field) })]]
       : [],
   );
-  if (repeated.length) throw new Invalid(Object.fromEntries(repeated));
+  if (repeated.length) throw new ValidationError(Object.fromEntries(repeated));
   if (!fields.some((field) => field && key_fields.includes(field)))
-    throw new Invalid({ fields: t("import.no_key", { fields: key_fields.map(fieldName).join(", ") }) });
+    throw new ValidationError({ fields: t("import.no_key", { fields: key_fields.map(fieldName).join(", ") }) });
   return fields;
 }
 
 /**
- * Starts to load the table, and returns the function that draws the step.
+ * Starts to load the table, and returns the function that renders the step.
  * @param {Import} upload
  * @param {Show} show
  */
-export function columnsStep(upload, show) {
-  const found = loadOnce(async () => {
-    const table = await readTable(upload);
+export function createColumnsStep(upload, show) {
+  const found = createStaticResource(async () => {
+    const table = await fetchTable(upload);
     const known = table.fields.map((value) => ({ value, label: fieldName(value) }));
     known.sort((a, b) => compareTexts(a.label, b.label));
     const form = new Form({
-      submit: t("import.preview"),
-      secondary: cancelButton(upload),
-      fields: (fields) => columnFields(fields, table.columns, known),
+      submitLabel: t("import.preview"),
+      secondary: renderCancelButton(upload),
+      fields: (fields) => renderColumnFields(fields, table.columns, known),
       save: async (values) => {
         const body = { fields: chosenFields(table, values), answers: table.answers };
         show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
@@ -97,18 +97,18 @@ export function columnsStep(upload, show) {
     return { table, form };
   });
   return () =>
-    part(found, ({ table, form }) => {
+    renderResource(found, ({ table, form }) => {
       const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
-      const change = () => openForm({ title: label, ...layoutOptions(upload, table, show) });
+      const change = () => openFormDialog({ title: label, ...layoutOptions(upload, table, show) });
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
-      // Leave out the service's English note about the sheet, because `sheet` says the same in the reader's language.
+      // Leave out the service's English note about the sheet, because `sheet` says the same in the user's language.
       const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);
       const notes = html`<ul class="ds-alert import-notes" data-color="info">
-        ${others.map((note) => html`<li>${translated(note)}</li>`)}</ul>`;
+        ${others.map((note) => html`<li>${renderTranslated(note)}</li>`)}</ul>`;
       return card(
         { title: t("import.columns"), actions: button(label, change) },
         html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>
-          ${others.length ? notes : nothing}${form.view()}`,
+          ${others.length ? notes : nothing}${form.render()}`,
       );
     });
 }

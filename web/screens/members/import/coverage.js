@@ -1,9 +1,9 @@
 /** Whether a file is for this year, and has all the members. */
 
-/** @import { Fields, Values } from "../../../parts/fields.js" */
-/** @import { Import } from "./imports.js" */
-import { html, nothing } from "../../../parts/html.js";
 import { formatNumber } from "../../../texts/formats.js";
+/** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { Import } from "./imports.js" */
+import { html, nothing } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
 
 /** @param {Import} upload */
@@ -11,7 +11,7 @@ const lacks = ({ missing, members }) =>
   t("import.lacks", { missing: formatNumber(missing), members: formatNumber(members) });
 
 /** @param {Import} upload */
-export function coverageAlerts(upload) {
+export function renderCoverageAlerts(upload) {
   const year = html`<p class="ds-alert" data-color="danger">${t("import.wrong_year")}</p>`;
   const missing = html`<p class="ds-alert" data-color=${upload.lacks_many ? "warning" : "info"}>
     ${lacks(upload)} ${upload.lacks_many ? t("import.lacks_many") : nothing}</p>`;
@@ -22,7 +22,7 @@ export function coverageAlerts(upload) {
  * @param {Import} upload
  * @param {Fields} fields
  */
-export function coverageFields(upload, fields) {
+export function renderCoverageFields(upload, fields) {
   const options = {
     value: !(upload.lacks_many || upload.is_wrong_year),
     hint: t("import.complete_hint", { count: upload.missing }),

@@ -6,18 +6,18 @@
 /** @import { IconName } from "../../../types.js" */
 /** @import { Import, Show } from "./imports.js" */
 import { get, post } from "../../../api/client.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { html, nothing } from "../../../parts/html.js";
-import { icon } from "../../../parts/icon.js";
-import { button, card, rows } from "../../../parts/layout.js";
-import { loadOnce, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
 import { formatNumber } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
+import { openDialog } from "../../../ui/dialog.js";
+import { html, nothing } from "../../../ui/html.js";
+import { icon } from "../../../ui/icon.js";
+import { button, card, itemList } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { readTable } from "./columns.js";
+import { fetchTable } from "./columns.js";
 import { pathOf } from "./imports.js";
-import { loadRows, nameOf, rowsTable } from "./rows.js";
+import { createRowsTable, loadRows, rowLabel } from "./rows.js";
 
 /** @typedef {Membership["ImportFinding"]} Finding */
 /** @typedef {{show: Show, back: () => void}} Preview `show` displays a new preview, and `back` returns to the choice of columns. */
@@ -46,7 +46,7 @@ const EXPLAINED_CHOICES = 3;
  * @param {Finding} finding
  */
 function showRows(upload, finding) {
-  const view = rowsTable(upload, { finding: finding.id }, finding.title, finding.rows, finding.field);
+  const view = createRowsTable(upload, { finding: finding.id }, finding.title, finding.rows, finding.field);
   return openDialog(finding.title, view, { isWide: true });
 }
 
@@ -60,24 +60,24 @@ function examplesOf({ examples, more_examples, field }) {
 }
 
 /**
- * Returns the function that draws the line below a question. A question about roles also names their first holders.
+ * Returns the function that renders the line below a question. A question about roles also names their first holders.
  * @param {Import} upload
  * @param {Finding} finding
  */
-function aboutQuestion(upload, finding) {
+function createAboutQuestionView(upload, finding) {
   const link = html`<button type="button" class="import-link" aria-label="${t("import.show_rows")}: ${finding.title}"
     @click=${() => showRows(upload, finding)}>${t("import.show_rows")}</button>`;
   if (finding.field === "roles" && finding.examples.length) {
     const first = loadRows(upload, { finding: finding.id }, NAMED_HOLDERS);
-    const holders = () => first.value?.items.map((row) => `${row.roles.join("; ")}: ${nameOf(row)}. `);
+    const holders = () => first.value?.items.map((row) => `${row.roles.join("; ")}: ${rowLabel(row)}. `);
     return () => html`${finding.about} ${holders()}${link}`;
   }
   const sentences = [examplesOf(finding), t("import.row_count", { count: finding.rows })].filter(Boolean);
-  return () => html`${sentences.join(". ")}. ${finding.about} ${link}${consequences(finding)}`;
+  return () => html`${sentences.join(". ")}. ${finding.about} ${link}${renderConsequences(finding)}`;
 }
 
 /** Says what the chosen answer means. While the question is open, it explains the first few choices that differ. @param {Finding} finding */
-function consequences({ choices, answer, is_open: isOpen }) {
+function renderConsequences({ choices, answer, is_open: isOpen }) {
   const distinct = choices.filter((choice, n) => choice.consequence !== choices[n - 1]?.consequence);
   const shown = isOpen ? distinct.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
   return shown.map(({ label, consequence }) =>
@@ -91,11 +91,11 @@ function consequences({ choices, answer, is_open: isOpen }) {
  * @param {Finding} finding
  * @param {Show} show
  */
-function answerMenu(upload, { key, title, choices, answer, is_open: isOpen }, show) {
+function renderAnswerMenu(upload, { key, title, choices, answer, is_open: isOpen }, show) {
   /** @param {Event & {target: HTMLSelectElement}} event */
   const change = ({ target: { value } }) =>
-    act(async () => {
-      const table = await readTable(upload);
+    runMutation(async () => {
+      const table = await fetchTable(upload);
       const body = { fields: table.columns.map((column) => column.field), answers: { ...table.answers, [key]: value } };
       show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
     });
@@ -105,27 +105,27 @@ function answerMenu(upload, { key, title, choices, answer, is_open: isOpen }, sh
 }
 
 /** @param {Finding} finding */
-const leadOf = ({ field, kind }) => icon(ICONS[field ?? ""] ?? (kind === "rejection" ? "x" : "file-text"));
+const renderFindingIcon = ({ field, kind }) => icon(ICONS[field ?? ""] ?? (kind === "rejection" ? "x" : "file-text"));
 
 /**
  * @param {Import} upload
  * @param {Finding[]} findings
  * @param {"warning" | "rejection"} kind
  */
-function listCard(upload, findings, kind) {
+function renderListCard(upload, findings, kind) {
   const entries = findings
     .filter((finding) => finding.kind === kind)
     .map((finding) => ({
-      lead: leadOf(finding),
+      leading: renderFindingIcon(finding),
       title: finding.title,
-      about: [finding.about, examplesOf(finding)].filter(Boolean).join(" "),
-      end: button(t("import.show_rows"), () => showRows(upload, finding), {
+      description: [finding.about, examplesOf(finding)].filter(Boolean).join(" "),
+      trailing: button(t("import.show_rows"), () => showRows(upload, finding), {
         variant: "tertiary",
-        about: finding.title,
+        ariaContext: finding.title,
       }),
     }));
   const title = t(upload.applied_at ? `import.${kind}.done` : `import.${kind}`);
-  return entries.length ? card({ title }, rows(entries)) : nothing;
+  return entries.length ? card({ title }, itemList(entries)) : nothing;
 }
 
 /**
@@ -134,7 +134,7 @@ function listCard(upload, findings, kind) {
  * @param {Finding[]} findings
  * @param {Preview} preview
  */
-function wrongColumnAlert(upload, findings, preview) {
+function renderWrongColumnAlert(upload, findings, preview) {
   const wrong = findings.filter((finding) => finding.is_wrong_column);
   if (!wrong.length) return nothing;
   return html`<div class="ds-alert" data-color="warning" role="alert">
@@ -143,47 +143,47 @@ function wrongColumnAlert(upload, findings, preview) {
 }
 
 /**
- * Returns the function that draws a preview's alerts and its questions, with the unanswered ones first.
+ * Returns the function that renders a preview's alerts and its questions, with the unanswered ones first.
  * @param {Import} upload
  * @param {Finding[]} findings
  * @param {Preview} preview
  */
-async function loadQuestions(upload, findings, preview) {
+async function createQuestionsView(upload, findings, preview) {
   const questions = findings.filter((finding) => finding.kind === "question");
   questions.sort((a, b) => Number(b.is_open) - Number(a.is_open));
   const addsRoles = questions.some((question) => question.field === "roles" && question.answer !== "skip");
   // With single sign-on, a role's holder needs no invitation, so the file's roles grant access at once.
   const grantsAccess = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
-  const aboutLines = questions.map((question) => aboutQuestion(upload, question));
+  const aboutLines = questions.map((question) => createAboutQuestionView(upload, question));
   return () => {
     const entries = questions.map((question, index) => ({
-      lead: leadOf(question),
+      leading: renderFindingIcon(question),
       title: question.title,
-      about: aboutLines[index](),
-      end: answerMenu(upload, question, preview.show),
+      description: aboutLines[index](),
+      trailing: renderAnswerMenu(upload, question, preview.show),
     }));
     const title = t("import.questions", { count: entries.length });
-    return html`${wrongColumnAlert(upload, findings, preview)}
+    return html`${renderWrongColumnAlert(upload, findings, preview)}
         ${grantsAccess ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
-        ${entries.length ? card({ title }, rows(entries)) : nothing}`;
+        ${entries.length ? card({ title }, itemList(entries)) : nothing}`;
   };
 }
 
 /**
- * Starts to load the findings, and returns the function that draws them.
+ * Starts to load the findings, and returns the function that renders them.
  * @param {Import} upload
  * @param {Preview} [preview] Given until the import is applied, while questions can be answered.
  */
-export function findingCards(upload, preview) {
-  const loaded = loadOnce(async () => {
+export function createFindingCards(upload, preview) {
+  const loaded = createStaticResource(async () => {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
-    const drawQuestions = preview ? await loadQuestions(upload, findings, preview) : null;
-    return { findings, drawQuestions };
+    const renderDrawQuestions = preview ? await createQuestionsView(upload, findings, preview) : null;
+    return { findings, drawQuestions: renderDrawQuestions };
   });
   return () =>
-    part(loaded, ({ findings, drawQuestions }) => {
-      const lists = html`${listCard(upload, findings, "rejection")}${listCard(upload, findings, "warning")}`;
+    renderResource(loaded, ({ findings, drawQuestions }) => {
+      const lists = html`${renderListCard(upload, findings, "rejection")}${renderListCard(upload, findings, "warning")}`;
       if (!drawQuestions) return html`<div class="import-findings">${lists}</div>`;
       return html`<div class="import-findings">
         ${drawQuestions()}${lists}</div>`;

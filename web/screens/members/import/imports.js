@@ -1,17 +1,17 @@
 /** What the steps of an import share. */
 
 import { post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { bar, button } from "../../../parts/layout.js";
-import { askAndAct } from "../../../parts/notice.js";
 import { storedText } from "../../../texts/stored/index.js";
+import { html, nothing } from "../../../ui/html.js";
+import { bar, button } from "../../../ui/layout.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
+import { buildUrl } from "../../../ui/url.js";
 import { isTextKey, t } from "../texts/index.js";
 
 /** @typedef {Membership["ImportResponse"]} Import */
 /** @typedef {(upload: Import) => void} Show */
 
-export const PURPOSE = storedText("purpose.import");
+export const IMPORT_PURPOSE = storedText("purpose.import");
 
 /** @param {{id: string}} upload */
 export const pathOf = ({ id }) => ({ path: { import_id: id } });
@@ -26,28 +26,30 @@ export function fieldName(field) {
 }
 
 /** @param {"primary" | "secondary"} variant */
-export const anotherFile = (variant) => button(t("import.another"), addressOf("/members/import"), { variant });
+export const renderAnotherFile = (variant) => button(t("import.another"), buildUrl("/members/import"), { variant });
 
 /** @param {Import} upload */
-export function cancelButton(upload) {
+export function renderCancelButton(upload) {
   const isApplying = upload.status === "applying";
-  const action = t(isApplying ? "import.stop" : "import.discard");
-  const consequence = t(isApplying ? "import.stop.about" : "import.discard.about");
+  const confirmLabel = t(isApplying ? "import.stop" : "import.discard");
+  const message = t(isApplying ? "import.stop.about" : "import.discard.about");
   const cancel = async () => {
     await post("/membership/imports/{import_id}/cancel", pathOf(upload));
   };
-  return button(action, () => askAndAct({ title: `${action}?`, consequence, action }, cancel), { variant: "tertiary" });
+  return button(confirmLabel, () => confirmAndMutate({ title: `${confirmLabel}?`, message, confirmLabel }, cancel), {
+    variant: "tertiary",
+  });
 }
 
 /**
  * @param {string} label
  * @param {number} share
  */
-export const progressBar = (label, share) =>
+export const renderProgressBar = (label, share) =>
   html`<div role="progressbar" aria-label=${label} aria-valuenow=${Math.floor(share * 100)}>${bar(share)}</div>`;
 
 /** Says why the import failed. The service's English sentence has the details. @param {Import} upload */
-export const problemAlert = ({ problem }) =>
+export const renderProblemAlert = ({ problem }) =>
   problem
     ? html`<div class="ds-alert" data-color=${problem.kind === "sheet" ? "info" : "danger"} role="alert">
         <p>${t(`import.problem.${problem.kind}`)}</p>

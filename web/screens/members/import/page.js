@@ -4,16 +4,16 @@
 /** @import { Import } from "./imports.js" */
 import { get } from "../../../api/client.js";
 import { hasScope } from "../../../api/session.js";
-import { addressOf } from "../../../parts/address.js";
-import { loadStyles, redraw } from "../../../parts/drawing.js";
-import { html, keyed, nothing } from "../../../parts/html.js";
-import { page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
+import { html, keyed, nothing } from "../../../ui/html.js";
+import { page } from "../../../ui/layout.js";
+import { loadStyles, rerender } from "../../../ui/render.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { columnsStep } from "./columns.js";
+import { createColumnsStep } from "./columns.js";
 import { isBusy, pathOf } from "./imports.js";
-import { previewHeading, previewStep, resultStep } from "./preview.js";
-import { failedStep, progressStep, stoppedStep } from "./progress.js";
+import { createPreviewStep, createResultStep, previewHeading } from "./preview.js";
+import { createFailedStep, renderProgressStep, renderStoppedStep } from "./progress.js";
 import { startStep } from "./upload.js";
 
 await loadStyles(new URL("import.css", import.meta.url));
@@ -22,12 +22,12 @@ const POLL_MS = 700;
 const STEPS = /** @type {const} */ (["file", "columns", "preview", "apply"]);
 
 /**
- * What the page shows for one status of the import: the `step` that is marked at the top, and the `view` below it.
- * @typedef {{step: (typeof STEPS)[number], view: (upload: Import) => Content, isPreview?: boolean}} Stage
+ * What the page shows for one status of the import: the `step` that is marked at the top, and the `render` below it.
+ * @typedef {{step: (typeof STEPS)[number], render: (upload: Import) => Content, isPreview?: boolean}} Stage
  */
 
 /** @param {Stage["step"]} current */
-const stepper = (current) => html`<ol class="import-steps" aria-label=${t("import.steps")}>
+const renderStepper = (current) => html`<ol class="import-steps" aria-label=${t("import.steps")}>
   ${STEPS.map((step) => html`<li aria-current=${step === current ? "step" : nothing}>${t(`import.step.${step}`)}</li>`)}</ol>`;
 
 /** One import, which is polled while the service works on it. */
@@ -40,10 +40,10 @@ class Follower {
   /** @param {string} id */
   constructor(id) {
     let timer = 0;
-    this.upload = load(async () => {
+    this.upload = createResource(async () => {
       clearTimeout(timer);
       const upload = await get("/membership/imports/{import_id}", pathOf({ id }));
-      if (isBusy(upload)) timer = setTimeout(() => this.upload.reload(), POLL_MS);
+      if (isBusy(upload)) timer = setTimeout(() => this.upload.refetch(), POLL_MS);
       return upload;
     });
   }
@@ -55,7 +55,7 @@ class Follower {
    */
   #show = (upload) => {
     this.upload.value = upload;
-    redraw();
+    rerender();
   };
 
   /**
@@ -65,40 +65,40 @@ class Follower {
   #createStage(upload) {
     const { status, applied_at } = upload;
     /** @returns {Stage} */
-    const columns = () => ({ step: "columns", view: columnsStep(upload, this.#show) });
+    const columns = () => ({ step: "columns", render: createColumnsStep(upload, this.#show) });
     const back = () => {
       this.#stage = columns();
-      redraw();
+      rerender();
     };
-    if (status === "reading") return { step: "file", view: progressStep };
-    if (status === "previewing") return { step: "preview", view: progressStep };
-    if (status === "applying") return { step: "apply", view: progressStep };
-    if (applied_at) return { step: "apply", view: resultStep(upload) };
+    if (status === "reading") return { step: "file", render: renderProgressStep };
+    if (status === "previewing") return { step: "preview", render: renderProgressStep };
+    if (status === "applying") return { step: "apply", render: renderProgressStep };
+    if (applied_at) return { step: "apply", render: createResultStep(upload) };
     if (status === "previewed")
-      return { step: "preview", view: previewStep(upload, this.#show, back), isPreview: true };
+      return { step: "preview", render: createPreviewStep(upload, this.#show, back), isPreview: true };
     if (status === "read" && upload.is_mine) return columns();
-    return { step: "file", view: status === "failed" ? failedStep(upload, this.#show) : stoppedStep };
+    return { step: "file", render: status === "failed" ? createFailedStep(upload, this.#show) : renderStoppedStep };
   }
 
-  /** Draws the page. If the status has changed, it first creates a new stage, which may start to load its own data. */
-  view() {
+  /** Renders the page. If the status has changed, it first creates a new stage, which may start to load its own data. */
+  render() {
     const { value } = this.upload;
     if (value && value.status !== this.#status) {
       this.#stage = this.#createStage(value);
       this.#status = value.status;
     }
     const stage = this.#stage;
-    const back = { label: t("import.all"), address: addressOf("/members/import") };
+    const back = { label: t("import.all"), href: buildUrl("/members/import") };
     const name = html`<span class="anywhere">${value?.name}</span>`;
     const preview = value && stage?.isPreview ? previewHeading(value) : null;
     const heading = preview ? { ...preview, subtitle: html`${name}. ${preview.subtitle}` } : { subtitle: name };
     return page(
       { title: t("import.title"), tabTitle: t("import.title"), back, ...heading },
-      part(
+      renderResource(
         this.upload,
-        (upload) => html`${stage && !preview ? stepper(stage.step) : nothing}
+        (upload) => html`${stage && !preview ? renderStepper(stage.step) : nothing}
           <p class="ds-sr-only" role="status">${t(`import.status.${upload.status}`)}</p>
-          ${keyed(stage, stage?.view(upload))}`,
+          ${keyed(stage, stage?.render(upload))}`,
       ),
     );
   }
@@ -112,10 +112,10 @@ export default function importScreen({ session, query, unit }) {
     const isFeesOnly = !hasScope(session.scopes, "membership:write");
     const start = startStep(unit, isFeesOnly);
     const back = isFeesOnly
-      ? { label: t("fees.title"), address: addressOf("/fees") }
-      : { label: t("import.members"), address: addressOf("/members") };
-    return () => page({ title, subtitle: unit.name, back }, html`${stepper("file")}${start()}`);
+      ? { label: t("fees.title"), href: buildUrl("/fees") }
+      : { label: t("import.members"), href: buildUrl("/members") };
+    return () => page({ title, subtitle: unit.name, back }, html`${renderStepper("file")}${start()}`);
   }
   const follower = new Follower(id);
-  return () => follower.view();
+  return () => follower.render();
 }

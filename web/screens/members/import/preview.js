@@ -2,19 +2,19 @@
 
 /** @import { Import, Show } from "./imports.js" */
 import { download, post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card } from "../../../parts/layout.js";
-import { act } from "../../../parts/notice.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { coverageAlerts, coverageFields, coverageIn } from "./coverage.js";
-import { findingCards } from "./findings.js";
-import { cancelButton, PURPOSE, pathOf, problemAlert } from "./imports.js";
-import { rowsCard } from "./rows.js";
+import { coverageIn, renderCoverageAlerts, renderCoverageFields } from "./coverage.js";
+import { createFindingCards } from "./findings.js";
+import { IMPORT_PURPOSE, pathOf, renderCancelButton, renderProblemAlert } from "./imports.js";
+import { createRowsCard } from "./rows.js";
 
 /** @param {Import} upload */
 const summary = ({ counts }) =>
@@ -30,17 +30,17 @@ const forecast = (upload) =>
   upload.mailed ? `${summary(upload)} ${t("notices.mailed", { count: upload.mailed })}` : summary(upload);
 
 /** @param {Import} upload */
-function rejectedNotice(upload) {
+function renderRejectedNotice(upload) {
   const count = upload.counts.rejected;
-  const options = { ...pathOf(upload), query: { language }, purpose: PURPOSE };
+  const options = { ...pathOf(upload), query: { language }, purpose: IMPORT_PURPOSE };
   const save = () => download("/membership/imports/{import_id}/rejected.csv", options, t("import.rejected_name"));
   if (!count) return nothing;
   return html`<div class="heading text-panel import-rejected"><p>${t("import.rejected", { count })}</p>
-    ${button(t("import.download"), () => act(save), { icon: "download" })}</div>`;
+    ${button(t("import.download"), () => runMutation(save), { icon: "download" })}</div>`;
 }
 
 /** @param {Import} upload */
-const manyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="danger">
+const renderManyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="danger">
   ${t("import.ends_many", { ended: formatNumber(counts.ended), members: formatNumber(members) })}</p>`;
 
 /** Applies the import after a confirmation. If it ends many memberships, the user must type how many. @param {Import} upload */
@@ -48,14 +48,14 @@ async function apply(upload) {
   const title = t("import.apply_title");
   const action = t("import.apply");
   const consequence = `${forecast(upload)} ${t("import.final")}`;
-  await openForm({
+  await openFormDialog({
     title,
-    submit: action,
-    fields: (fields) => html`${upload.ends_many ? manyEnded(upload) : nothing}<p>${consequence}</p>
-      ${upload.ends_many ? fields.input("ended", t("import.type_ended")) : nothing}${coverageFields(upload, fields)}`,
+    submitLabel: action,
+    fields: (fields) => html`${upload.ends_many ? renderManyEnded(upload) : nothing}<p>${consequence}</p>
+      ${upload.ends_many ? fields.input("ended", t("import.type_ended")) : nothing}${renderCoverageFields(upload, fields)}`,
     save: async (values) => {
       const ended = upload.ends_many ? Number(values.text("ended").replace(/\s/g, "")) : upload.counts.ended;
-      if (ended !== upload.counts.ended) throw new Invalid({ ended: t("import.wrong_ended") });
+      if (ended !== upload.counts.ended) throw new ValidationError({ ended: t("import.wrong_ended") });
       const body = { ended, ...coverageIn(upload, values) };
       await post("/membership/imports/{import_id}/apply", { ...pathOf(upload), body });
     },
@@ -82,34 +82,34 @@ export function previewHeading(upload) {
 }
 
 /**
- * Returns the function that draws the preview.
+ * Returns the function that renders the preview.
  * @param {Import} upload
  * @param {Show} show
  * @param {() => void} back Returns to the columns.
  */
-export function previewStep(upload, show, back) {
-  const findings = findingCards(upload, { show, back });
-  const rows = rowsCard(upload);
+export function createPreviewStep(upload, show, back) {
+  const renderFindings = createFindingCards(upload, { show, back });
+  const renderRows = createRowsCard(upload);
   const columns = upload.is_mine ? button(t("import.change_columns"), back) : html`<p>${t("import.not_mine")}</p>`;
   const count = upload.open_questions;
   const open = html`<p class="ds-alert" data-color="warning">${t("import.open_questions", { count })}</p>`;
-  return () => html`${count ? open : nothing}${upload.ends_many ? manyEnded(upload) : nothing}${coverageAlerts(upload)}
-    ${findings()}${rejectedNotice(upload)}
-    <div class="buttons">${columns}${cancelButton(upload)}</div>${rows()}`;
+  return () => html`${count ? open : nothing}${upload.ends_many ? renderManyEnded(upload) : nothing}${renderCoverageAlerts(upload)}
+    ${renderFindings()}${renderRejectedNotice(upload)}
+    <div class="buttons">${columns}${renderCancelButton(upload)}</div>${renderRows()}`;
 }
 
-/** Returns the function that draws what an import did, also one that stopped halfway. @param {Import} upload */
-export function resultStep(upload) {
-  const findings = findingCards(upload);
-  const rows = rowsCard(upload);
+/** Returns the function that renders what an import did, also one that stopped halfway. @param {Import} upload */
+export function createResultStep(upload) {
+  const renderFindings = createFindingCards(upload);
+  const renderRows = createRowsCard(upload);
   const isWhole = upload.status === "applied";
   const partly = t("import.partly", { done: formatNumber(upload.rows_done), count: upload.rows });
   return () =>
     html`${card(
       { title: t(isWhole ? "import.done" : "import.stopped") },
-      html`${problemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${rejectedNotice(upload)}
+      html`${renderProblemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${renderRejectedNotice(upload)}
       <p class="soft">${t("import.expires", { day: formatDay(upload.expires_at) })}</p>
-      <div class="buttons">${button(t("import.to_overview"), addressOf("/"), { variant: "primary" })}
-        ${button(t("import.to_members"), addressOf("/members"))}${button(t("import.to_fees"), addressOf("/fees"))}</div>`,
-    )}${findings()}${rows()}`;
+      <div class="buttons">${button(t("import.to_overview"), buildUrl("/"), { variant: "primary" })}
+        ${button(t("import.to_members"), buildUrl("/members"))}${button(t("import.to_fees"), buildUrl("/fees"))}</div>`,
+    )}${renderFindings()}${renderRows()}`;
 }

@@ -2,14 +2,14 @@
 
 /** @import { Import } from "./imports.js" */
 import { get } from "../../../api/client.js";
-import { addressOf, addressWith, readQuery } from "../../../parts/address.js";
-import { html } from "../../../parts/html.js";
-import { card, empty, tabs } from "../../../parts/layout.js";
-import { loadOnce, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
 import { language } from "../../../texts/language.js";
+import { html } from "../../../ui/html.js";
+import { card, emptyState, tabs } from "../../../ui/layout.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl, currentUrlWith, readQuery } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { fieldName, PURPOSE, pathOf } from "./imports.js";
+import { fieldName, IMPORT_PURPOSE, pathOf } from "./imports.js";
 
 /** @typedef {Membership["ImportRowResponse"]} Row */
 /** @typedef {{status: Row["status"]} | {finding: string}} Filter */
@@ -19,18 +19,18 @@ const PAGE_ROWS = 50;
 const MAIN_FIELDS = ["unit", "association", "joined_on", "left_on", "roles"];
 
 /** @param {Row} row */
-export const nameOf = ({ values }) => values.name || values.member_number || values.email || t("import.nameless");
+export const rowLabel = ({ values }) => values.name || values.member_number || values.email || t("import.nameless");
 
 /** @param {Row} row */
-const personCell = (row) =>
-  row.member_id ? html`<a href=${addressOf(`/members/${row.member_id}`)}>${nameOf(row)}</a>` : nameOf(row);
+const renderPersonCell = (row) =>
+  row.member_id ? html`<a href=${buildUrl(`/members/${row.member_id}`)}>${rowLabel(row)}</a>` : rowLabel(row);
 
 /**
  * Shows the cell of `field`, or else the cells that matter. A role is shown with its unit.
  * @param {Row} row
  * @param {string | null} field
  */
-function detailsCell({ status, values, fields, roles, advice }, field) {
+function renderDetailsCell({ status, values, fields, roles, advice }, field) {
   /** @type {Record<string, string>} */
   const cells = { ...values, roles: roles.join("; ") || (field === "roles" ? (values.roles ?? "") : "") };
   if (cells.street && cells.house_number) cells.street += ` ${cells.house_number}`;
@@ -46,7 +46,7 @@ function detailsCell({ status, values, fields, roles, advice }, field) {
 }
 
 /**
- * Loads the first page of rows. Each `reload()` appends the next page.
+ * Loads the first page of rows. Each `refetch()` appends the next page.
  * The rows are not read again after a change, because the access log records each reading.
  * @param {Import} upload
  * @param {Filter} filter
@@ -54,41 +54,46 @@ function detailsCell({ status, values, fields, roles, advice }, field) {
 export function loadRows(upload, filter, limit = PAGE_ROWS) {
   /** @type {{items: Row[], next?: string | null}} */
   let list = { items: [] };
-  return loadOnce(async () => {
+  return createStaticResource(async () => {
     const before = list;
     const query = { ...filter, language, limit, ...(before.next ? { cursor: before.next } : {}) };
-    const page = await get("/membership/imports/{import_id}/rows", { ...pathOf(upload), query, purpose: PURPOSE });
+    const page = await get("/membership/imports/{import_id}/rows", {
+      ...pathOf(upload),
+      query,
+      purpose: IMPORT_PURPOSE,
+    });
     list = { items: [...before.items, ...page.items], next: page.next };
     return list;
   });
 }
 
 /**
- * Starts to load rows, and returns the function that draws them.
+ * Starts to load rows, and returns the function that renders them.
  * @param {Import} upload
  * @param {Filter} filter
  * @param {string} label
  * @param {number} total
  * @param {string | null} field The only field to show for each row, or null for the usual fields.
  */
-export function rowsTable(upload, filter, label, total, field = null) {
+export function createRowsTable(upload, filter, label, total, field = null) {
   const list = loadRows(upload, filter);
   /** @type {Table<Row>} */
   const table = new Table({
     label,
     key: (row) => String(row.number),
     columns: [
-      { label: t("import.person"), cell: personCell },
+      { label: t("import.person"), cell: renderPersonCell },
       { label: t("import.row"), cell: (row) => row.number },
-      { label: t("import.details"), cell: (row) => detailsCell(row, field) },
+      { label: t("import.details"), cell: (row) => renderDetailsCell(row, field) },
     ],
-    empty: empty(t("import.no_rows")),
+    empty: emptyState(t("import.no_rows")),
   });
-  return () => part(list, ({ items, next }) => table.view(items, { total, more: next ? list.reload : null }));
+  return () =>
+    renderResource(list, ({ items, next }) => table.render(items, { total, loadMore: next ? list.refetch : null }));
 }
 
-/** Starts to load the rows of the chosen tab, and returns the function that draws them. @param {Import} upload */
-export function rowsCard(upload) {
+/** Starts to load the rows of the chosen tab, and returns the function that renders them. @param {Import} upload */
+export function createRowsCard(upload) {
   const { counts } = upload;
   const byPriority = /** @type {const} */ (["ended", "rejected", ...STATUSES]);
   const firstWithRows = byPriority.find((rowStatus) => counts[rowStatus]);
@@ -96,10 +101,10 @@ export function rowsCard(upload) {
   const status = chosen ?? firstWithRows ?? "created";
   const entries = STATUSES.map((rowStatus) => ({
     label: t(`import.rows.${rowStatus}`),
-    address: addressWith({ rows: rowStatus }),
+    href: currentUrlWith({ rows: rowStatus }),
     isCurrent: rowStatus === status,
     count: counts[rowStatus],
   }));
-  const rows = rowsTable(upload, { status }, t(`import.rows.${status}`), counts[status]);
-  return () => card({}, html`${tabs(t("import.rows"), entries)}${rows()}`);
+  const renderRows = createRowsTable(upload, { status }, t(`import.rows.${status}`), counts[status]);
+  return () => card({}, html`${tabs(t("import.rows"), entries)}${renderRows()}`);
 }

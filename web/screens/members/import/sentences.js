@@ -1,6 +1,6 @@
-/** Puts the service's notes about a file into the reader's language. The others stay English. */
+/** Puts the service's notes about a file into the user's language. The others stay English. */
 
-import { html } from "../../../parts/html.js";
+import { html } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
 
 /** The first that matches counts. */
@@ -15,7 +15,7 @@ const SENTENCES = /** @type {const} */ ([
 ]);
 
 /** @param {string} sentence */
-export function translated(sentence) {
+export function renderTranslated(sentence) {
   for (const [key, pattern] of SENTENCES) {
     const match = pattern.exec(sentence);
     if (match) return t(`import.says.${key}`, { value: match.groups?.value ?? "" });

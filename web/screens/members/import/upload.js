@@ -6,18 +6,18 @@ import { download, getAll, getBlob, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { IS_DEMO } from "../../../api/session.js";
 import { forgetUnsaved } from "../../../api/unsaved.js";
-import { addressOf } from "../../../parts/address.js";
-import { redraw } from "../../../parts/drawing.js";
-import { Invalid } from "../../../parts/errors.js";
-import { Form } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, tag } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
 import { formatInstant, formatNumber } from "../../../texts/formats.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { Form } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, emptyState, tag } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { rerender } from "../../../ui/render.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { pathOf, progressBar } from "./imports.js";
+import { pathOf, renderProgressBar } from "./imports.js";
 
 const MEGABYTE = 1_000_000;
 const MAX_MEGABYTES = 30;
@@ -42,15 +42,17 @@ const readBase64 = (blob) =>
   new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(String(reader.result).split(",")[1] ?? "");
-    reader.onerror = () => reject(new Invalid({ file: t("import.unreadable") }));
+    reader.onerror = () => reject(new ValidationError({ file: t("import.unreadable") }));
     reader.readAsDataURL(blob);
   });
 
 /** @param {File} file */
 function checkSize({ size }) {
-  if (!size) throw new Invalid({ file: t("import.problem.empty") });
+  if (!size) throw new ValidationError({ file: t("import.problem.empty") });
   if (size > MAX_MEGABYTES * MEGABYTE)
-    throw new Invalid({ file: t("import.too_large", { size: Math.ceil(size / MEGABYTE), limit: MAX_MEGABYTES }) });
+    throw new ValidationError({
+      file: t("import.too_large", { size: Math.ceil(size / MEGABYTE), limit: MAX_MEGABYTES }),
+    });
 }
 
 /**
@@ -70,7 +72,7 @@ async function send(file, target, onProgress) {
     await post("/membership/imports/{import_id}/parts", { ...pathOf(upload), body: { offset, content } });
   }
   forgetUnsaved();
-  location.assign(addressOf("/members/import", { id: upload.id }));
+  location.assign(buildUrl("/members/import", { id: upload.id }));
   return new Promise(() => {});
 }
 
@@ -81,7 +83,7 @@ function uploadForm(target) {
   /** @param {number | null} value */
   const showProgress = (value) => {
     share = value;
-    redraw();
+    rerender();
   };
   const options = {
     type: "file",
@@ -90,10 +92,10 @@ function uploadForm(target) {
     apiNames: ["name", "size", "content"],
   };
   return new Form({
-    submit: t(IS_DEMO ? "import.use_sample" : "import.upload"),
+    submitLabel: t(IS_DEMO ? "import.use_sample" : "import.upload"),
     fields: (fields) => html`
       ${IS_DEMO ? html`<p>${t("import.demo")}</p>` : fields.input("file", t("import.file"), options)}
-      ${share === null ? nothing : progressBar(t("import.upload"), share)}`,
+      ${share === null ? nothing : renderProgressBar(t("import.upload"), share)}`,
     save: async ({ data }) => {
       const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : data.get("file");
       if (file instanceof File) await send(file, target, showProgress).finally(() => showProgress(null));
@@ -101,8 +103,8 @@ function uploadForm(target) {
   });
 }
 
-function helpCard() {
-  const save = () => act(() => download(SAMPLE, {}, t("import.sample_name")));
+function renderHelpCard() {
+  const save = () => runMutation(() => download(SAMPLE, {}, t("import.sample_name")));
   return card(
     { title: t("import.help") },
     html`<p>${t("import.help.columns")}</p><p>${t("import.help.existing")}</p><p>${t("import.help.fees")}</p>
@@ -110,37 +112,37 @@ function helpCard() {
   );
 }
 
-const feesHelpCard = () =>
+const renderFeesHelpCard = () =>
   card({ title: t("import.help") }, html`<p>${t("import.fees_only.columns")}</p><p>${t("import.fees_only.about")}</p>`);
 
 /**
- * Starts to load the earlier imports, and returns the function that draws the step.
+ * Starts to load the earlier imports, and returns the function that renders the step.
  * @param {Unit} unit
  * @param {boolean} isFeesOnly
  */
 export function startStep(unit, isFeesOnly) {
   const form = uploadForm({ unit: unit.code, is_fees_only: isFeesOnly });
-  const earlier = load(() => getAll("/membership/imports", {}));
+  const earlier = createResource(() => getAll("/membership/imports", {}));
   /** @param {Import} upload */
-  const link = ({ id, name }) => html`<a href=${addressOf("/members/import", { id })}>${name}</a>`;
+  const renderLink = ({ id, name }) => html`<a href=${buildUrl("/members/import", { id })}>${name}</a>`;
   /** @type {Table<Import>} */
   const table = new Table({
     label: t("import.earlier"),
     key: (upload) => upload.id,
     columns: [
-      { label: t("import.step.file"), cell: link },
+      { label: t("import.step.file"), cell: renderLink },
       { label: t("import.uploaded"), cell: (upload) => formatInstant(upload.created_at) },
       { label: t("import.rows"), cell: ({ rows }) => (rows ? formatNumber(rows) : ""), isNumber: true },
       { label: t("import.state"), cell: ({ status }) => tag(t(`import.status.${status}`), COLOURS[status]) },
     ],
-    empty: empty(t("import.none")),
+    empty: emptyState(t("import.none")),
   });
   return () => html`
     <div class="columns wide import-start">
-      ${card({ title: t("import.choose") }, html`<p class="soft">${t("import.safe")}</p>${form.view()}`)}${isFeesOnly ? feesHelpCard() : helpCard()}
+      ${card({ title: t("import.choose") }, html`<p class="soft">${t("import.safe")}</p>${form.render()}`)}${isFeesOnly ? renderFeesHelpCard() : renderHelpCard()}
     </div>
     ${card(
       { title: t("import.earlier") },
-      part(earlier, (all) => table.view(all)),
+      renderResource(earlier, (all) => table.render(all)),
     )}`;
 }

@@ -4,16 +4,16 @@
 /** @import { Action } from "./layout.js" */
 /** @import { Member } from "./membership.js" */
 import { post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { confirm } from "../../../parts/dialog.js";
-import { askAndAct, leaveFor } from "../../../parts/notice.js";
-import { personQuery, pick } from "../../../parts/pickers.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { erasePerson, exportPerson } from "../../../subjects/members/rights.js";
+import { erasePerson, exportPerson } from "../../../features/members/rights.js";
 import { formatDay } from "../../../texts/formats.js";
+import { confirm } from "../../../ui/dialog.js";
+import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { openPicker, personQuery } from "../../../ui/pickers.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { buildUrl } from "../../../ui/url.js";
 import { compareAndMerge } from "../duplicates/compare.js";
 import { t } from "../texts/index.js";
-import { nameOf, PURPOSES } from "./layout.js";
+import { PERSON_PURPOSES, personName } from "./layout.js";
 import { correct, end, move, rejoin } from "./membership.js";
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
@@ -26,45 +26,50 @@ function pseudonymise(member, session) {
     // The new record belongs to the branch, so an association's officer cannot open it, and returns to the list.
     const canOpenNewRecord = session.unit.code !== member.unit || made.unit === member.unit;
     const done = t("person.pseudonymised", { name: made.code_name });
-    return leaveFor(addressOf(canOpenNewRecord ? `/members/${made.id}` : "/members"), done);
+    return navigateWithToast(buildUrl(canOpenNewRecord ? `/members/${made.id}` : "/members"), done);
   };
-  const title = t("person.pseudonymise_title", { name: nameOf(member) });
-  const question = { title, consequence: t("person.pseudonymise_consequence"), action: t("person.pseudonymise_now") };
-  return askAndAct(question, change);
+  const title = t("person.pseudonymise_title", { name: personName(member) });
+  const question = { title, message: t("person.pseudonymise_consequence"), confirmLabel: t("person.pseudonymise_now") };
+  return confirmAndMutate(question, change);
 }
 
 /** @param {Member} member */
 async function merge(member) {
-  const other = await pick({
+  const other = await openPicker({
     title: t("person.merge"),
     label: t("picker.person"),
     search: async (text) => {
       const body = personQuery(text);
       const isUnsearchable = !body;
       if (isUnsearchable) return null;
-      const { items: members } = await post("/membership/members/search", { body, purpose: PURPOSES.merge });
+      const { items: members } = await post("/membership/members/search", { body, purpose: PERSON_PURPOSES.merge });
       return members.filter(({ id }) => id !== member.id);
     },
     name: ({ contact }) => contact.name,
-    about: ({ contact, unit }) => [unitName(unit), contact.phone ?? contact.email].filter(Boolean).join(", "),
+    description: ({ contact, unit }) => [unitName(unit), contact.phone ?? contact.email].filter(Boolean).join(", "),
   });
   if (other) await compareAndMerge(member.id, other.id);
 }
 
 /** @param {Member} member */
 export function voidMerge({ id }) {
-  const action = t("person.unmerge");
+  const confirmLabel = t("person.unmerge");
   const change = async () => {
     await post("/membership/members/{member_id}/merge/void", { path: { member_id: id }, body: {} });
-    return { done: t("action.undone") };
+    return { successMessage: t("action.undone") };
   };
-  const question = { title: action, consequence: t("person.unmerge_consequence"), action, isDestructive: false };
-  return askAndAct(question, change);
+  const question = {
+    title: confirmLabel,
+    message: t("person.unmerge_consequence"),
+    confirmLabel,
+    isDestructive: false,
+  };
+  return confirmAndMutate(question, change);
 }
 
 /** @param {Member} member */
 async function endBeforeErasing(member) {
-  const question = { title: t("person.erase"), consequence: t("person.end_first"), action: t("person.end") };
+  const question = { title: t("person.erase"), message: t("person.end_first"), confirmLabel: t("person.end") };
   if (await confirm({ ...question, isDestructive: false })) await end(member);
 }
 
@@ -87,7 +92,7 @@ export function rightsActions(person, { scopes }, instead) {
     const erasure = await erasePerson(person);
     if (!erasure) return;
     const done = erasure.day ? t("person.erasure_waits", { day: formatDay(erasure.day) }) : t("person.erased");
-    await leaveFor(addressOf("/members"), done);
+    await navigateWithToast(buildUrl("/members"), done);
   };
   return [
     ...(scopes.includes("membership:personal") ? [action("export", () => exportPerson(person))] : []),
@@ -113,5 +118,5 @@ export function memberActions(member, session) {
   if (!leftOn) actions.push(action("pseudonymise", () => pseudonymise(member, session)));
   // Only a former member can be erased.
   const insteadOfErasing = leftOn ? undefined : () => endBeforeErasing(member);
-  return [...actions, ...rightsActions({ kind: "member", id, name: nameOf(member) }, session, insteadOfErasing)];
+  return [...actions, ...rightsActions({ kind: "member", id, name: personName(member) }, session, insteadOfErasing)];
 }

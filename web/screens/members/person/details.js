@@ -1,25 +1,25 @@
 /** A member's details, and the forms that change them. */
 
 /** @import { Content } from "../../../types.js" */
-/** @import { Fields } from "../../../parts/fields.js" */
+/** @import { Fields } from "../../../ui/fields.js" */
 /** @import { Member } from "./membership.js" */
-/** @import { Vocabulary } from "../../../subjects/members/vocabulary.js" */
+/** @import { Vocabulary } from "../../../features/members/vocabulary.js" */
 import { patch } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { redraw } from "../../../parts/drawing.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { card, facts, tag } from "../../../parts/layout.js";
-import { backgroundFacts, backgroundFields, backgroundIn } from "../../../subjects/members/background.js";
-import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../subjects/members/languages.js";
-import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
-import { addressLines, countryField } from "../../../subjects/members/postal_address.js";
-import { wordsAfter } from "../../../subjects/members/vocabulary.js";
+import { backgroundFacts, backgroundIn, renderBackgroundFields } from "../../../features/members/background.js";
+import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../features/members/languages.js";
+import { formatPersonalNumber } from "../../../features/members/personal_numbers.js";
+import { addressLines, countryField } from "../../../features/members/postal_address.js";
+import { wordsAfter } from "../../../features/members/vocabulary.js";
 import { addDays, formatDay, languageName, today } from "../../../texts/formats.js";
 import { isInUse, programme } from "../../../texts/programme.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { card, descriptionList, tag } from "../../../ui/layout.js";
+import { rerender } from "../../../ui/render.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { contactFields, contactIn, saveChanges, shownContact } from "./changes.js";
-import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
+import { contactIn, renderContactFields, saveChanges, shownContact } from "./changes.js";
+import { mayChange, PERSON_PURPOSES, personName, renderContactFacts, renderTextButton } from "./layout.js";
 
 /** @typedef {Membership["PersonalResponse"]} Personal */
 /** @typedef {Membership["RevisedMemberPatch"]} Patch */
@@ -30,16 +30,16 @@ let isNumberShown = false;
 
 /** @type {(member: Member) => (body: Patch) => Promise<{revision: string}>} */
 const patcherOf = (member) => (body) =>
-  patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose: PURPOSES.change });
+  patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose: PERSON_PURPOSES.change });
 
 /** The number stays off the screen until it is asked for, since others may be looking. @param {string} number */
-function personalNumber(number) {
+function renderPersonalNumber(number) {
   const toggle = () => {
     isNumberShown = !isNumberShown;
-    redraw();
+    rerender();
   };
   const label = t(isNumberShown ? "person.hide" : "person.show");
-  return html`${isNumberShown ? `${formatPersonalNumber(number)} ` : nothing}${textButton(label, toggle, t("person.personal_number"))}`;
+  return html`${isNumberShown ? `${formatPersonalNumber(number)} ` : nothing}${renderTextButton(label, toggle, t("person.personal_number"))}`;
 }
 
 /** Officers and imports may register a child, so the page reminds them of the guardian. @param {Personal["birth_date"]} born */
@@ -50,12 +50,12 @@ function minimumAgeWarning(born) {
 }
 
 /** @type {(personal: Personal) => [string, Content][]} */
-function personalFacts({ language, ...personal }) {
+function renderPersonalFacts({ language, ...personal }) {
   const address = addressLines(personal).join("\n");
   return [
     [t("person.address"), address && html`<span class="prose">${address}</span>`],
     [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(language)) : null],
-    [t("person.personal_number"), personal.personal_number && personalNumber(personal.personal_number)],
+    [t("person.personal_number"), personal.personal_number && renderPersonalNumber(personal.personal_number)],
     ...backgroundFacts(personal),
     [t("person.age"), minimumAgeWarning(personal.birth_date)],
     [t("person.member_number"), personal.member_number],
@@ -63,7 +63,7 @@ function personalFacts({ language, ...personal }) {
 }
 
 /** @param {Member} member */
-function fee({ paid_until: day, status, is_fee_exempt }) {
+function renderFee({ paid_until: day, status, is_fee_exempt }) {
   if (is_fee_exempt && status === "member") return t("fees.list.exempt");
   if (!day) return null;
   const isUnpaid = day < addDays(today(), -programme.fees.grace_days) && status === "member";
@@ -76,48 +76,48 @@ function fee({ paid_until: day, status, is_fee_exempt }) {
  * @param {Vocabulary} vocabulary
  * @param {string[]} scopes
  */
-export function detailsCard(member, vocabulary, scopes) {
+export function renderDetailsCard(member, vocabulary, scopes) {
   const { mentor, recruiter, personal, mail_opt_out_on: optedOut } = member;
   const title = t("person.details");
-  const change = textButton(t("person.change"), () => changeDetails(member, vocabulary), title);
+  const change = renderTextButton(t("person.change"), () => changeDetails(member, vocabulary), title);
   const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
-  const list = facts([
+  const list = descriptionList([
     [t("person.joined"), `${joined}, ${t(`person.source.${member.source}`).toLowerCase()}`],
     [
       t("person.recruiter"),
-      recruiter && html`<a href=${addressOf(`/members/${recruiter.id}`)}>${nameOf(recruiter)}</a>`,
+      recruiter && html`<a href=${buildUrl(`/members/${recruiter.id}`)}>${personName(recruiter)}</a>`,
     ],
-    ...contactFacts(member.to_call),
+    ...renderContactFacts(member.to_call),
     [t("person.mail_opt_out"), optedOut && t("person.mail_opt_out_recorded", { day: formatDay(optedOut) })],
-    ...(personal ? personalFacts(personal) : []),
-    [t("calls.fee"), fee(member)],
+    ...(personal ? renderPersonalFacts(personal) : []),
+    [t("calls.fee"), renderFee(member)],
     vocabulary.fact("interests", member.interests),
     vocabulary.fact("competences", member.competences),
-    [t("calls.mentor"), mentor && html`<a href=${addressOf(`/members/${mentor.id}`)}>${nameOf(mentor)}</a>`],
+    [t("calls.mentor"), mentor && html`<a href=${buildUrl(`/members/${mentor.id}`)}>${personName(mentor)}</a>`],
   ]);
   return card({ title, actions: mayChange(scopes) && change }, list);
 }
 
 /** @type {(fields: Fields, member: Member, personal: Personal) => Content} */
-function personalFields(fields, member, personal) {
+function renderPersonalFields(fields, member, personal) {
   /** @type {(name: (typeof TEXTS)[number], options: Parameters<Fields["input"]>[2]) => Content} */
   const input = (name, options) =>
     fields.input(name, t(`person.${name}`), { value: personal[name], isOptional: true, ...options });
-  const paid = { type: "date", value: member.paid_until, isOptional: true, invalid: t("person.paid_invalid") };
+  const paid = { type: "date", value: member.paid_until, isOptional: true, errorMessage: t("person.paid_invalid") };
   return html`
     <div class="columns wide">
       <div class="stack">
-        ${contactFields(fields, shownContact(personal), t("person.email_hint"))} ${input("street", { maxLength: 200 })}
+        ${renderContactFields(fields, shownContact(personal), t("person.email_hint"))} ${input("street", { maxLength: 200 })}
         <div class="columns">
-          ${input("postal_code", { invalid: t("person.postal_code_invalid") })} ${input("city", { maxLength: 200 })}
+          ${input("postal_code", { errorMessage: t("person.postal_code_invalid") })} ${input("city", { maxLength: 200 })}
         </div>
         ${countryField(fields, personal.country)}
         ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
         ${fields.input("paid_until", t("person.paid_until"), paid)}
       </div>
       <div class="stack">
-        ${isInUse("personal_number") ? input("personal_number", { invalid: t("person.personal_number_invalid") }) : nothing}
-        ${input("member_number", { maxLength: 40 })} ${backgroundFields(fields, personal, t("background.consent"))}
+        ${isInUse("personal_number") ? input("personal_number", { errorMessage: t("person.personal_number_invalid") }) : nothing}
+        ${input("member_number", { maxLength: 40 })} ${renderBackgroundFields(fields, personal, t("background.consent"))}
       </div>
     </div>`;
 }
@@ -131,11 +131,11 @@ function changeDetails(member, vocabulary) {
   const { personal, interests, competences, paid_until } = member;
   const language = HAS_LANGUAGES ? knownLanguage(personal?.language) : null;
   const before = { ...personal, ...(personal && shownContact(personal)), interests, competences, paid_until, language };
-  return openForm({
+  return openFormDialog({
     title: t("person.change_details"),
     isWide: true,
-    explain: ({ code }) => (code === "person_registered" ? t("person.taken") : undefined),
-    fields: (fields) => html`${personal ? personalFields(fields, member, personal) : nothing}
+    formatError: ({ code }) => (code === "person_registered" ? t("person.taken") : undefined),
+    fields: (fields) => html`${personal ? renderPersonalFields(fields, member, personal) : nothing}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     save: (values) => {
       const names = [...TEXTS, "country", "language", "paid_until"].filter(isInUse);

@@ -3,11 +3,11 @@
 /** @import { Unit } from "../../../types.js" */
 /** @import { Step } from "./layout.js" */
 /** @import { Member } from "./membership.js" */
-import { inviteToActivity, inviteToCourse } from "../../../subjects/members/invite.js";
+import { inviteToActivity, inviteToCourse } from "../../../features/members/invite.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../texts/index.js";
-import { stepList, textButton } from "./layout.js";
+import { renderStepList, renderTextButton } from "./layout.js";
 
 const NEW_MEMBER_DAYS = 366;
 
@@ -22,13 +22,13 @@ export const step = (title, doneOn, meanwhile) => ({
 const dated = (key, day) => (day ? t(key, { day: formatDay(day) }) : null);
 
 /**
- * Draws the steps. Due dates are shown only during a member's first year.
+ * Renders the steps. Due dates are shown only during a member's first year.
  * @param {Membership["JourneyResponse"]} journey
  * @param {Member} member
  * @param {string[]} scopes
  * @param {Unit} unit The unit in whose name the officer invites.
  */
-export function journeySteps(journey, member, scopes, unit) {
+export function renderJourneySteps(journey, member, scopes, unit) {
   const isInFirstYear = firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
   const isUnderWay = isInFirstYear && !member.left_on && !journey.has_unknown_past;
   const due = (/** @type {string | null | undefined} */ day) => (isUnderWay ? dated("person.due", day) : null);
@@ -40,7 +40,7 @@ export function journeySteps(journey, member, scopes, unit) {
   /** @type {(base: Step, invite: typeof inviteToActivity, isAllowed: boolean) => Step} */
   const withInvitation = (base, invite, isAllowed) => ({
     ...base,
-    action: isAllowed ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
+    action: isAllowed ? renderTextButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
   });
   const call = journey.welcome_call;
   const owed = programme.obligations;
@@ -63,5 +63,5 @@ export function journeySteps(journey, member, scopes, unit) {
   const shown = steps
     .filter((journeyStep) => !!journeyStep)
     .map((journeyStep) => ({ ...journeyStep, about: aboutOf(journeyStep) }));
-  return stepList(shown, isUnderWay);
+  return renderStepList(shown, isUnderWay);
 }

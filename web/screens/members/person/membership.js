@@ -1,23 +1,23 @@
 /** Moves, ends, corrects and restarts a membership. */
 
 /** @import { Session } from "../../../types.js" */
-/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { post } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
-import { redraw } from "../../../parts/drawing.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
-import { askAndAct } from "../../../parts/notice.js";
-import { unitName } from "../../../parts/unit_name.js";
 import { firstDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
+import { rerender } from "../../../ui/render.js";
+import { unitName } from "../../../ui/unit_name.js";
 import { pickHome } from "../pick_home.js";
 import { t } from "../texts/index.js";
 import { askForMove } from "./ask_for_move.js";
 import { heldRoleName } from "./cards.js";
 import { saveChanges } from "./changes.js";
-import { banner, nameOf } from "./layout.js";
+import { personName, renderBanner } from "./layout.js";
 
 /** @typedef {Membership["MemberProfile"]} Member */
 
@@ -50,8 +50,8 @@ function sourceField(fields, value) {
 }
 
 /** @param {Member["held_roles"]} roles */
-const endingBanner = (roles) =>
-  roles.length ? banner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") })) : nothing;
+const renderEndingBanner = (roles) =>
+  roles.length ? renderBanner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") })) : nothing;
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
 export async function move(member, session) {
@@ -64,17 +64,19 @@ export async function move(member, session) {
   const ending = currentRoles(member).filter(({ unit }) => !newUnitAndAbove.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
-  return openForm({
-    title: t("person.move_to", { name: nameOf(member), unit: home.name }),
-    submit: t("person.move"),
+  return openFormDialog({
+    title: t("person.move_to", { name: personName(member), unit: home.name }),
+    submitLabel: t("person.move"),
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
-      ${endingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
+      ${renderEndingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
     save: async (values) => {
       const on = values.text("on");
       const { revision } = await send({ unit: home.code, on, revision: member.revision });
-      const done = t("person.moved", { unit: home.name });
-      return ending.length ? { done } : { done, undo: () => send({ unit: member.unit, on, revision }) };
+      const successMessage = t("person.moved", { unit: home.name });
+      return ending.length
+        ? { successMessage }
+        : { successMessage, undo: () => send({ unit: member.unit, on, revision }) };
     },
   });
 }
@@ -85,9 +87,9 @@ const voidDeparture = (member, left_on, revision) =>
 
 /** @param {Member} member */
 export const end = (member) =>
-  openForm({
-    title: t("person.end_of", { name: nameOf(member) }),
-    submit: t("person.end"),
+  openFormDialog({
+    title: t("person.end_of", { name: personName(member) }),
+    submitLabel: t("person.end"),
     fields: (fields) => html`${reasonField(fields)}
       ${fields.input("left_on", t("person.left_on"), {
         type: "date",
@@ -96,24 +98,24 @@ export const end = (member) =>
         max: today(),
         hint: t("person.left_on_hint"),
       })}
-      <p>${t("person.end_consequence")}</p>${endingBanner(currentRoles(member))}`,
+      <p>${t("person.end_consequence")}</p>${renderEndingBanner(currentRoles(member))}`,
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
       const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
-      return { done: t("person.ended"), undo: () => voidDeparture(member, body.left_on, revision) };
+      return { successMessage: t("person.ended"), undo: () => voidDeparture(member, body.left_on, revision) };
     },
   });
 
 /** Voids a departure that was a mistake, so that the same membership continues. @type {(member: Member, leftOn: string) => unknown} */
 export function restore(member, leftOn) {
-  const consequence = t("person.restore_consequence", { name: nameOf(member), day: formatDay(leftOn) });
-  const action = t("person.restore");
+  const message = t("person.restore_consequence", { name: personName(member), day: formatDay(leftOn) });
+  const confirmLabel = t("person.restore");
   const change = async () => {
     const { not_restored } = await voidDeparture(member, leftOn, member.revision);
     const count = not_restored.length;
-    return { done: count ? t("person.restored_partly", { count }) : t("person.restored") };
+    return { successMessage: count ? t("person.restored_partly", { count }) : t("person.restored") };
   };
-  return askAndAct({ title: action, consequence, action, isDestructive: false }, change);
+  return confirmAndMutate({ title: confirmLabel, message, confirmLabel, isDestructive: false }, change);
 }
 
 /** Starts a new membership for a former member. @type {(member: Member, session: Session, leftOn: string) => unknown} */
@@ -121,20 +123,20 @@ export function rejoin(member, session, leftOn) {
   let { unit } = member;
   const choose = async () => {
     unit = (await pickHome(t("person.other_home"), session))?.code ?? unit;
-    redraw();
+    rerender();
   };
-  return openForm({
-    title: t("person.rejoin_of", { name: nameOf(member) }),
-    submit: t("person.rejoin"),
+  return openFormDialog({
+    title: t("person.rejoin_of", { name: personName(member) }),
+    submitLabel: t("person.rejoin"),
     fields: (fields) => html`
-      ${member.reason === "exclusion" ? banner("warning", t("person.was_excluded")) : nothing}
+      ${member.reason === "exclusion" ? renderBanner("warning", t("person.was_excluded")) : nothing}
       <div class="heading"><b>${unitName(unit)}</b>${button(t("person.other_home"), choose)}</div>
       ${dayField(fields, "joined_on", t("person.joined"), today(), leftOn)} ${sourceField(fields, "recruiter")}
-      ${banner("warning", t("person.rejoin_consequence"))}`,
+      ${renderBanner("warning", t("person.rejoin_consequence"))}`,
     save: async (values) => {
       const body = { unit, joined_on: values.text("joined_on"), source: sourceIn(values), revision: member.revision };
       await post("/membership/members/{member_id}/rejoin", { path: pathOf(member), body });
-      return { done: t("person.rejoined") };
+      return { successMessage: t("person.rejoined") };
     },
   });
 }
@@ -143,7 +145,7 @@ export function rejoin(member, session, leftOn) {
 export function correct(member) {
   const { joined_on, source, left_on, reason } = member;
   const left = left_on && reason ? { left_on, reason } : null;
-  return openForm({
+  return openFormDialog({
     title: t("person.correct"),
     fields: (fields) => html`
       ${fields.partialDate("joined_on", t("person.joined"), { value: joined_on })} ${sourceField(fields, source)}
@@ -163,11 +165,11 @@ export function correct(member) {
 
 /** @param {Member} member */
 export function confirmMember(member) {
-  const consequence = t("person.confirm_consequence", { name: nameOf(member) });
-  const action = t("person.confirm");
+  const message = t("person.confirm_consequence", { name: personName(member) });
+  const confirmLabel = t("person.confirm");
   const change = async () => {
     await post("/membership/members/{member_id}/confirm", { path: { member_id: member.id }, body: {} });
-    return { done: t("person.confirmed") };
+    return { successMessage: t("person.confirmed") };
   };
-  return askAndAct({ title: action, consequence, action, isDestructive: false }, change);
+  return confirmAndMutate({ title: confirmLabel, message, confirmLabel, isDestructive: false }, change);
 }

@@ -2,9 +2,9 @@
 
 /** @import { Action } from "./layout.js" */
 import { post } from "../../../api/client.js";
-import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
+import { ValidationError } from "../../../ui/errors.js";
+import { openFormDialog } from "../../../ui/form.js";
+import { html } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
 import { mayChange } from "./layout.js";
 
@@ -14,17 +14,17 @@ function recordOptOut(id) {
     { value: "mail", label: t("person.opt_out_mail") },
     { value: "calls", label: t("person.opt_out_calls") },
   ];
-  return openForm({
+  return openFormDialog({
     title: t("person.opt_out"),
-    submit: t("person.opt_out"),
+    submitLabel: t("person.opt_out"),
     fields: (fields) => html`${fields.choices("channels", t("person.opt_out_what"), choices, { values: [] })}
       <p>${t("person.opt_out_consequence")}</p>`,
     save: async ({ data }) => {
       const channels = data.getAll("channels");
-      if (!channels.length) throw new Invalid({ channels: t("person.opt_out_none") });
+      if (!channels.length) throw new ValidationError({ channels: t("person.opt_out_none") });
       const body = { mail: channels.includes("mail"), calls: channels.includes("calls") };
       await post("/membership/members/{member_id}/opt-out", { path: { member_id: id }, body });
-      return { done: t("person.opt_out_done") };
+      return { successMessage: t("person.opt_out_done") };
     },
   });
 }

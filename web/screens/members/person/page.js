@@ -3,52 +3,61 @@
 /** @import { Content, Screen, Session } from "../../../types.js" */
 /** @import { Member } from "./membership.js" */
 import { get, post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, deadEnd, page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { Vocabulary } from "../../../subjects/members/vocabulary.js";
+import { Vocabulary } from "../../../features/members/vocabulary.js";
 import { formatDay, today } from "../../../texts/formats.js";
-import { historyCard } from "../history.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, messagePage, page } from "../../../ui/layout.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { unitName } from "../../../ui/unit_name.js";
+import { buildUrl } from "../../../ui/url.js";
+import { createPersonHistoryCard } from "../history.js";
 import { t } from "../texts/index.js";
 import { memberActions, voidMerge } from "./actions.js";
-import { bounceBanner } from "./bounce.js";
-import { coursesCard, heldRolesCard } from "./cards.js";
-import { detailsCard } from "./details.js";
-import { journeySteps } from "./journey.js";
-import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
+import { renderBounceBanner } from "./bounce.js";
+import { createCoursesCard, renderHeldRolesCard } from "./cards.js";
+import { renderDetailsCard } from "./details.js";
+import { renderJourneySteps } from "./journey.js";
+import {
+  headingButtons,
+  PERSON_PURPOSES,
+  personName,
+  renderBanner,
+  renderPersonColumns,
+  renderPersonPage,
+} from "./layout.js";
 import { confirmMember, restore } from "./membership.js";
 import { optOutActions } from "./opt_out.js";
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
-function banners(member, canWrite) {
+function renderBanners(member, canWrite) {
   const { left_on: leftOn, erases_on: erasesOn, reason } = member;
-  const all = member.has_code_name ? [banner("info", t("person.has_code_name"))] : [];
+  const all = member.has_code_name ? [renderBanner("info", t("person.has_code_name"))] : [];
   if (leftOn) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
-    all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
+    all.push(
+      renderBanner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing),
+    );
   }
   if (erasesOn) {
     // The person's own waiting application postpones the erasure beyond its day.
     const when = erasesOn < today() ? t("person.erases_soon") : t("person.erases_on", { day: formatDay(erasesOn) });
-    all.push(banner("warning", `${when} ${t("person.cancel_erasure")}`));
+    all.push(renderBanner("warning", `${when} ${t("person.cancel_erasure")}`));
   }
   return all;
 }
 
 /** @type {(member: Member, canConfirm: boolean) => Content} */
-function unconfirmedBanner(member, canConfirm) {
+function renderUnconfirmedBanner(member, canConfirm) {
   if (member.confirmed_at || member.left_on) return nothing;
   const action = canConfirm ? button(t("person.confirm"), () => confirmMember(member)) : nothing;
-  return banner("info", t("person.unconfirmed"), action);
+  return renderBanner("info", t("person.unconfirmed"), action);
 }
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
-function mergedPage(member, canWrite) {
-  const open = button(t("person.open_member"), addressOf(`/members/${member.merged_into}`), { variant: "primary" });
+function renderMergedPage(member, canWrite) {
+  const open = button(t("person.open_member"), buildUrl(`/members/${member.merged_into}`), { variant: "primary" });
   const undo = canWrite ? button(t("person.unmerge"), () => voidMerge(member)) : nothing;
-  return deadEnd(t("person.merged"), t("person.merged_about"), html`${open}${undo}`);
+  return messagePage(t("person.merged"), t("person.merged_about"), html`${open}${undo}`);
 }
 
 /** @param {Member} member */
@@ -63,10 +72,10 @@ function heading(member, session) {
   const values = { unit: unitName(member.unit), day: member.joined_on ? formatDay(member.joined_on) : "" };
   const actions = [...memberActions(member, session), ...optOutActions(member, session.scopes)];
   return {
-    title: nameOf(member),
+    title: personName(member),
     tabTitle: t("person.member"),
     subtitle: t(subtitleKey(member), values),
-    back: { label: t("members.title"), address: addressOf("/members") },
+    back: { label: t("members.title"), href: buildUrl("/members") },
     ...headingButtons(session, actions, member.left_on ? null : member.to_call),
   };
 }
@@ -75,33 +84,39 @@ function heading(member, session) {
 export default function memberScreen({ path: { id = "" }, session, unit }) {
   const { scopes } = session;
   const path = { member_id: id };
-  const profile = load(() => get("/membership/members/{member_id}/profile", { path, purpose: PURPOSES.read }));
-  const journey = load(() => get("/membership/members/{member_id}/journey", { path }));
+  const profile = createResource(() =>
+    get("/membership/members/{member_id}/profile", { path, purpose: PERSON_PURPOSES.read }),
+  );
+  const journey = createResource(() => get("/membership/members/{member_id}/journey", { path }));
   const vocabulary = new Vocabulary();
-  const courses = scopes.includes("training:read") ? coursesCard(id) : () => nothing;
-  const history = historyCard({ kind: "member", id });
+  const renderCourses = scopes.includes("training:read") ? createCoursesCard(id) : () => nothing;
+  const renderHistory = createPersonHistoryCard({ kind: "member", id });
   const canWrite = scopes.includes("membership:write");
   const removeBounce = () => post("/membership/members/{member_id}/bounce/remove", { path, body: {} });
 
   /** @param {Member} member */
   function view(member) {
-    if (member.status === "merged") return mergedPage(member, canWrite);
-    if (member.status === "erased") return deadEnd(t("person.gone"), t("person.gone_about"));
+    if (member.status === "merged") return renderMergedPage(member, canWrite);
+    if (member.status === "erased") return messagePage(t("person.gone"), t("person.gone_about"));
     if (member.has_code_name) {
       const unit = unitName(member.unit);
       const year = member.joined_on;
       const subtitle = year ? t("person.joined_in_year", { unit, year }) : unit;
-      return page({ ...heading({ ...member, to_call: null }, session), subtitle }, banners(member, canWrite));
+      return page({ ...heading({ ...member, to_call: null }, session), subtitle }, renderBanners(member, canWrite));
     }
-    const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
-    const cards = [detailsCard(member, vocabulary, scopes), heldRolesCard(member, scopes, unit), courses()];
-    const unconfirmed = unconfirmedBanner(member, scopes.includes("membership:welcome"));
-    const bounce = member.left_on ? nothing : bounceBanner(member.to_call, scopes, removeBounce);
+    const steps = renderResource(journey, (value) => renderJourneySteps(value, member, scopes, unit));
+    const cards = [
+      renderDetailsCard(member, vocabulary, scopes),
+      renderHeldRolesCard(member, scopes, unit),
+      renderCourses(),
+    ];
+    const unconfirmed = renderUnconfirmedBanner(member, scopes.includes("membership:welcome"));
+    const bounce = member.left_on ? nothing : renderBounceBanner(member.to_call, scopes, removeBounce);
     return page(
       heading(member, session),
-      html`${unconfirmed}${bounce}${banners(member, canWrite)}${columns(steps, cards, history())}`,
+      html`${unconfirmed}${bounce}${renderBanners(member, canWrite)}${renderPersonColumns(steps, cards, renderHistory())}`,
     );
   }
 
-  return () => personPage(profile, t("person.member"), view);
+  return () => renderPersonPage(profile, t("person.member"), view);
 }

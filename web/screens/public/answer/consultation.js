@@ -2,10 +2,10 @@
 
 /** @import { Ending } from "./ending.js" */
 import { get, post } from "../../../api/client.js";
-import { ApiError, hasCode } from "../../../api/requests.js";
-import { load, part } from "../../../parts/loading.js";
-import { Answering } from "../../../subjects/consultations/answering.js";
-import { ending } from "./ending.js";
+import { ApiError, hasErrorCode } from "../../../api/requests.js";
+import { Answering } from "../../../features/consultations/answering.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { renderEnding } from "./ending.js";
 
 const TOKEN_PATH = "/access/consultation-links/token";
 
@@ -19,21 +19,22 @@ async function authorise(linkToken) {
  * @param {string} linkToken
  * @returns {Promise<Campaign["QuestionResponse"] | Ending>}
  */
-async function readQuestion(linkToken) {
+async function fetchQuestion(linkToken) {
   try {
     return await get("/campaign/consultations/{consultation_id}/question", await authorise(linkToken));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (hasCode(error, "membership_ended", "access_ended")) return "former";
+    if (hasErrorCode(error, "membership_ended", "access_ended")) return "former";
     return error.path === TOKEN_PATH ? "incomplete" : "not_asked";
   }
 }
 
 /** @param {string} linkToken */
-export function consultation(linkToken) {
-  const question = load(() => readQuestion(linkToken));
+export function createConsultationView(linkToken) {
+  const question = createResource(() => fetchQuestion(linkToken));
   const answering = new Answering(async (body) =>
     post("/campaign/consultations/{consultation_id}/answers", { ...(await authorise(linkToken)), body }),
   );
-  return () => part(question, (value) => (typeof value === "string" ? ending(value) : answering.page(value)));
+  return () =>
+    renderResource(question, (value) => (typeof value === "string" ? renderEnding(value) : answering.page(value)));
 }

@@ -1,11 +1,11 @@
 /** The link says whether the member answers a consultation or the panel. */
 
+import { loadStyles } from "../../../ui/render.js";
 /** @import { PublicContext, Screen } from "../../../types.js" */
-import { linkValue } from "../../../parts/address.js";
-import { loadStyles } from "../../../parts/drawing.js";
-import { consultation } from "./consultation.js";
-import { ending } from "./ending.js";
-import { panel } from "./panel.js";
+import { getHashParam } from "../../../ui/url.js";
+import { createConsultationView } from "./consultation.js";
+import { renderEnding } from "./ending.js";
+import { createPanelView } from "./panel.js";
 
 await loadStyles(new URL("answer.css", import.meta.url));
 
@@ -16,8 +16,8 @@ const MAX_TOKEN_LENGTH = 100;
 /** @type {Screen<PublicContext>} */
 export default function answer() {
   addEventListener("hashchange", () => location.reload());
-  const consultationToken = linkValue("r")?.slice(0, MAX_TOKEN_LENGTH);
-  const panelToken = linkValue("p")?.slice(0, PANEL_TOKEN_LENGTH);
-  if (consultationToken) return consultation(consultationToken);
-  return panelToken?.length === PANEL_TOKEN_LENGTH ? panel(panelToken) : () => ending("incomplete");
+  const consultationToken = getHashParam("r")?.slice(0, MAX_TOKEN_LENGTH);
+  const panelToken = getHashParam("p")?.slice(0, PANEL_TOKEN_LENGTH);
+  if (consultationToken) return createConsultationView(consultationToken);
+  return panelToken?.length === PANEL_TOKEN_LENGTH ? createPanelView(panelToken) : () => renderEnding("incomplete");
 }

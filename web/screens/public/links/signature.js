@@ -2,44 +2,44 @@
 
 /** @import { PublicContext, Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
-import { hasCode } from "../../../api/requests.js";
-import { linkValue } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, facts, page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { askAndAct } from "../../../parts/notice.js";
-import { noticeLink } from "../../../parts/privacy_notice.js";
+import { hasErrorCode } from "../../../api/requests.js";
 import { formatDay, languageName } from "../../../texts/formats.js";
-import { addresses } from "../../../texts/programme.js";
+import { publicPaths } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, card, descriptionList, page } from "../../../ui/layout.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
+import { noticeLink } from "../../../ui/privacy_notice.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
+import { getHashParam } from "../../../ui/url.js";
 
 /** Returns null if the link has no signature. @param {string} petition_id */
-async function read(petition_id) {
+async function fetchSignature(petition_id) {
   try {
     const [petition, own] = await Promise.all([
       get("/membership/petitions/{petition_id}", { path: { petition_id }, token: null }),
-      post("/membership/signatures/lookup", { body: { token: linkValue("s") ?? "" }, token: null }),
+      post("/membership/signatures/lookup", { body: { token: getHashParam("s") ?? "" }, token: null }),
     ]);
     return { petition, own };
   } catch (error) {
-    if (hasCode(error, "not_found", "invalid")) return null;
+    if (hasErrorCode(error, "not_found", "invalid")) return null;
     throw error;
   }
 }
 
 /** @type {Screen<PublicContext>} */
 export default function ownSignature({ path }) {
-  const token = linkValue("s") ?? "";
-  const signature = load(() => read(path.id ?? ""));
-  const question = { title: t("petition.withdraw_title"), consequence: t("petition.withdraw_about") };
+  const token = getHashParam("s") ?? "";
+  const signature = createResource(() => fetchSignature(path.id ?? ""));
+  const question = { title: t("petition.withdraw_title"), message: t("petition.withdraw_about") };
   const withdraw = () =>
-    askAndAct({ ...question, action: t("petition.withdraw") }, async () => {
+    confirmAndMutate({ ...question, confirmLabel: t("petition.withdraw") }, async () => {
       await post("/membership/signatures/withdraw", { body: { token }, token: null });
-      return { done: t("petition.withdrawn") };
+      return { successMessage: t("petition.withdrawn") };
     });
   /** @type {(found: {petition: Membership["PetitionResponse"], own: Membership["OwnSignature"]}) => unknown} */
-  function details({ petition, own }) {
-    const stored = facts([
+  function renderDetails({ petition, own }) {
+    const stored = descriptionList([
       [t("meet.name"), own.name],
       [t("meet.email"), own.email],
       [t("petition.language"), languageName(own.language)],
@@ -56,7 +56,7 @@ export default function ownSignature({ path }) {
   return () =>
     page(
       { title: t("petition.own") },
-      html`${part(signature, (found) => (found ? details(found) : html`<p>${t("petition.no_signature")}</p>`))}
-        ${button(t("petition.to_petition"), `${addresses.petition}/${path.id}`, { variant: "tertiary" })}`,
+      html`${renderResource(signature, (found) => (found ? renderDetails(found) : html`<p>${t("petition.no_signature")}</p>`))}
+        ${button(t("petition.to_petition"), `${publicPaths.petition}/${path.id}`, { variant: "tertiary" })}`,
     );
 }

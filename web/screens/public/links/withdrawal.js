@@ -2,30 +2,30 @@
 
 /** @import { Content } from "../../../types.js" */
 import { post } from "../../../api/client.js";
-import { hasCode } from "../../../api/requests.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, deadEnd } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { act } from "../../../parts/notice.js";
-import { startTimeOf } from "../../../subjects/activities/times.js";
+import { hasErrorCode } from "../../../api/requests.js";
+import { startTimeOf } from "../../../features/activities/times.js";
 import { formatLongDay } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
+import { html, nothing } from "../../../ui/html.js";
+import { button, messagePage } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
+import { createResource, renderResource } from "../../../ui/resource.js";
 
 /** Returns null if the link is wrong or too old. @param {string} token */
-async function read(token) {
+async function fetchSignup(token) {
   try {
     return await post("/campaign/guest-signups/lookup", { body: { token }, token: null });
   } catch (error) {
-    if (hasCode(error, "not_found", "invalid")) return null;
+    if (hasErrorCode(error, "not_found", "invalid")) return null;
     throw error;
   }
 }
 
 /** @type {(token: string, onward: Content) => () => Content} */
-export function withdrawal(token, onward) {
-  const signup = load(() => read(token));
+export function createWithdrawalView(token, onward) {
+  const signup = createResource(() => fetchSignup(token));
   const withdraw = (/** @type {boolean} */ series) =>
-    act(async () => {
+    runMutation(async () => {
       await post("/campaign/guest-signups/withdraw", { body: { token, series }, token: null });
     });
   /** @param {Campaign["GuestSignup"]} value */
@@ -34,13 +34,13 @@ export function withdrawal(token, onward) {
     const isLeft = value.is_withdrawn || value.is_over;
     const all = button(t(isLeft ? "meet.withdraw_later" : "meet.withdraw_series"), () => withdraw(true));
     const others = html`${value.later_dates ? all : nothing}${onward}`;
-    if (isLeft) return deadEnd(t(value.is_withdrawn ? "meet.withdrawn" : "meet.activity_over"), about, others);
+    if (isLeft) return messagePage(t(value.is_withdrawn ? "meet.withdrawn" : "meet.activity_over"), about, others);
     const label = t(value.later_dates ? "meet.withdraw_one" : "meet.withdraw");
     const buttons = html`${button(label, () => withdraw(false), { variant: "primary" })}${others}`;
-    return deadEnd(t("meet.withdraw_title"), about, buttons);
+    return messagePage(t("meet.withdraw_title"), about, buttons);
   }
   return () =>
     signup.value === null
-      ? deadEnd(t("meet.bad_link"), t("meet.bad_link_about"), onward)
-      : part(signup, (value) => value && view(value));
+      ? messagePage(t("meet.bad_link"), t("meet.bad_link_about"), onward)
+      : renderResource(signup, (value) => value && view(value));
 }

@@ -3,16 +3,16 @@
 /** @import { PublicContext, Screen } from "../../../types.js" */
 import { get } from "../../../api/client.js";
 import { IS_DEMO } from "../../../api/session.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { loadStyles } from "../../../parts/drawing.js";
-import { html, nothing } from "../../../parts/html.js";
-import { icon } from "../../../parts/icon.js";
-import { card, deadEnd, empty, facts, page } from "../../../parts/layout.js";
-import { withLinks } from "../../../parts/links.js";
-import { loadPages, part } from "../../../parts/loading.js";
-import { Table } from "../../../parts/table.js";
 import { formatInstant } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
+import { openDialog } from "../../../ui/dialog.js";
+import { html, nothing } from "../../../ui/html.js";
+import { icon } from "../../../ui/icon.js";
+import { card, descriptionList, emptyState, messagePage, page } from "../../../ui/layout.js";
+import { withLinks } from "../../../ui/links.js";
+import { loadStyles } from "../../../ui/render.js";
+import { createPagedResource, renderResource } from "../../../ui/resource.js";
+import { Table } from "../../../ui/table.js";
 
 await loadStyles(new URL("mailbox.css", import.meta.url));
 
@@ -21,52 +21,52 @@ await loadStyles(new URL("mailbox.css", import.meta.url));
 const TYPING_PAUSE_MS = 250;
 
 /** @param {string} calendar */
-const calendarLink = (calendar) => html`<div class="buttons">
+const renderCalendarLink = (calendar) => html`<div class="buttons">
   <a class="ds-button" data-variant="secondary" download=${t("mailbox.calendar_file")}
     href="data:text/calendar;charset=utf-8,${encodeURIComponent(calendar)}">${icon("download")}${t("mailbox.download")}</a></div>`;
 
 /** @param {Message} message */
 function openMessage({ subject, to, sent_at, text, calendar, files }) {
-  const heading = facts([
+  const heading = descriptionList([
     [t("mailbox.to"), to],
     [t("mailbox.time"), formatInstant(sent_at)],
     [t("mailbox.files"), files.join(", ")],
   ]);
   const view = () =>
-    html`${heading}<p class="text-panel">${withLinks(text.trim())}</p>${calendar ? calendarLink(calendar) : nothing}`;
+    html`${heading}<p class="text-panel">${withLinks(text.trim())}</p>${calendar ? renderCalendarLink(calendar) : nothing}`;
   return openDialog(subject, view, { isWide: true });
 }
 
 /** @param {Message} message */
-const subjectCell = (
+const renderSubjectCell = (
   message,
 ) => html`<button class="subject" type="button" @click=${() => openMessage(message)}>${message.subject}</button>
   ${message.calendar ? html`<span role="img" aria-label=${t("mailbox.calendar")}>${icon("calendar-days")}</span>` : nothing}`;
 
 /** @type {Screen<PublicContext>} */
 export default function mailbox() {
-  if (!IS_DEMO) return () => deadEnd(t("frame.not_found"), t("frame.not_found_about"));
+  if (!IS_DEMO) return () => messagePage(t("shell.not_found"), t("shell.not_found_about"));
   let search = "";
   let total = 0;
   let timer = 0;
-  const list = loadPages(async (cursor) => {
+  const list = createPagedResource(async (cursor) => {
     const messages = await get("/mail/mailbox", { query: { search, limit: 25, cursor }, token: null });
     total = messages.total;
     return messages;
   });
   // A visitor asks for a code in another tab, and comes back for it.
-  addEventListener("focus", () => list.reload());
+  addEventListener("focus", () => list.refetch());
   const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
     search = event.target.value.trim();
     clearTimeout(timer);
-    timer = setTimeout(list.reloadChanged, TYPING_PAUSE_MS);
+    timer = setTimeout(list.refetchChanged, TYPING_PAUSE_MS);
   };
   /** @type {Table<Message>} */
   const table = new Table({
     label: t("mailbox.title"),
     key: (message) => message.key,
     columns: [
-      { label: t("mailbox.subject"), cell: subjectCell },
+      { label: t("mailbox.subject"), cell: renderSubjectCell },
       { label: t("mailbox.to"), cell: (message) => message.to, onPhone: "unlabelled" },
       {
         label: t("mailbox.time"),
@@ -74,15 +74,15 @@ export default function mailbox() {
         onPhone: "unlabelled",
       },
     ],
-    empty: empty(t("mailbox.none")),
+    empty: emptyState(t("mailbox.none")),
   });
-  const content = () => html`
+  const renderContent = () => html`
     <div class="toolbar" role="search">
       <input class="ds-input" type="search" autocomplete="off" maxlength="100" @input=${onInput}
         aria-label=${t("mailbox.search")} placeholder=${t("mailbox.search")}>
       <p class="soft">${t("mailbox.search_hint")}</p>
     </div>
-    ${part(list, ({ items, more }) => table.view(items, { more, total }))}`;
-  const back = { label: t("frame.home"), address: "/" };
-  return () => page({ title: t("mailbox.title"), subtitle: t("mailbox.about"), back }, card({}, content()));
+    ${renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore, total }))}`;
+  const back = { label: t("shell.home"), href: "/" };
+  return () => page({ title: t("mailbox.title"), subtitle: t("mailbox.about"), back }, card({}, renderContent()));
 }

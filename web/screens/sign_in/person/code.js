@@ -8,12 +8,12 @@
 
 import { IS_DEMO } from "../../../api/demo.js";
 import { mail, watchMail } from "../../../api/mail_status.js";
-import { send, Unreachable } from "../../../api/requests.js";
+import { ServiceUnavailableError, send } from "../../../api/requests.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { leave, notice, show } from "../shell.js";
-import { choices, nextAddress, run, showStep } from "./steps.js";
+import { leave, renderNotice, updatePage } from "../shell.js";
+import { nextUrl, renderChoices, run, showStep } from "./steps.js";
 
 /** @typedef {() => unknown} View */
 
@@ -38,7 +38,7 @@ function forgetRequest() {
 if (earlierRequest && earlierRequest.until < Date.now()) forgetRequest();
 
 /** The type `email` would refuse a pasted address, which the service cleans. */
-export const addressField = (value = "") => html`<label for="email">${t("code.email")}</label>
+export const renderAddressField = (value = "") => html`<label for="email">${t("code.email")}</label>
   <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
     spellcheck="false" value=${value}>`;
 
@@ -62,8 +62,8 @@ async function askForCode(email) {
     localStorage.setItem(ASKED, JSON.stringify({ email, search: location.search, until }));
     return null;
   } catch (error) {
-    // `Unreachable` covers a rate limit as well as an outage.
-    if (!(error instanceof Unreachable)) throw error;
+    // `ServiceUnavailableError` covers a rate limit as well as an outage.
+    if (!(error instanceof ServiceUnavailableError)) throw error;
     return { text: error.isRateLimited ? t("code.limit", { when: describeWait(error.seconds) }) : t("code.not_sent") };
   }
 }
@@ -110,7 +110,7 @@ export function showCodeStep(email, back, fromLink) {
       const refusal = await askForCode(email ?? "");
       document.querySelector("form")?.reset();
       if (refusal) return refusal;
-      // If mail is stopped, `about` already says so.
+      // If mail is stopped, `renderAbout` already says so.
       return mail.isStopped ? undefined : { text: t("code.sent_again"), isGood: true };
     });
   const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
@@ -118,7 +118,7 @@ export function showCodeStep(email, back, fromLink) {
     const typed = new FormData(event.target);
     verify({ email: email ?? String(typed.get("email")), code: String(typed.get("code")).replace(/\D/g, "") }, goBack);
   };
-  const about = () => {
+  const renderAbout = () => {
     if (fromLink) return html`<p>${t("code.about_link")}</p>`;
     if (!email) return html`<p>${t("code.about_earlier")}</p>`;
     if (mail.isStopped) return html`<p class="notice" role="alert">${t("code.stopped")}</p>`;
@@ -127,11 +127,11 @@ export function showCodeStep(email, back, fromLink) {
   showStep(
     () => html`<section class="card">
       <h1 tabindex="-1">${t(fromLink ? "code.title_link" : "code.title")}</h1>
-      ${about()}
+      ${renderAbout()}
       ${IS_DEMO ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
-      ${notice()}
+      ${renderNotice()}
       <form @submit=${submit}>
-        ${email ? nothing : addressField(fromLink?.email)}
+        ${email ? nothing : renderAddressField(fromLink?.email)}
         <label for="code">${t("code.label")}</label>
         <input id="code" name="code" class="code" required inputmode="numeric" autocomplete="one-time-code"
           value=${fromLink?.code ?? ""} ?autofocus=${Boolean(email)}>
@@ -144,8 +144,8 @@ export function showCodeStep(email, back, fromLink) {
     </section>`,
   );
   // `mail.isStopped` changes when mail stops or works again.
-  const redraw = () => show({});
-  if (email) watchMail("sign_in", redraw);
+  const rerender = () => updatePage({});
+  if (email) watchMail("sign_in", rerender);
 }
 
 /** @type {(body: Access["VerifyRequest"], goBack: () => void) => Promise<void>} */
@@ -157,7 +157,7 @@ const verify = (body, goBack) =>
       if (is_signed_in) {
         forgetRequest();
         // A code opens no role, so the overview would only redirect to the member's own pages.
-        return leave(nextAddress("/me"));
+        return leave(nextUrl("/me"));
       }
       // Several members share the e-mail address, so ask which of them this is, and submit the same code with the answer.
       const entries = people.map(({ member_id: id, name }) => ({
@@ -167,7 +167,7 @@ const verify = (body, goBack) =>
       showStep(
         () => html`<section class="card">
           <div><h1 tabindex="-1">${t("code.who")}</h1><p class="soft">${t("code.shared")}</p></div>
-          ${notice()}${choices(entries)}
+          ${renderNotice()}${renderChoices(entries)}
           <div class="others"><button class="quiet" @click=${goBack}>${t("start.back")}</button></div>
         </section>`,
       );

@@ -4,18 +4,18 @@
 import { chooseRole, demo, describeProgress, describeRole, followDemo } from "../../../demo/roles.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { t as demoText } from "../../../texts/demo/index.js";
-import { addresses } from "../../../texts/programme.js";
+import { publicPaths } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { notice, show } from "../shell.js";
-import { choices, nextAddress, showStep } from "./steps.js";
-import { intro, welcome } from "./welcome.js";
+import { renderNotice, updatePage } from "../shell.js";
+import { nextUrl, renderChoices, showStep } from "./steps.js";
+import { renderIntro, renderWelcome } from "./welcome.js";
 
 /**
  * Returns the view, or null for a visitor on another computer, who cannot try roles.
  * @param {Offer} offer
  */
-export async function demoWelcome(offer) {
-  await followDemo(() => show({ notice: demo.hasFailed ? { text: demoText("failed") } : null }));
+export async function createDemoWelcomeView(offer) {
+  await followDemo(() => updatePage({ notice: demo.hasFailed ? { text: demoText("failed") } : null }));
   return demo.roles.length ? () => view(offer) : null;
 }
 
@@ -30,25 +30,25 @@ function view(offer) {
   const back = html`<button class="quiet" @click=${() => showStep(() => view(offer))}>${t("demo.back")}</button>`;
   const signIn = () => {
     demo.chosen = null;
-    showStep(() => welcome(offer, back));
+    showStep(() => renderWelcome(offer, back));
   };
   return html`<div class="welcome">
-    ${intro(demoText("about_samtal"))}
+    ${renderIntro(demoText("about_samtal"))}
     <div class="begin">
-      <button class="primary" @click=${() => chooseRole(chair, nextAddress())}>
+      <button class="primary" @click=${() => chooseRole(chair, nextUrl())}>
         ${t("demo.start")}<small aria-live="polite">${describeRole(chair)}</small>
       </button>
       <a class="watch" href="/demo/events">${demoText("events.title")}<small>${demoText("events.teaser")}</small></a>
-      ${notice()}
+      ${renderNotice()}
       <p class="soft">${demoText("invented")}</p>
-      ${demo.progress < 1 ? progress() : nothing}
+      ${demo.progress < 1 ? renderProgress() : nothing}
     </div>
-    <section class="card other-roles"><h2>${t("demo.others")}</h2>${choices(entries)}</section>
+    <section class="card other-roles"><h2>${t("demo.others")}</h2>${renderChoices(entries)}</section>
     <div class="others">
-      <a href=${addresses.meet}>${t("start.curious")}</a>
+      <a href=${publicPaths.meet}>${t("start.curious")}</a>
       <button class="quiet" @click=${signIn}>${t("demo.sign_in")}</button>
     </div>
   </div>`;
 }
 
-const progress = () => html`<label>${describeProgress()}<progress value=${demo.progress}></progress></label>`;
+const renderProgress = () => html`<label>${describeProgress()}<progress value=${demo.progress}></progress></label>`;

@@ -5,8 +5,8 @@ import { ApiError, send } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
 import { responsibilitiesOf, roleTitle } from "../../../texts/roles.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { deadEnd, notice, placeOf, show } from "../shell.js";
-import { goOn, isOwnDevice, ownDeviceBox, passkeyButton, run, wayToSite } from "./steps.js";
+import { renderDeadEnd, renderNotice, unitNameAsPlace, updatePage } from "../shell.js";
+import { goOn, isOwnDevice, renderOwnDeviceBox, renderPasskeyButton, renderWayToSite, run } from "./steps.js";
 
 /**
  * Returns what an invitation gives. For one that no longer works, it shows that and returns null.
@@ -18,7 +18,7 @@ async function preview(token) {
     return await send("/access/invitations/preview", { token });
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    show({ view: () => deadEnd(t("invitation.closed"), t("invitation.closed_about")) });
+    updatePage({ view: () => renderDeadEnd(t("invitation.closed"), t("invitation.closed_about")) });
     return null;
   }
 }
@@ -44,14 +44,15 @@ export async function showInvitation(token) {
   const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(token)]);
   if (!invitation) return;
   const [responsibility] = responsibilitiesOf(invitation.role);
-  const title = t("invitation.role", { role: roleTitle(invitation.role), unit: placeOf(invitation) });
-  const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(token)))}${ownDeviceBox()}`;
-  show({
+  const title = t("invitation.role", { role: roleTitle(invitation.role), unit: unitNameAsPlace(invitation) });
+  const create = () =>
+    html`${renderPasskeyButton(t("invitation.create"), () => run(() => accept(token)))}${renderOwnDeviceBox()}`;
+  updatePage({
     view: () => html`<section class="card">
       <h1>${t("invitation.title", { name: invitation.name })}</h1>
       <p class="role"><strong>${title}</strong><small>${responsibility && t(`task.${responsibility}`)}</small></p>
       <p>${t("invitation.about")}</p>
-      ${notice()}${wayToSite(address) ?? create()}
+      ${renderNotice()}${renderWayToSite(address) ?? create()}
     </section>`,
   });
 }

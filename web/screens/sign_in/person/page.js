@@ -4,15 +4,15 @@ import { IS_DEMO } from "../../../api/demo.js";
 import { ApiError, isAboutSession, send } from "../../../api/requests.js";
 import { firstAnswer } from "../../../canvass/link.js";
 import { readState } from "../../../canvass/storage.js";
-import { addresses } from "../../../texts/programme.js";
+import { publicPaths } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { show, showOffline } from "../shell.js";
+import { showOffline, updatePage } from "../shell.js";
 import { linkedCode, showCodeStep, showLinkedCode } from "./code.js";
 import { showInvitation } from "./invitation.js";
 import { prefetchHome } from "./prefetch.js";
 import { leaveForProvider, readOutcome } from "./single_sign_on.js";
 import { goOn, isOwnDevice, run } from "./steps.js";
-import { welcome } from "./welcome.js";
+import { renderWelcome } from "./welcome.js";
 
 // Mail programs escape `=`, and take punctuation after a link as a part of it.
 const invitationToken = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
@@ -28,7 +28,7 @@ export async function showSignIn() {
     await chooseStep();
   } catch (error) {
     if (error instanceof ApiError) window.reportError?.(error);
-    if (!location.search && !location.hash && (await readState("session"))) location.replace(addresses.volunteer);
+    if (!location.search && !location.hash && (await readState("session"))) location.replace(publicPaths.volunteer);
     else showOffline(() => location.reload());
   }
 }
@@ -42,12 +42,15 @@ async function chooseStep() {
   const [site, hasSession, [, canvass]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
   const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null || Boolean(linkedCode);
   if (hasSession && (outcome === "single_sign_on" || !wantsSignIn)) return goOn();
-  const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, canvass }));
-  const view = demoView || (() => welcome({ site, canvass }));
+  const demoView = IS_DEMO && (await (await import("./demo.js")).createDemoWelcomeView({ site, canvass }));
+  const view = demoView || (() => renderWelcome({ site, canvass }));
   prefetchHome();
   if (linkedCode) return showLinkedCode(view);
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
-  show({ view, notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null });
+  updatePage({
+    view,
+    notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null,
+  });
   if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
 }
 

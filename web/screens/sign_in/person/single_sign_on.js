@@ -1,6 +1,6 @@
 /** Signing in with single sign-on, on the page of the party's provider. */
 
-import { send, Unreachable } from "../../../api/requests.js";
+import { ServiceUnavailableError, send } from "../../../api/requests.js";
 import { t } from "../../../texts/sign_in/index.js";
 
 const PROBLEMS = /** @type {const} */ ([
@@ -33,7 +33,7 @@ export async function leaveForProvider(isOwnDevice) {
     location.assign(url);
   } catch (error) {
     // With a time to wait, the service has answered, but not the provider.
-    if (error instanceof Unreachable && error.seconds && !error.isRateLimited)
+    if (error instanceof ServiceUnavailableError && error.seconds && !error.isRateLimited)
       return { text: t("single_sign_on.unavailable") };
     throw error;
   }

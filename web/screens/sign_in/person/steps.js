@@ -1,16 +1,16 @@
 /** What the steps of a person's sign-in share. */
 
 import { PasskeyError, supportsPasskeys } from "../../../api/passkeys.js";
-import { ApiError, Unreachable } from "../../../api/requests.js";
+import { ApiError, ServiceUnavailableError } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
 import { t as common } from "../../../texts/common/index.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { act, leave, show } from "../shell.js";
+import { act, leave, updatePage } from "../shell.js";
 
 /** @import { Notice } from "../shell.js" */
 
 /** Where the person was heading, if that is on this site, or else `home`. */
-export function nextAddress(home = "/") {
+export function nextUrl(home = "/") {
   const next = new URLSearchParams(location.search).get("next");
   // The link that confirms a new e-mail address may have led here, since it needs a session.
   const fragment = location.hash.startsWith("#address_code") ? location.hash : "";
@@ -18,7 +18,7 @@ export function nextAddress(home = "/") {
   return location.origin + (next && /^\/(?![/\\])/.test(next) ? next + fragment : home);
 }
 
-export const goOn = () => leave(nextAddress());
+export const goOn = () => leave(nextUrl());
 
 /**
  * As `act`. `explain` can give a refusal a sentence that fits the step better than its code's own text.
@@ -30,12 +30,14 @@ export const run = (action, explain) =>
     if (error instanceof ApiError)
       return explain?.(error) ?? (error.code === "invalid" ? t("problem.refused") : common(`refusal.${error.code}`));
     if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
-    return t(error instanceof Unreachable && error.isRateLimited ? "problem.too_often" : "problem.no_answer");
+    return t(
+      error instanceof ServiceUnavailableError && error.isRateLimited ? "problem.too_often" : "problem.no_answer",
+    );
   });
 
 /** Shows another step, and moves the focus to it. @param {() => unknown} view */
 export function showStep(view) {
-  show({ view, notice: null });
+  updatePage({ view, notice: null });
   /** @type {HTMLElement | null} */ (document.querySelector("[autofocus]") ?? document.querySelector("h1"))?.focus();
 }
 
@@ -46,7 +48,7 @@ export const onSubmit = (use) => (/** @type {SubmitEvent & {target: HTMLFormElem
 };
 
 /** @type {(entries: {title: string, about?: string, choose: () => unknown}[]) => unknown} */
-export const choices = (entries) => html`<ul class="roles">
+export const renderChoices = (entries) => html`<ul class="roles">
   ${entries.map(
     ({ title, about, choose }) =>
       html`<li><button @click=${choose}><strong>${title}</strong><small>${about}</small></button></li>`,
@@ -55,7 +57,7 @@ export const choices = (entries) => html`<ul class="roles">
 
 export const isOwnDevice = () => localStorage.getItem("own_device") === "true";
 
-export function ownDeviceBox() {
+export function renderOwnDeviceBox() {
   const store = (/** @type {Event & {target: HTMLInputElement}} */ event) =>
     localStorage.setItem("own_device", String(event.target.checked));
   return html`<label class="tick">
@@ -64,16 +66,16 @@ export function ownDeviceBox() {
   </label>`;
 }
 
-/** A passkey works only at the site's own address. Returns the way there, or null if this is it. @param {string} address */
-export function wayToSite(address, look = "primary") {
-  if (location.origin === address) return null;
-  const { host } = new URL(address);
+/** A passkey works only at the site's own address. Returns the way there, or null if this is it. @param {string} url */
+export function renderWayToSite(url, look = "primary") {
+  if (location.origin === url) return null;
+  const { host } = new URL(url);
   return html`<p>${t("site.elsewhere", { host })}</p>
-    <a class=${look} href="${address}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
+    <a class=${look} href="${url}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
 }
 
 /** The button, or the reason why this browser has none. @type {(label: string, use: () => unknown, look?: string) => unknown} */
-export const passkeyButton = (label, use, look = "primary") =>
+export const renderPasskeyButton = (label, use, look = "primary") =>
   supportsPasskeys()
     ? html`<button class=${look} @click=${use}>${label}</button>`
     : html`<p class="notice">${t("passkey.unsupported")}</p>`;

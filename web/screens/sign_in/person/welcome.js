@@ -5,21 +5,30 @@ import { IS_DEMO } from "../../../api/demo.js";
 import { signInWithPasskey } from "../../../api/passkeys.js";
 import { organisation } from "../../../canvass/logo.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
-import { addresses } from "../../../texts/programme.js";
+import { publicPaths } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { openCanvass } from "../canvass.js";
-import { notice, placeOf } from "../shell.js";
-import { addressField, requestCode, showCodeStep } from "./code.js";
+import { renderNotice, unitNameAsPlace } from "../shell.js";
+import { renderAddressField, requestCode, showCodeStep } from "./code.js";
 import { leaveForProvider } from "./single_sign_on.js";
-import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep, wayToSite } from "./steps.js";
+import {
+  goOn,
+  isOwnDevice,
+  onSubmit,
+  renderOwnDeviceBox,
+  renderPasskeyButton,
+  renderWayToSite,
+  run,
+  showStep,
+} from "./steps.js";
 
 /** @typedef {{site: Access["SignInOptions"], canvass: Canvass}} Offer */
 
 /**
- * The cover's URL is as in `parts/cover_url.js`, which would load the whole application's client.
+ * The cover's URL is as in `ui/cover_url.js`, which would load the whole application's client.
  * @param {string} about The line below the headline.
  */
-export const intro = (about = t("start.about")) => html`<div class="intro">
+export const renderIntro = (about = t("start.about")) => html`<div class="intro">
   ${organisation ? html`<img alt="" src="/covers/${organisation.colour.slice(1)}/messages-square/poster-0.svg">` : nothing}
   <div><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${about}</p></div>
 </div>`;
@@ -28,54 +37,54 @@ export const intro = (about = t("start.about")) => html`<div class="intro">
  * @param {Offer} offer
  * @param {unknown} way One more link among the others.
  */
-export function welcome(offer, way = nothing) {
+export function renderWelcome(offer, way = nothing) {
   const { site, canvass } = offer;
-  const back = () => welcome(offer, way);
+  const renderBack = () => renderWelcome(offer, way);
   return html`<div class="welcome">
-    ${intro()}
-    ${canvass ? html`<a class="card" href=${addresses.volunteer}><strong>${t("canvass.go_on", { unit: placeOf(canvass) })}</strong></a>` : nothing}
-    ${site.has_chair || IS_DEMO ? nothing : setupCard()}
-    ${signInCard(site, back)}
+    ${renderIntro()}
+    ${canvass ? html`<a class="card" href=${publicPaths.volunteer}><strong>${t("canvass.go_on", { unit: unitNameAsPlace(canvass) })}</strong></a>` : nothing}
+    ${site.has_chair || IS_DEMO ? nothing : renderSetupCard()}
+    ${renderSignInCard(site, renderBack)}
     <div class="others">
-      <button class="quiet" @click=${() => showStep(() => canvassCode(canvass, back))}>${t("canvass.have_code")}</button>
-      <a href=${addresses.meet}>${t("start.curious")}</a>
+      <button class="quiet" @click=${() => showStep(() => renderCanvassCode(canvass, renderBack))}>${t("canvass.have_code")}</button>
+      <a href=${publicPaths.meet}>${t("start.curious")}</a>
       ${way}
     </div>
   </div>`;
 }
 
-const setupCard = () => html`<section class="card setup">
+const renderSetupCard = () => html`<section class="card setup">
   <h2>${t("setup.title")}</h2>
   <p>${t("setup.about")}</p>
   <code>samtal setup</code>
 </section>`;
 
 /** @type {(site: Access["SignInOptions"], back: () => unknown) => unknown} */
-function signInCard({ address, has_single_sign_on: hasSingleSignOn }, back) {
+function renderSignInCard({ address, has_single_sign_on: hasSingleSignOn }, back) {
   const usePasskey = () =>
     run(
       () => signInWithPasskey(isOwnDevice()).then(goOn),
       ({ code }) => (code === "not_found" ? t("passkey.refused") : undefined),
     );
   const useSingleSignOn = () => run(() => leaveForProvider(isOwnDevice()));
-  const forRoles = html`${passkeyButton(t("passkey.sign_in"), usePasskey, "")}
+  const forRoles = html`${renderPasskeyButton(t("passkey.sign_in"), usePasskey, "")}
     ${hasSingleSignOn ? html`<button @click=${useSingleSignOn}>${t("single_sign_on.sign_in")}</button>` : nothing}
-    ${ownDeviceBox()}`;
+    ${renderOwnDeviceBox()}`;
   return html`<section class="card sign-in">
     <div><h2>${t("start.sign_in")}</h2><p class="soft">${t("code.about")}</p></div>
-    ${notice()}
+    ${renderNotice()}
     <form class="inline" @submit=${onSubmit((email) => requestCode(email, back))}>
-      ${addressField()}
+      ${renderAddressField()}
       <button class="primary">${t("code.send")}</button>
     </form>
     <div class="others"><button class="quiet" @click=${() => showCodeStep(null, back)}>${t("code.have")}</button></div>
     <h2 class="for-roles">${t("start.with_role")}</h2>
-    ${wayToSite(address, "") ?? forRoles}
+    ${renderWayToSite(address, "") ?? forRoles}
   </section>`;
 }
 
 /** @type {(canvass: Canvass, back: () => unknown) => unknown} */
-function canvassCode(canvass, back) {
+function renderCanvassCode(canvass, back) {
   /** @param {string} code */
   const useCode = (code) =>
     run(
@@ -85,7 +94,7 @@ function canvassCode(canvass, back) {
   return html`<section class="card">
     <h1>${t("canvass.title")}</h1>
     <p>${t("canvass.about")}</p>
-    ${notice()}
+    ${renderNotice()}
     <form @submit=${onSubmit(useCode)}>
       <label for="code">${t("code.label")}</label>
       <input id="code" class="code" required minlength="8" maxlength="12" autocapitalize="characters" autocomplete="off"

@@ -1,0 +1,203 @@
+/**
+ * The form for what came of a call: the answer, and for a new member also interests, course offers, a task and a mentor.
+ *
+ * Each of these is an Entry, which is saved by a request of its own and can be removed again. A Person has either a
+ * `member` or a `prospect`. A step is one of the two courses that a new member must be offered: "introduction" or "education".
+ */
+
+/** @import { Fields, Values } from "../../ui/fields.js" */
+/** @import { Person } from "./cells.js" */
+/** @import { Answer, Entry } from "./entries.js" */
+import { getAll, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addDays, firstDay, formatPhone, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+import { ValidationError } from "../../ui/errors.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
+import { rerender } from "../../ui/render.js";
+import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { nearestFirst, sessionChoice } from "../courses/words.js";
+import { contactName, missingSteps } from "./cells.js";
+import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { InterestsField } from "./interests.js";
+import { MentorField } from "./mentors.js";
+import { t } from "./texts/index.js";
+
+const NEW_MEMBER_DAYS = 366;
+
+/**
+ * @param {Person} person
+ * @returns {Answer[]}
+ */
+function answersFor({ member }) {
+  if (!member) return ["joined", "later", "no_reply", "declined"];
+  /** @type {Answer[]} */
+  const others = ["later", "no_reply", "wants_to_leave"];
+  return member.fee_due_on ? ["will_pay", "reached", ...others] : ["reached", ...others];
+}
+
+/** @param {Person["member"]} member */
+const isNew = (member) => Boolean(member && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS));
+
+export class CallForm {
+  /** Empty until the caller chooses. A new member's other entries can be saved without an answer. */
+  #answer = "";
+  #mentor;
+  #interests;
+  /** @type {import("../../ui/resource.js").Resource<Training["UpcomingSession"][]> | undefined} */
+  #sessions;
+  /** The ids are made once, so that a second attempt saves nothing twice. */
+  #ids = {
+    member: newId(),
+    call: newId(),
+    joiningCall: newId(),
+    interests: newId(),
+    task: newId(),
+    mentor: newId(),
+    introduction: newId(),
+    education: newId(),
+  };
+  /** What has been saved so far, by id. @type {Map<string, Entry>} */
+  #saved = new Map();
+  /** True from the first saved entry until the last. If it is still true when the dialog closes, a request failed midway. */
+  isHalfSaved = false;
+
+  /**
+   * @param {Person} person
+   * @param {string} caller The member id of the officer who calls.
+   */
+  constructor(person, caller) {
+    this.person = person;
+    this.caller = caller;
+    this.#mentor = new MentorField(person.id);
+    this.#interests = new InterestsField(person.member?.interests ?? []);
+    this.form = new Form({
+      submitLabel: () => t(this.#answer === "joined" ? "calls.register" : "action.save"),
+      fields: (fields) => this.#renderFields(fields),
+      save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#saveAll(values)),
+    });
+  }
+
+  undo = async () => {
+    for (const [id, entry] of this.#saved) await entry.remove(id);
+  };
+
+  /** @param {Fields} fields */
+  #renderFields(fields) {
+    const onChange = (/** @type {string} */ answer) => {
+      this.#answer = answer;
+      rerender();
+    };
+    const isWelcome = isNew(this.person.member);
+    const answers = answersFor(this.person).map((value) => ({ value, label: t(`calls.answer.${value}`) }));
+    return html`
+      ${fields.choices("answer", t("calls.what_happened"), answers, { onChange, isOptional: isWelcome })}
+      ${this.#answer === "joined" ? this.#renderJoinFields(fields) : nothing} ${isWelcome ? this.#renderWelcomeFields(fields) : nothing}`;
+  }
+
+  /** @param {Fields} fields */
+  #renderJoinFields(fields) {
+    const { name, phone, email } = this.person.contact ?? {};
+    const number = phone && formatPhone(phone);
+    return html`
+      ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, errorMessage: t("calls.name_invalid") })}
+      ${fields.input("phone", t("calls.phone"), { value: number, type: "tel", isOptional: true, errorMessage: t("members.invalid.phone", { example: programme.phones.example }) })}
+      ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, errorMessage: t("form.email") })}
+      <p class="ds-alert" data-color="info">${t("calls.register_about")}</p>`;
+  }
+
+  /** @param {Fields} fields */
+  #renderWelcomeFields(fields) {
+    const { member } = this.person;
+    const task = { isOptional: true, maxLength: 80, hint: t("calls.task_hint"), errorMessage: t("calls.task_invalid") };
+    return html`
+      ${this.#interests.render(fields)}
+      ${this.#renderOfferFields(fields)}
+      ${member?.task ? nothing : fields.input("title", t("calls.task"), task)}
+      ${member?.mentorship ? nothing : this.#mentor.render(fields)}`;
+  }
+
+  /** For each course that is still to be offered, a choice of its coming sessions. @param {Fields} fields */
+  #renderOfferFields(fields) {
+    const steps = missingSteps(this.person);
+    if (!steps.length) return nothing;
+    this.#sessions ??= createStaticResource(() =>
+      getAll("/training/upcoming-sessions", { query: { unit: this.person.unit } }),
+    );
+    return renderResource(this.#sessions, (all) =>
+      steps.map((step) => {
+        const label = t("calls.offered", { training: t(`calls.${step}`).toLowerCase() });
+        const choices = nearestFirst(all, KINDS[step]).map(sessionChoice);
+        if (!choices.length) return html`<p class="soft">${t(`calls.${step}`)}: ${t("invite.none.course")}</p>`;
+        return fields.select(step, label, [{ value: "", label: "–" }, ...choices], { isOptional: true });
+      }),
+    );
+  }
+
+  /**
+   * @param {string} id
+   * @param {Entry} entry
+   */
+  async #saveEntry(id, entry) {
+    await entry.add(id);
+    this.#saved.set(id, entry);
+    this.isHalfSaved = true;
+  }
+
+  /** Makes a member of a prospect who has said yes. @param {Values} values */
+  async #register(values) {
+    const { id: prospect_id, unit, prospect } = this.person;
+    if (!prospect) return;
+    const contact = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
+    const member = { id: this.#ids.member, unit, joined_on: today(), source: prospect.source, prospect_id };
+    // A prospect's calls cannot be changed once they have joined, so the call comes first.
+    await this.#saveEntry(
+      this.#ids.joiningCall,
+      callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller),
+    );
+    await post("/membership/members", { body: { ...member, ...contact } });
+    this.isHalfSaved = false;
+    return { successMessage: t("calls.registered", { name: contact.name }), rowId: prospect_id };
+  }
+
+  /**
+   * Returns the entries by id. The task and the mentor come first, since the service can reject them, and it is best if
+   * it does so before the rest is saved.
+   * @param {Values} values
+   */
+  #entries(values) {
+    const { person } = this;
+    const ids = this.#ids;
+    const day = today();
+    const taskTitle = values.text("title");
+    const mentor = this.#mentor.chosen;
+    /** @type {Map<string, Entry>} */
+    const entries = new Map();
+    if (taskTitle) entries.set(ids.task, taskEntry(person, { unit: person.unit, title: taskTitle, started_on: day }));
+    if (mentor)
+      entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
+    const { changes } = this.#interests;
+    if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
+    for (const step of missingSteps(person)) {
+      const session_id = values.text(step);
+      if (session_id) entries.set(ids[step], offerEntry(person, step, { session_id, offered_on: day }));
+    }
+    const answer = answersFor(person).find((possibleAnswer) => possibleAnswer === this.#answer);
+    if (answer) entries.set(ids.call, callEntry(person, { called_on: day, answer }, this.caller));
+    return entries;
+  }
+
+  /** @param {Values} values */
+  async #saveAll(values) {
+    const entries = this.#entries(values);
+    if (!entries.size) throw new ValidationError({ answer: t("calls.choose_something") });
+    for (const [id, entry] of entries) await this.#saveEntry(id, entry);
+    this.isHalfSaved = false;
+    return {
+      successMessage: t("calls.saved", { name: contactName(this.person) }),
+      rowId: this.person.id,
+      undo: this.undo,
+    };
+  }
+}

@@ -1,0 +1,79 @@
+/** A person's rights: to get everything that is stored about them, and to be erased. */
+
+import { get, post, saveFile } from "../../api/client.js";
+import { ServiceUnavailableError } from "../../api/requests.js";
+import { t } from "../../texts/app/index.js";
+import { today } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
+import { confirm, openDialog } from "../../ui/dialog.js";
+import { describeError, describeFailedChange } from "../../ui/errors.js";
+import { html } from "../../ui/html.js";
+import { button } from "../../ui/layout.js";
+import { refetchAndShowToast, showErrorToast } from "../../ui/mutation.js";
+import { readableExport } from "./export.js";
+
+/** @typedef {{kind: "member" | "prospect", id: string}} Person */
+
+/**
+ * Asks for the format, and saves the file. Its name has no name in it, since browsers list their downloads.
+ * @param {string} about
+ * @param {() => Promise<Parameters<typeof readableExport>[0]>} read
+ */
+async function saveExport(about, read) {
+  const format = await openDialog(
+    t("rights.export"),
+    (close) => html`
+      <p>${about}</p>
+      <div class="buttons">
+        ${button(t("rights.readable"), () => close("html"), { variant: "primary", icon: "download" })}
+        ${button(t("rights.json"), () => close("json"))}
+      </div>`,
+  );
+  if (!format) return;
+  try {
+    const data = await read();
+    const text = format === "html" ? await readableExport(data) : JSON.stringify(data, null, 2);
+    const type = format === "html" ? "text/html" : "application/json";
+    saveFile(new Blob([text], { type }), `${t("rights.file")}-${today()}.${format}`);
+    await refetchAndShowToast({ successMessage: t("rights.exported") });
+  } catch (error) {
+    showErrorToast(
+      error instanceof ServiceUnavailableError && !error.isRateLimited ? t("rights.incomplete") : describeError(error),
+    );
+  }
+}
+
+export const exportOwnData = () => saveExport(t("rights.own_about"), () => get("/membership/me/export", {}));
+
+/** @param {Person} person */
+export function exportPerson({ kind, id }) {
+  const purpose = storedText("purpose.request");
+  return saveExport(t("rights.export_about"), () =>
+    kind === "member"
+      ? get("/membership/members/{member_id}/export", { path: { member_id: id }, purpose })
+      : get("/membership/prospects/{prospect_id}/export", { path: { prospect_id: id }, purpose }),
+  );
+}
+
+/**
+ * Warns, and erases a former member or a prospect. Returns null if nothing was done, and `day` if the erasure waits.
+ * It reports a failure. After a success, the caller leaves the page and says what was done.
+ * @param {Person & {name: string}} person
+ * @returns {Promise<{day: string | null} | null>}
+ */
+export async function erasePerson({ kind, id, name }) {
+  const title = t("rights.erase_title", { name });
+  if (!(await confirm({ title, message: t(`rights.erase_about.${kind}`), confirmLabel: t("rights.erase") })))
+    return null;
+  try {
+    if (kind === "member") {
+      const member = await post("/membership/members/{member_id}/erase", { path: { member_id: id }, body: {} });
+      return { day: member.erases_on };
+    }
+    await post("/membership/prospects/{prospect_id}/erase", { path: { prospect_id: id }, body: {} });
+    return { day: null };
+  } catch (error) {
+    showErrorToast(describeFailedChange(error));
+    return null;
+  }
+}

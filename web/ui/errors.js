@@ -1,0 +1,60 @@
+/** Errors as sentences in the user's language. */
+
+import { PasskeyError } from "../api/passkeys.js";
+import { ApiError, isAboutSession, ServiceUnavailableError } from "../api/requests.js";
+import { isTextKey, t } from "../texts/common/index.js";
+import { html } from "./html.js";
+
+/** @typedef {(error: ApiError) => string | undefined} ErrorFormatter A sentence that fits the screen better than the code's own text. */
+
+/** An error that the page finds itself. `fields` has a sentence for each field's name. */
+export class ValidationError extends Error {
+  /** @param {Record<string, string>} fields */
+  constructor(fields) {
+    super("invalid");
+    this.fields = fields;
+  }
+}
+
+/** A rate limit that asks for this long a wait is taken to be a daily limit. */
+const LONG_WAIT_SECONDS = 3600;
+
+/** @param {ServiceUnavailableError} error */
+const describeLimit = ({ seconds }) =>
+  t(seconds < LONG_WAIT_SECONDS ? "refusal.too_many_requests" : "error.daily_limit");
+
+/**
+ * Returns what a failed read means for the user. A fault in the page is also reported to the console.
+ * @param {unknown} error
+ */
+export function describeError(error) {
+  if (error instanceof ServiceUnavailableError)
+    return error.isRateLimited ? describeLimit(error) : t("error.unreachable");
+  if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
+  if (!(error instanceof ApiError)) {
+    reportError(error);
+    return t("error.refused");
+  }
+  if (isAboutSession(error, "unauthorized"))
+    return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
+  const key = `refusal.${error.code}`;
+  if (error.code !== "invalid" && isTextKey(key)) return t(key);
+  // Only the English sentence says which value is invalid, or what a code means that is newer than this page.
+  const detail = Object.values(error.errors).flat().join(" ") || error.message;
+  return html`${t(isTextKey(key) ? key : "error.refused")}
+    <small class="detail"><span lang="en">${detail}</span> ${t("error.request", { id: error.requestId ?? "–" })}</small>`;
+}
+
+/**
+ * As `describeError`, for a change that failed.
+ * @param {unknown} error
+ * @param {ErrorFormatter} [explain]
+ */
+export function describeFailedChange(error, explain) {
+  if (error instanceof ServiceUnavailableError)
+    return error.isRateLimited ? describeLimit(error) : t("error.not_saved");
+  return (error instanceof ApiError && explain?.(error)) || describeError(error);
+}
+
+/** The user said no to a question that a form asked while saving. The form stays as it is, and shows no error. */
+export class CancelledError extends Error {}

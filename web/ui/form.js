@@ -1,0 +1,189 @@
+/**
+ * The form. It shows the browser's and the API's errors at their fields, and keeps its input when it is rejected.
+ * From the first input until it is saved, leaving its page or closing its dialog asks first.
+ */
+
+/** @import { Content } from "../types.js" */
+/** @import { ErrorFormatter } from "./errors.js" */
+/** @import { MutationResult } from "./mutation.js" */
+import { ApiError, hasErrorCode, ServiceUnavailableError } from "../api/requests.js";
+import { noteInput, setUnsaved } from "../api/unsaved.js";
+import { t } from "../texts/common/index.js";
+import { openDialog } from "./dialog.js";
+import { CancelledError, describeFailedChange, ValidationError } from "./errors.js";
+import { checkFields, Fields, Values } from "./fields.js";
+import { html, nothing } from "./html.js";
+import { button } from "./layout.js";
+import { refetchAndShowToast, showErrorToast } from "./mutation.js";
+import { rerender } from "./render.js";
+import { refetchAll } from "./resource.js";
+
+/**
+ * @typedef {object} FormOptions
+ * @property {(fields: Fields) => Content} fields
+ * @property {(values: Values) => Promise<MutationResult | void>} save Can throw ValidationError or CancelledError, as well as the API's errors.
+ * @property {string | (() => string)} [submitLabel] The button's text, or a function if the text follows a choice in the form.
+ * @property {string} [cancelLabel] The text of the button that closes the dialog, where "Cancel" would be ambiguous.
+ * @property {Content} [secondary] Another button, beside the one that saves.
+ * @property {ErrorFormatter} [formatError]
+ */
+
+/** Create a form once for a screen, and call `render` each time that the screen is rendered. */
+export class Form {
+  #fields = new Fields();
+  /** An error that belongs to no field. @type {Content} */
+  #problem = null;
+  #isBusy = false;
+  #wasSubmitted = false;
+  /** Whether an attempt got no response. It may have been saved. */
+  #wasUnanswered = false;
+
+  /** @param {FormOptions} options */
+  constructor(options) {
+    this.options = options;
+  }
+
+  /** @param {() => Promise<unknown>} [close] Closes the dialog that holds the form. */
+  render(close) {
+    const fields = this.options.fields(this.#fields);
+    const { submitLabel = t("action.save"), cancelLabel = t("action.cancel") } = this.options;
+    return html`
+      <form class="stack" novalidate @input=${noteInput}
+        @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
+        ${this.#renderSummary()} ${fields}
+        <div class="buttons">
+          <button class="ds-button" aria-busy=${this.#isBusy}>${typeof submitLabel === "string" ? submitLabel : submitLabel()}</button>
+          ${this.options.secondary}
+          ${close ? button(cancelLabel, () => close()) : nothing}
+        </div>
+      </form>`;
+  }
+
+  #renderSummary() {
+    const { errors, declared } = this.#fields;
+    if (!errors.size && !this.#problem) return nothing;
+    // A screen can set an error before the form is sent. It is shown at its field, so only announce it here.
+    if (!this.#wasSubmitted) return html`<p class="ds-sr-only" role="alert">${[...errors.values()].join(" ")}</p>`;
+    const entries = [...errors].map(([name, error]) => {
+      const id = this.#fields.idOf(name);
+      const focus = (/** @type {Event} */ event) => {
+        event.preventDefault();
+        document.getElementById(id)?.focus();
+      };
+      const label = String(declared.get(name)?.label ?? "");
+      return html`<li><a href="#${id}" @click=${focus}>${label}${label.endsWith("?") ? "" : ":"} ${error}</a></li>`;
+    });
+    return html`<div class="ds-error-summary" role="alert" tabindex="-1">
+      <p><b>${this.#problem ?? t("form.check")}</b></p>${entries.length ? html`<ul>${entries}</ul>` : nothing}</div>`;
+  }
+
+  /**
+   * @param {SubmitEvent} event
+   * @param {() => Promise<unknown>} [close]
+   */
+  async #submit(event, close) {
+    event.preventDefault();
+    if (this.#isBusy) return;
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    this.#isBusy = true;
+    this.#wasSubmitted = true;
+    try {
+      checkFields(form);
+      this.#clearErrors();
+      const outcome = await this.options.save(new Values(form));
+      this.#wasUnanswered = false;
+      setUnsaved(form, false);
+      await close?.();
+      // This also reloads the screen's data.
+      await refetchAndShowToast(outcome);
+    } catch (error) {
+      this.#handleFailure(error, form, Boolean(close));
+    }
+    this.#isBusy = false;
+    rerender();
+  }
+
+  /**
+   * @param {unknown} error
+   * @param {HTMLFormElement} form
+   * @param {boolean} isInDialog
+   */
+  #handleFailure(error, form, isInDialog) {
+    if (error instanceof CancelledError) this.#clearErrors();
+    else this.#showError(error);
+    /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
+    // The user may have closed the dialog while it was saving.
+    if (!form.isConnected) showErrorToast(this.#problem ?? t("form.not_saved"));
+    this.#wasUnanswered ||= error instanceof ServiceUnavailableError && !error.isRateLimited;
+    // The page behind the dialog may be out of date. Without a session, reloading would only empty the form's choices.
+    const isRefused =
+      error instanceof ApiError && !hasErrorCode(error, "invalid", "unauthorized", "confirmation_needed");
+    if (isInDialog && (error instanceof ServiceUnavailableError || isRefused)) refetchAll();
+  }
+
+  #clearErrors() {
+    this.#fields.errors.clear();
+    this.#problem = null;
+    rerender();
+  }
+
+  /** @param {unknown} error */
+  #showError(error) {
+    this.#fields.errors.clear();
+    this.#problem = this.#renderPlaceAtFields(error);
+    rerender();
+  }
+
+  /** Puts an error at its fields. Returns null if that says it all, or else a sentence for the summary. @param {unknown} error */
+  #renderPlaceAtFields(error) {
+    if (error instanceof ValidationError) {
+      const isPlaced = this.#fields.setErrors(error.fields);
+      return isPlaced ? null : Object.values(error.fields).join(" ");
+    }
+    if (!(error instanceof ApiError)) return describeFailedChange(error);
+    const explanation = this.options.formatError?.(error);
+    // If an attempt without a response was saved after all, the next attempt conflicts with it.
+    const isConflict = hasErrorCode(error, "id_in_use", "token_in_use", "stale_revision");
+    if (this.#wasUnanswered && isConflict) return t("form.already_saved");
+    if (error.code === "invalid" && !explanation) {
+      const isPlaced = this.#fields.setApiErrors(error.errors);
+      if (isPlaced) return null;
+    }
+    return explanation ?? describeFailedChange(error);
+  }
+}
+
+const topForm = () => [...document.querySelectorAll("form.stack")].pop();
+
+/** Tells the topmost form of a change that a button has made, such as picking a person. It notices typing by itself. */
+export const markFormDirty = () => setUnsaved(topForm(), true);
+
+/** Lets the topmost form close without a question, when another of its buttons has settled the matter. */
+export const markFormPristine = () => setUnsaved(topForm(), false);
+
+/**
+ * Returns the values that a form has changed, and what they were. Sending only these keeps what others have changed.
+ * @template {Record<string, unknown>} T
+ * @param {T} before
+ * @param {T} after
+ * @returns {{changes: Partial<T>, earlier: Partial<T>}}
+ */
+export function diffValues(before, after) {
+  /** @type {{changes: Partial<T>, earlier: Partial<T>}} */
+  const result = { changes: {}, earlier: {} };
+  for (const name in after) {
+    if (after[name] === undefined || JSON.stringify(after[name]) === JSON.stringify(before[name])) continue;
+    result.changes[name] = after[name];
+    result.earlier[name] = before[name];
+  }
+  return result;
+}
+
+/**
+ * Opens a form in a dialog, which closes when the form has been saved.
+ * @param {FormOptions & {title: string, isWide?: boolean}} options
+ */
+export function openFormDialog({ title, isWide = false, ...options }) {
+  const form = new Form(options);
+  return openDialog(title, (close) => form.render(close), { isWide });
+}
